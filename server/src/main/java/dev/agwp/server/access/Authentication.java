@@ -113,9 +113,11 @@ public final class Authentication implements ContainerRequestFilter {
   }
 
   private static void checkScopes(Caller caller, Set<Scope> needed) {
-    needed.stream().filter(scope -> !caller.scopes().contains(scope)).findFirst().ifPresent(missing -> {
-      throw new ApiException(PERMISSION_DENIED, "this credential of " + caller.principal() + " is without the scope " + missing.word());
-    });
+    for (Scope scope : needed) {
+      if (!caller.scopes().contains(scope)) {
+        throw new ApiException(PERMISSION_DENIED, "this credential of " + caller.principal() + " is without the scope " + scope.word());
+      }
+    }
   }
 
   private static List<String> credentials(ContainerRequestContext request) {

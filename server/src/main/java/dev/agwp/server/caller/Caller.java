@@ -4,7 +4,6 @@ import static dev.agwp.server.problem.ErrorCode.PERMISSION_DENIED;
 
 import dev.agwp.server.http.connection.ClientConnection;
 import dev.agwp.server.http.message.RequestId;
-import dev.agwp.server.http.message.TraceContext;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.problem.Quoted;
 import jakarta.ws.rs.container.ContainerRequestContext;

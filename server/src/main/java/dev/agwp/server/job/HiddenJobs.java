@@ -21,7 +21,7 @@ final class HiddenJobs {
     if (caller.queues().areAll()) {
       return Set.of();
     }
-    return JobMapper.of(tx).queuesOf(jobIds).stream()
+    return JobMapper.of(tx).queuesOf(jobIds.toArray(String[]::new)).stream()
         .filter(job -> !caller.queues().allow(job.queue()))
         .map(JobQueueRow::jobId)
         .collect(toSet());

@@ -37,7 +37,7 @@ final class RefusedAttestation {
   /** The first completion that the caller's queue has something against, unless it has won before; null for none. */
   static Completion first(Transaction tx, Caller caller, List<Completion> completions, Change<Completion> change) {
     List<String> jobIds = completions.stream().map(each -> each.call().jobId()).toList();
-    Set<String> requiring = JobMapper.of(tx).queuesOf(jobIds).stream()
+    Set<String> requiring = JobMapper.of(tx).queuesOf(jobIds.toArray(String[]::new)).stream()
         .filter(job -> caller.queues().allow(job.queue()) && !policy(tx, job.queue()).equals(NONE))
         .map(JobQueueRow::jobId).collect(toSet());
     return completions.stream()

@@ -1,7 +1,5 @@
 package dev.agwp.server.storage;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
 
@@ -24,10 +22,7 @@ final class DiskReserve {
   }
 
   boolean isUsedUp() {
-    try {
-      return Files.getFileStore(file).getUsableSpace() < bytes && freeInFile.getAsLong() < bytes;
-    } catch (IOException untold) {
-      return false;
-    }
+    // Not by Files.getFileStore, which reads the table of all mounts. A disk that does not tell has no space at all.
+    return file.toFile().getUsableSpace() < bytes && file.toFile().getTotalSpace() > 0 && freeInFile.getAsLong() < bytes;
   }
 }

@@ -57,7 +57,7 @@ public final class HotLeaseStatements {
     statements.put("nextSequence", Map.of("repo", "r"));
     statements.put("find", Map.of("integrationId", "i1"));
     statements.put("findRepeated", Map.of("repo", "r", "holder", "local|w", "requestId", "request"));
-    statements.put("ofJobs", Map.of("jobIds", IntStream.rangeClosed(1, 32).mapToObj(i -> "j" + i).toList()));
+    statements.put("ofJobs", Map.of("names", IntStream.rangeClosed(1, 32).mapToObj(i -> "j" + i).toArray(String[]::new)));
     statements.put("sizes", Map.of("repo", "r", "beforeSequence", middle(leases), "integrationsMax", 10));
     statements.put("list", Map.of("repo", "r", "newest", middle(leases), "oldest", middle(leases) - 9));
     return statements;

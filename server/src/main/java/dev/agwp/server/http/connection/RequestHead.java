@@ -2,6 +2,7 @@ package dev.agwp.server.http.connection;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.glassfish.grizzly.Buffer;
 
 /**
@@ -15,8 +16,8 @@ final class RequestHead {
   /** What RFC 3986 has in no host: where it ends for some readers, or what it can hold for none. */
   private static final String NO_HOST_MARKS = "/?#@\\ \t\"<>^`{|}";
   private static final int DELETE = 0x7f;
-  /** What fits into 63 bits. */
-  private static final int LENGTH_DIGITS_MAX = 18;
+  /** What fits into 63 bits. Zeros before it make it no longer. */
+  private static final Pattern LENGTH = Pattern.compile("0*+[0-9]{0,18}");
 
   enum Found { UNFINISHED, WHOLE, FAULTY }
 
@@ -126,7 +127,7 @@ final class RequestHead {
     String[] parts = line.split(" ", -1);
     headersOnly = parts[0].equals("HEAD");
     needsHost = line.endsWith(" HTTP/1.1");
-    boolean wellFormed = parts.length == 3 && isToken(parts[0]) && !parts[1].isEmpty() && isAscii(parts[1])
+    boolean wellFormed = parts.length == 3 && isToken(parts[0]) && !parts[1].isEmpty() && isAsciiWithout(" ", parts[1])
         && (needsHost || parts[2].equals("HTTP/1.0"));
     return wellFormed ? null : "its first line must be METHOD PATH HTTP/1.1";
   }
@@ -140,14 +141,13 @@ final class RequestHead {
     switch (line.substring(0, colon).toLowerCase(Locale.ROOT)) {
       case "host" -> {
         hosts++;
-        if (!isAscii(value) || value.chars().anyMatch(c -> NO_HOST_MARKS.indexOf(c) >= 0)) {
+        if (!isAsciiWithout(NO_HOST_MARKS, value)) {
           return "Host must be the name or address of a host, and may have a port";
         }
       }
       case "content-length" -> {
         lengths++;
-        // Zeros before it make it no longer.
-        if (value.isEmpty() || value.replaceFirst("^0+", "").length() > LENGTH_DIGITS_MAX || !value.chars().allMatch(c -> c >= '0' && c <= '9')) {
+        if (value.isEmpty() || !LENGTH.matcher(value).matches()) {
           return "Content-Length must be a whole number";
         }
       }
@@ -179,8 +179,13 @@ final class RequestHead {
     return colon > 0 && isToken(line.substring(0, colon));
   }
 
-  private static boolean isAscii(String text) {
-    return text.chars().allMatch(c -> c < DELETE);
+  private static boolean isAsciiWithout(String marks, String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (text.charAt(i) >= DELETE || marks.indexOf(text.charAt(i)) >= 0) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private static boolean isToken(String text) {

@@ -13,10 +13,14 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.temporal.ChronoField;
 
 /** Times between the database's milliseconds, the generated messages and RFC 3339. */
 public final class Timestamps {
-  private static final DateTimeFormatter MILLIS_UTC = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'");
+  // Not SSS, which Java 17 works out with BigDecimal.
+  private static final DateTimeFormatter MILLIS_UTC = new DateTimeFormatterBuilder().appendPattern("uuuu-MM-dd'T'HH:mm:ss.")
+      .appendValue(ChronoField.MILLI_OF_SECOND, 3).appendLiteral('Z').toFormatter();
   // The range of google.protobuf.Timestamp, so that each time can be said in both formats.
   private static final int YEAR_MIN = 1;
   private static final int YEAR_MAX = 9999;

@@ -49,6 +49,8 @@ public record ValueRules(JsonNode schema, boolean required, long least, long mos
     for (BeanPropertyDefinition field : Json.MAPPER.getSerializationConfig().introspect(type).findProperties()) {
       JsonNode ofField = resolve.apply(schema.path("properties").path(field.getName()));
       boolean required = schema.path("required").valueStream().anyMatch(name -> name.asText().equals(field.getName()));
+      // Else each call of it looks who its caller is.
+      field.getGetter().fixAccess(true);
       fields.put(field.getName(), new Field(field.getGetter(), of(resolve, ofField, required, field.getPrimaryType())));
     }
     return fields;
@@ -76,7 +78,12 @@ public record ValueRules(JsonNode schema, boolean required, long least, long mos
     if (value instanceof List<?> list) {
       return isWithin(list.size()) && list.stream().allMatch(items::allow);
     }
-    return fields.values().stream().allMatch(field -> field.rules().allow(field.getter().getValue(value)));
+    for (Field field : fields.values()) {
+      if (!field.rules().allow(field.getter().getValue(value))) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private boolean isWithin(long size) {

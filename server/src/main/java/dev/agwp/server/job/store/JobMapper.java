@@ -83,7 +83,7 @@ public interface JobMapper {
   /** Those of these jobs that have ended. */
   List<String> endedAmong(@Param("names") String[] jobIds);
 
-  List<JobQueueRow> queuesOf(@Param("jobIds") List<String> jobIds);
+  List<JobQueueRow> queuesOf(@Param("names") String[] jobIds);
 
   /**
    * The newest jobs below a place and how much of payload and result each of them holds, in bytes of UTF-8.

@@ -4,6 +4,7 @@ import dev.agwp.server.http.message.JsonObject;
 import dev.agwp.server.http.message.Timestamps;
 import dev.agwp.server.message.Job;
 import dev.agwp.server.message.JobError;
+import java.sql.SQLException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,14 @@ public record JobRow(
   /** In which claims take jobs. */
   public static final Comparator<JobRow> CLAIM_ORDER =
       Comparator.comparing(JobRow::priority).reversed().thenComparing(JobRow::runAt).thenComparing(JobRow::seq);
+
+  /** @param row the {@code columns} of JobMapper.xml, which are in the order of this record */
+  public JobRow(Columns row) throws SQLException {
+    this(row.int64(), row.text(), row.text(), row.text(), row.text(), row.int32(), row.int64(), row.int64(), row.text(), row.int64(), row.int64(),
+        row.int64(), row.int64(), row.int64(), row.text(), row.text(), row.text(), row.text(), row.text(), row.int64(), row.int32(),
+        row.text(), row.text(), row.text(), row.text(), row.text(), row.text(), row.int32(), row.text(), row.text(), row.text(),
+        row.int64(), row.int64(), row.text(), row.text());
+  }
 
   public Job toMessage() {
     return JobOptions.read(options).toMessage()

@@ -50,7 +50,8 @@ public final class IntegrationEvents {
     Map<String, Event> moves = ofJobs.stream().filter(IntegrationEvents::mayMove)
         .collect(Collectors.toMap(event -> event.text(Field.JOB_ID), Function.identity()));
     if (!moves.isEmpty()) {
-      IntegrationMapper.of(tx).ofJobs(moves.keySet()).forEach(moved -> AuditLog.add(tx, moved(moved, moves.get(moved.jobId()))));
+      IntegrationMapper.of(tx).ofJobs(moves.keySet().toArray(String[]::new))
+          .forEach(moved -> AuditLog.add(tx, moved(moved, moves.get(moved.jobId()))));
     }
   }
 

@@ -5,7 +5,6 @@ import dev.agwp.server.lease.Cover;
 import dev.agwp.server.lease.CoveredPath;
 import dev.agwp.server.lease.PathRow;
 import dev.agwp.server.storage.Transaction;
-import java.util.Collection;
 import java.util.List;
 import org.apache.ibatis.annotations.Param;
 
@@ -39,7 +38,7 @@ public interface IntegrationMapper {
   IntegrationRow findRepeated(@Param("repo") String repo, @Param("holder") String holder, @Param("requestId") String requestId);
 
   /** Those that these jobs validate, with the states that the jobs give them now; in no particular order. */
-  List<IntegrationRow> ofJobs(@Param("jobIds") Collection<String> jobIds);
+  List<IntegrationRow> ofJobs(@Param("names") String[] jobIds);
 
   /** The newest integrations below a sequence and how much their paths and tokens hold. */
   List<Page.Row> sizes(

@@ -21,7 +21,7 @@ public final class Revival {
    * @throws ApiException {@code failed_precondition} when something has
    */
   static void require(Transaction tx, String jobId) {
-    for (IntegrationRow rejected : IntegrationMapper.of(tx).ofJobs(List.of(jobId))) {
+    for (IntegrationRow rejected : IntegrationMapper.of(tx).ofJobs(new String[] {jobId})) {
       // So that nothing comes in between the question and the commit.
       LeaseRepo.lock(tx, rejected.repo());
       List<String> paths = rejected.pathList();

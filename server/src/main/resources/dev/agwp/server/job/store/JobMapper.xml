@@ -13,44 +13,10 @@
     concurrency_key, traceparent, case when claimed_number = attempts then claimed_at end as claimed_at, measured_ms, labels, options
   </sql>
 
-  <!-- Said here, since MyBatis would compare every column's name with every field's for each row that it maps by itself. -->
+  <!-- JobRow reads them itself, in that order: MyBatis would look each up by its name, for each row. -->
   <resultMap id="job" type="dev.agwp.server.job.store.JobRow" autoMapping="false">
     <constructor>
-      <arg column="seq" javaType="_long"/>
-      <arg column="job_id" javaType="string"/>
-      <arg column="queue" javaType="string"/>
-      <arg column="state" javaType="string"/>
-      <arg column="payload" javaType="string"/>
-      <arg column="priority" javaType="_int"/>
-      <arg column="attempts" javaType="_long"/>
-      <arg column="max_attempts" javaType="_long"/>
-      <arg column="claimed_by" javaType="string"/>
-      <arg column="lease_expires_at" javaType="long"/>
-      <arg column="run_at" javaType="_long"/>
-      <arg column="created_at" javaType="_long"/>
-      <arg column="updated_at" javaType="_long"/>
-      <arg column="finished_at" javaType="long"/>
-      <arg column="outcome" javaType="string"/>
-      <arg column="summary" javaType="string"/>
-      <arg column="result" javaType="string"/>
-      <arg column="error_reason" javaType="string"/>
-      <arg column="error_message" javaType="string"/>
-      <arg column="error_at" javaType="long"/>
-      <arg column="progress" javaType="int"/>
-      <arg column="status_message" javaType="string"/>
-      <arg column="unique_key" javaType="string"/>
-      <arg column="subject_digest" javaType="string"/>
-      <arg column="attestation_digest" javaType="string"/>
-      <arg column="log_url" javaType="string"/>
-      <arg column="claim_request_id" javaType="string"/>
-      <arg column="claim_position" javaType="int"/>
-      <arg column="attestation_key_id" javaType="string"/>
-      <arg column="concurrency_key" javaType="string"/>
-      <arg column="traceparent" javaType="string"/>
-      <arg column="claimed_at" javaType="long"/>
-      <arg column="measured_ms" javaType="long"/>
-      <arg column="labels" javaType="string"/>
-      <arg column="options" javaType="string"/>
+      <arg column="seq" javaType="dev.agwp.server.job.store.Columns" typeHandler="dev.agwp.server.job.store.Columns$Handler"/>
     </constructor>
   </resultMap>
 
@@ -701,7 +667,7 @@
   <select id="queuesOf" resultType="dev.agwp.server.job.store.JobQueueRow">
     select job_id, queue
       from job
-     where job_id in <foreach collection="jobIds" item="jobId" open="(" separator=", " close=")">#{jobId}</foreach>
+     where job_id <include refid="dialect.is_among_names"/>
   </select>
 
   <!-- Each database looks the jobs of one state up in this order, and in no other. -->

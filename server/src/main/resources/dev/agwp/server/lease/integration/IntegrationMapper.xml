@@ -158,7 +158,7 @@
   <select id="ofJobs" resultType="dev.agwp.server.lease.integration.IntegrationRow">
     select <include refid="columns"/>
     <include refid="with_job"/>
-     where integration.job_id in <foreach collection="jobIds" item="jobId" open="(" separator=", " close=")">#{jobId}</foreach>
+     where integration.job_id <include refid="dialect.is_among_names"/>
   </select>
 
   <select id="sizes" resultType="dev.agwp.server.http.message.Page$Row">

@@ -1,0 +1,37 @@
+package dev.agwp.server.job.store;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import org.apache.ibatis.type.ObjectTypeHandler;
+
+/** The columns of a row, read one after the other from the first. Each is null where the database has none. */
+public final class Columns {
+  private final ResultSet row;
+  private int read;
+
+  private Columns(ResultSet row) {
+    this.row = row;
+  }
+
+  String text() throws SQLException {
+    return row.getString(++read);
+  }
+
+  Long int64() throws SQLException {
+    long number = row.getLong(++read);
+    return row.wasNull() ? null : number;
+  }
+
+  Integer int32() throws SQLException {
+    int number = row.getInt(++read);
+    return row.wasNull() ? null : number;
+  }
+
+  /** Hands a constructor the whole row, whichever column its result map names. */
+  public static final class Handler extends ObjectTypeHandler {
+    @Override
+    public Columns getNullableResult(ResultSet row, String column) {
+      return new Columns(row);
+    }
+  }
+}
