@@ -12,6 +12,7 @@
   <description>Serves the contract on SQLite or PostgreSQL.</description>
 
   <properties>
+    <training.flag>-XX:ArchiveClassesAtExit</training.flag>
     <tests.apart>timed</tests.apart>
     <tests.in.one>false</tests.in.one>
   </properties>
@@ -379,10 +380,44 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The archive with which the server starts faster (ADR-0046). It starts without, too: a JVM that makes none fails no build. -->
+            <id>class-data-archive</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>${training.flag}=${project.build.directory}/agwp-server.jsa</argument>
+                <argument>-jar</argument>
+                <argument>${project.build.directory}/agwp-server.jar</argument>
+                <argument>train</argument>
+              </arguments>
+              <outputFile>${project.build.directory}/training.log</outputFile>
+              <successCodes>0,1</successCodes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <profile>
+      <id>aot-cache</id>
+      <activation>
+        <jdk>[25,)</jdk>
+      </activation>
+      <properties>
+        <training.flag>-XX:AOTCacheOutput</training.flag>
+      </properties>
+    </profile>
     <profile>
       <!-- Of tests that are named, none is run apart. -->
       <id>named-tests</id>

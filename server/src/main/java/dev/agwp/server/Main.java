@@ -19,6 +19,7 @@ import dev.agwp.server.remote.JobsCommand;
 import dev.agwp.server.remote.LeasesCommand;
 import dev.agwp.server.remote.QueuesCommand;
 import dev.agwp.server.remote.SchedulesCommand;
+import dev.agwp.server.remote.TrainCommand;
 import dev.agwp.server.remote.WebhooksCommand;
 import dev.agwp.server.remote.WorkersCommand;
 import dev.agwp.server.storage.Database;
@@ -38,7 +39,7 @@ import picocli.CommandLine.Spec;
 public final class Main implements Runnable {
   private static final List<Class<?>> COMMANDS = List.of(ServeCommand.class, TokenCommand.class, KeyCommand.class, AttestationCommand.class,
       AuditCommand.class, RestoredCommand.class, ArchiveCommand.class, JobsCommand.class, QueuesCommand.class, SchedulesCommand.class,
-      WebhooksCommand.class, LeasesCommand.class, WorkersCommand.class, DoctorCommand.class, CompletionCommand.class);
+      WebhooksCommand.class, LeasesCommand.class, WorkersCommand.class, DoctorCommand.class, TrainCommand.class, CompletionCommand.class);
 
   @Spec
   private CommandSpec command;
@@ -89,6 +90,9 @@ public final class Main implements Runnable {
     public <K> K create(Class<K> type) throws Exception {
       if (type == ServeCommand.class) {
         return type.cast(new ServeCommand(this));
+      }
+      if (type == TrainCommand.class) {
+        return type.cast(new TrainCommand(this));
       }
       return type == DatabaseOption.class ? type.cast(new DatabaseOption(this)) : others.create(type);
     }

@@ -27,21 +27,15 @@ public final class JavaProgram {
     this.start = start;
   }
 
-  /**
-   * The program of a jar.
-   *
-   * @param trial runs the command line that it is given to its end, doing what the tests will do; it is asked again only of another jar
-   */
-  public static JavaProgram ofJar(Path jar, Consumer<List<String>> trial) {
-    String name = jar.toAbsolutePath().toString();
-    return MADE.computeIfAbsent(name,
-        key -> of(List.of("-jar", name), archive(jar.toAbsolutePath().getParent(), jar.getFileName()), changed(jar), trial));
+  /** The program of a jar, with the archive that its build has made. */
+  public static JavaProgram ofJar(Path jar, Path archive) {
+    return new JavaProgram(java("-XX:SharedArchiveFile=" + archive.toAbsolutePath(), List.of("-jar", jar.toAbsolutePath().toString())));
   }
 
   /**
    * A program on the class path of this test run, whose classes are in no jar yet.
    *
-   * @param trial as of {@link #ofJar}
+   * @param trial runs the command line that it is given to its end, doing what the tests will do; it is asked again only of other classes
    */
   public static JavaProgram ofClassPath(String mainClass, Consumer<List<String>> trial) {
     return MADE.computeIfAbsent(mainClass, key -> {

@@ -3,6 +3,7 @@ package dev.agwp.bench;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -70,6 +71,10 @@ final class Agwp implements JobServer {
     if (process == null) {
       jdbcUrl = storage.create();
       List<String> command = new ArrayList<>(java());
+      Path archive = jar.resolveSibling(jar.getFileName().toString().replace(".jar", ".jsa"));
+      if (Files.exists(archive)) {
+        command.add("-XX:SharedArchiveFile=" + archive);
+      }
       Collections.addAll(command, "-jar", jar.toString(), "serve", "--port", "0", "--db", jdbcUrl);
       Collections.addAll(command, options);
       process = ChildProcess.start(name, command);

@@ -3,7 +3,6 @@ package dev.agwp.sdk.testing;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
 import dev.agwp.testing.JavaProgram;
-import dev.agwp.testing.ServerTrial;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -93,7 +92,7 @@ public final class ServerProcess implements AutoCloseable {
   }
 
   private static JavaProgram program() {
-    return JavaProgram.ofJar(JAR, ServerTrial::run);
+    return JavaProgram.ofJar(JAR, JAR.resolveSibling("agwp-server.jsa"));
   }
 
   public URI uri() {

@@ -210,9 +210,7 @@ public final class ServeCommand implements Callable<Integer> {
     Destinations webhooks = webhooks();
     AuditOptions audit = new AuditOptions(
         auditKey == null ? null : TextFile.read(command, "--audit-key", auditKey, CheckpointKey::ofPrivate), auditCheckpoints);
-    // Jersey and Grizzly log with java.util.logging; one log in one form.
-    SLF4JBridgeHandler.removeHandlersForRootLogger();
-    SLF4JBridgeHandler.install();
+    useOneLog();
     ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger("agwp")).setLevel(Level.valueOf(logLevel.name()));
     ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger("dev.agwp")).setLevel(Level.valueOf(logLevel.name()));
     RunningServer server;
@@ -236,6 +234,12 @@ public final class ServeCommand implements Callable<Integer> {
     command.commandLine().getOut().println("agwp-server " + Version.text() + " serves " + server.uri());
     stopped.await();
     return 0;
+  }
+
+  /** Jersey and Grizzly log with java.util.logging; one log in one form. */
+  public static void useOneLog() {
+    SLF4JBridgeHandler.removeHandlersForRootLogger();
+    SLF4JBridgeHandler.install();
   }
 
   /** Nothing but its time ends it: the server stops after it. */

@@ -6,7 +6,6 @@ import dev.agwp.server.Main;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
 import dev.agwp.testing.JavaProgram;
-import dev.agwp.testing.ServerTrial;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -17,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /** The command {@code agwp-server} as an operator runs it: a process of its own, in a folder. {@link #here} is for what needs neither. */
@@ -38,7 +38,9 @@ public final class AgwpCommand {
   }
 
   public ProcessBuilder command(String... args) {
-    return new ProcessBuilder(JavaProgram.ofClassPath("dev.agwp.server.Main", ServerTrial::run).command(args)).directory(folder.toFile());
+    JavaProgram program = JavaProgram.ofClassPath("dev.agwp.server.Main",
+        java -> Command.run(folder, Stream.concat(java.stream(), Stream.of("train")).toList()).orThrow());
+    return new ProcessBuilder(program.command(args)).directory(folder.toFile());
   }
 
   public Running start(String... args) throws IOException {

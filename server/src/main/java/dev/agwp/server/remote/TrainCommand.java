@@ -1,0 +1,111 @@
+package dev.agwp.server.remote;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.server.access.AccessOptions;
+import dev.agwp.server.cli.AuditOptions;
+import dev.agwp.server.cli.ServeCommand;
+import dev.agwp.server.cli.ServerOptions;
+import dev.agwp.server.cli.Wiring;
+import dev.agwp.server.http.CallLimits;
+import dev.agwp.server.http.connection.Limits;
+import dev.agwp.server.http.message.Json;
+import dev.agwp.server.retention.Retention;
+import dev.agwp.server.storage.CannotOpenDatabase;
+import dev.agwp.server.webhook.Destinations;
+import java.io.IOException;
+import java.net.Proxy;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** {@code agwp-server train}: the training run of a class-data archive or an AOT cache (ADR-0046). */
+@Command(
+    name = "train",
+    mixinStandardHelpOptions = true,
+    description = "Serves some jobs to itself, on a free port and a temporary SQLite file, and exits. A JVM that records this starts faster "
+        + "with what it has recorded. No database of yours is opened.",
+    footer = {
+        "",
+        "  java -XX:ArchiveClassesAtExit=agwp.jsa -jar agwp-server.jar train",
+        "  java -XX:SharedArchiveFile=agwp.jsa -jar agwp-server.jar serve",
+        "",
+        "From JDK 25 on, -XX:AOTCacheOutput=agwp.jsa records more.",
+        "Exit status: 0 done, 1 not, 2 wrong usage."})
+public final class TrainCommand implements Callable<Integer> {
+  private static final int JOBS = 20;
+  private static final String STATEMENT = """
+      {"_type": "https://in-toto.io/Statement/v1", "subject": [{"digest": {"sha256": "%s"}}], "predicateType": "urn:agwp:training"}"""
+      .formatted("0".repeat(64));
+
+  @Spec
+  private CommandSpec command;
+
+  private final Wiring wiring;
+
+  public TrainCommand(Wiring wiring) {
+    this.wiring = wiring;
+  }
+
+  @Override
+  public Integer call() {
+    ServeCommand.useOneLog();
+    try {
+      Path folder = Files.createTempDirectory("agwp-train");
+      try (Wiring.RunningServer server = wiring.start(options(folder))) {
+        for (int i = 0; i < JOBS; i++) {
+          doAJob(server.uri());
+        }
+      } finally {
+        delete(folder);
+      }
+      command.commandLine().getOut().println("Trained with " + JOBS + " jobs");
+      return CommandLine.ExitCode.OK;
+    } catch (CannotOpenDatabase | IOException failed) {
+      command.commandLine().getErr().println("Could not train, which takes a port of 127.0.0.1 and a writable java.io.tmpdir: " + failed);
+      return CommandLine.ExitCode.SOFTWARE;
+    }
+  }
+
+  private static ServerOptions options(Path folder) {
+    return new ServerOptions("127.0.0.1", 0, "jdbc:sqlite:" + folder.resolve("agwp.db"), false, AccessOptions.DEFAULTS,
+        Limits.of(Limits.CONNECTIONS_MAX_DEFAULT, Limits.CONNECTIONS_MAX_DEFAULT), CallLimits.DEFAULT, null, AuditOptions.NONE, Retention.FOR_EVER,
+        Destinations.NONE);
+  }
+
+  private static void doAJob(URI server) throws IOException {
+    post(server, "/v1/jobs", Map.of("queue", "training", "payload", Map.of("path", "README.md")));
+    JsonNode claimed = post(server, "/v1/jobs/claim", Map.of("worker", "trainer", "queues", List.of("training")));
+    String job = "/v1/jobs/" + claimed.at("/jobs/0/job_id").asText();
+    post(server, job + "/heartbeat", Map.of("worker", "trainer", "fencing_token", 1));
+    post(server, job + "/complete", Map.of("worker", "trainer", "fencing_token", 1, "outcome", "passed",
+        "attestation", Map.of("media_type", "application/vnd.in-toto+json", "body", STATEMENT.getBytes(StandardCharsets.UTF_8))));
+  }
+
+  /** By the smallest client there is, since its classes are recorded too. */
+  private static JsonNode post(URI server, String path, Map<String, Object> request) throws IOException {
+    URLConnection call = server.resolve(path).toURL().openConnection(Proxy.NO_PROXY);
+    call.setDoOutput(true);
+    call.setRequestProperty("Content-Type", "application/json");
+    Json.MAPPER.writeValue(call.getOutputStream(), request);
+    return Json.MAPPER.readTree(call.getInputStream());
+  }
+
+  private static void delete(Path folder) throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      for (Path file : files.toList()) {
+        Files.delete(file);
+      }
+    }
+    Files.delete(folder);
+  }
+}
