@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.Api.Answer;
+import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.Signer;
 import dev.agwp.server.testing.TestDatabase;
@@ -12,6 +13,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
@@ -228,6 +230,31 @@ final class CoalescedCallsTest {
     assertThat(database.rows("select worker, kind, completions from attestation_fault order by worker"))
         .containsExactly("w0|malformed|3", "w1|malformed|2");
     assertThat(database.number("select count(*) from attestation")).isEqualTo(5);
+  }
+
+  /** Both lanes are given the same jobs, with other outcomes. */
+  @Test
+  void a_backlog_is_written_in_two_transactions_at_once() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      Api api = database.serve();
+      api.post("/v1/jobs/batch", "{\"jobs\": " + Collections.nCopies(64, "{\"queue\": \"q\"}") + "}").ok();
+      List<String> held = ClaimTest.ids(api.claim("w", "\"max_jobs\": 64"));
+      List<CompletableFuture<Answer>> calls = new ArrayList<>();
+
+      try (Connection inTheWay = heldUp(database)) {
+        for (String outcome : List.of("passed", "failed")) {
+          String completion = "{\"job_id\": \"%s\", \"completion\": {\"worker\": \"w\", \"outcome\": \"" + outcome + "\", " + TOKEN + "}}";
+          calls.add(api.postLater("/v1/jobs/complete", "{\"completions\": " + held.stream().map(completion::formatted).toList() + "}"));
+          await().until(() -> metric(api, "agwp_calls_in_work") == 64 * calls.size());
+        }
+        inTheWay.rollback();
+      }
+
+      assertThat(calls.stream().flatMap(call -> call.join().ok().findValues("job").stream())
+          .map(job -> job.get("job_id").asText() + "|" + job.get("outcome").asText()))
+          .containsExactlyInAnyOrderElementsOf(database.rows("select job_id, outcome from job"));
+      assertThat(AuditRows.kinds(database)).filteredOn("job_completed"::equals).hasSize(64);
+    }
   }
 
   /** On SQLite nobody holds one row. */

@@ -42,6 +42,8 @@ import org.slf4j.LoggerFactory;
 public final class CoalescedCalls {
   private static final Logger LOG = LoggerFactory.getLogger(CoalescedCalls.class);
   private static final int CALLS_MAX = 128;
+  /** With fewer calls in the first lane a second one makes statements smaller and no faster (ADR-0046). */
+  private static final int BACKLOG = 64;
   /** A call that has more to write than this makes no others wait for it. */
   private static final int BYTES_MAX = 64 * 1024;
 
@@ -49,16 +51,17 @@ public final class CoalescedCalls {
   private final JobWrites writes;
   private final DueJobs dueJobs;
   private final DistributionSummary together;
-  private final Coalescer<JobCall, Answer> coalescer = new Coalescer<>(CALLS_MAX, JobCall::subject, this::written);
+  private final Coalescer<JobCall, Answer> first = new Coalescer<>(CALLS_MAX, JobCall::subject, this::written);
+  private final Coalescer<JobCall, Answer> second = new Coalescer<>(CALLS_MAX, JobCall::subject, this::written);
 
   public CoalescedCalls(Database database, JobWrites writes, DueJobs dueJobs, MeterRegistry metrics) {
     this.database = database;
     this.writes = writes;
     this.dueJobs = dueJobs;
-    Gauge.builder("agwp.calls.waiting", coalescer, Coalescer::waiting)
+    Gauge.builder("agwp.calls.waiting", () -> first.waiting() + second.waiting())
         .description("Calls that wait to be written")
         .register(metrics);
-    Gauge.builder("agwp.calls.in.work", coalescer, Coalescer::inWork)
+    Gauge.builder("agwp.calls.in.work", () -> first.inWork() + second.inWork())
         .description("Calls that are being written")
         .register(metrics);
     together = DistributionSummary.builder("agwp.calls.together")
@@ -73,8 +76,14 @@ public final class CoalescedCalls {
    */
   public List<Answer> apply(List<? extends JobCall> calls) {
     List<JobCall> small = calls.stream().filter(call -> call.bytes() <= BYTES_MAX).map(JobCall.class::cast).toList();
-    Iterator<Answer> answers = coalescer.apply(small).iterator();
+    Iterator<Answer> answers = lane().apply(small).iterator();
     return calls.stream().map(call -> call.bytes() <= BYTES_MAX ? answers.next() : null).collect(Collectors.toList());
+  }
+
+  /** Only a database that several servers can share takes two transactions at once. */
+  private Coalescer<JobCall, Answer> lane() {
+    int inFirst = first.waiting() + first.inWork();
+    return database.hasReplicas() && inFirst >= BACKLOG && second.waiting() + second.inWork() < inFirst ? second : first;
   }
 
   /**
