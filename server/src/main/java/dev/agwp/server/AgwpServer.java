@@ -102,7 +102,7 @@ public final class AgwpServer implements RunningServer {
     JobWrites writes = new JobWrites(new ValidatedChanges(), limitedQueues, signals, new JobTimes(metrics), jobWaiters::wake);
     dueJobs = new DueJobs(database, writes, signals, expiredLeases);
     sequencer = new Sequencer(database, counter(metrics, "agwp.audit.events.sealed", "Events of the audit log that this server sealed"),
-        eventWaiters::wake);
+        eventWaiters::wake, options.compress());
     ReadAudit readAudit = new ReadAudit(database, options.audit().key());
     gauges(metrics, readAudit);
     endedJobs = new EndedJobs(database, options.retention(), archive,
@@ -113,7 +113,7 @@ public final class AgwpServer implements RunningServer {
         : new CheckpointFiles(database, options.audit().key(), options.audit().folder());
     endedCounts = new EndedCounts(database);
     ReadQueues readQueues = new ReadQueues(database);
-    JobOperations jobs = JobOperations.on(database, writes, signals, dueJobs, waiters, metrics, options.requireFencing());
+    JobOperations jobs = JobOperations.on(database, writes, signals, dueJobs, waiters, metrics, options.requireFencing(), options.compress());
     jobChanges = new JobChanges(database, writes);
     blockedJobs = new BlockedJobs(database, writes);
     deliveries = new Deliveries(database, options.webhooks(), metrics);

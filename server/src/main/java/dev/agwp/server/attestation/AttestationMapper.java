@@ -34,7 +34,11 @@ public interface AttestationMapper {
     }
 
     public byte[][] bodies() {
-      return column(byte[][]::new, row -> row.attestation().body());
+      return column(byte[][]::new, row -> row.attestation().encoded().bytes());
+    }
+
+    public String[] encodings() {
+      return column(String[]::new, row -> row.attestation().encoded().encoding());
     }
 
     private <V> V[] column(IntFunction<V[]> array, Function<OfClaim, V> value) {

@@ -1,6 +1,7 @@
 package dev.agwp.server.audit;
 
 import dev.agwp.server.storage.Transaction;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.ibatis.annotations.Param;
 
@@ -20,8 +21,12 @@ public interface AuditMapper {
 
   List<PendingRow> pending(@Param("eventsMax") int eventsMax);
 
-  /** @param chainHashes of all of the events, one after the other */
-  int seal(@Param("seqBefore") long seqBefore, @Param("list") byte[][] preimages, @Param("chainHashes") byte[] chainHashes);
+  /**
+   * @param step how many events each row stands for, but for the last, which has the place {@code seq}
+   * @param chainHashes of all of the rows, one after the other
+   */
+  int seal(@Param("seqBefore") long seqBefore, @Param("seq") long seq, @Param("step") int step, @Param("list") byte[][] rows,
+      @Param("chainHashes") byte[] chainHashes);
 
   int dropSegments(@Param("ids") Long[] eventIds);
 
@@ -62,5 +67,22 @@ public interface AuditMapper {
 
   int removeCut(@Param("upToSeq") long upToSeq, @Param("eventsMax") int eventsMax);
 
-  List<EventRow> events(@Param("after") long after, @Param("eventsMax") int eventsMax);
+  /** Events or {@link Segment}s, up to so many places behind the first of them. */
+  List<EventRow> rows(@Param("after") long after, @Param("rowsMax") int rowsMax, @Param("places") long places);
+
+  /** The next events, in their order; fewer only at the end of the log. */
+  default List<EventRow> events(long after, int eventsMax) {
+    List<EventRow> events = new ArrayList<>();
+    long read = after;
+    while (events.size() < eventsMax) {
+      int wanted = eventsMax - events.size();
+      List<EventRow> rows = rows(read, wanted, wanted + Segment.EVENTS_MAX);
+      if (rows.isEmpty()) {
+        break;
+      }
+      rows.stream().flatMap(row -> Segment.unpack(row).stream()).filter(event -> event.seq() > after).limit(wanted).forEach(events::add);
+      read = rows.get(rows.size() - 1).seq();
+    }
+    return events;
+  }
 }

@@ -28,14 +28,19 @@ public final class Sequencer implements AutoCloseable {
   private final Database database;
   private final Counter sealed;
   private final Runnable grown;
+  private final int eventsARow;
   // Once more when it stops, so that a server that was the only one leaves nothing unsealed.
   private final RepeatedWork repeated = new RepeatedWork("agwp-audit-sequencer", LOOK_EVERY_MS, last -> seal());
 
-  /** @param grown is told when this server has sealed events */
-  public Sequencer(Database database, Counter sealed, Runnable grown) {
+  /**
+   * @param grown is told when this server has sealed events
+   * @param compress whether they are sealed as {@link Segment}s
+   */
+  public Sequencer(Database database, Counter sealed, Runnable grown, boolean compress) {
     this.database = database;
     this.sealed = sealed;
     this.grown = grown;
+    eventsARow = compress ? Segment.EVENTS_MAX : 1;
   }
 
   public void start() {
@@ -58,7 +63,7 @@ public final class Sequencer implements AutoCloseable {
   private int sealSome() {
     // Read and hashed before anything is locked: on SQLite there is one writer, and PostgreSQL waits without end for a server that
     // stops in the middle of reading many.
-    Seals seals = database.read(tx -> Seals.of(AuditMapper.of(tx).head(), AuditMapper.of(tx).pending(EVENTS_MAX)));
+    Seals seals = database.read(tx -> Seals.of(AuditMapper.of(tx).head(), AuditMapper.of(tx).pending(EVENTS_MAX), eventsARow));
     if (seals.pending().isEmpty()) {
       return 0;
     }
@@ -83,28 +88,34 @@ public final class Sequencer implements AutoCloseable {
    * Events with what gives them their places in the log.
    *
    * @param head after which they are
-   * @param chainHashes of all of them, one after the other
+   * @param rows what the log is to hold for them
+   * @param chainHashes of all of the rows, one after the other
    */
-  record Seals(HeadRow head, List<PendingRow> pending, byte[][] preimages, byte[] chainHashes) {
-    static Seals of(HeadRow head, List<PendingRow> pending) {
-      byte[][] preimages = pending.stream().flatMap(row -> Stream.of(row.preimages())).toArray(byte[][]::new);
-      ByteBuffer hashes = ByteBuffer.allocate(preimages.length * Chain.HASH_BYTES);
+  record Seals(HeadRow head, List<PendingRow> pending, int events, int eventsARow, byte[][] rows, byte[] chainHashes) {
+    static Seals of(HeadRow head, List<PendingRow> pending, int eventsARow) {
+      List<byte[]> preimages = pending.stream().flatMap(row -> Stream.of(row.preimages())).toList();
+      byte[][] rows = new byte[(preimages.size() + eventsARow - 1) / eventsARow][];
+      ByteBuffer hashes = ByteBuffer.allocate(rows.length * Chain.HASH_BYTES);
       byte[] chain = head.chainHash();
-      for (int i = 0; i < preimages.length; i++) {
-        chain = Chain.next(chain, head.seq() + i + 1, Chain.leaf(preimages[i]));
+      long seq = head.seq();
+      for (int i = 0; i < rows.length; i++) {
+        List<byte[]> ofRow = preimages.subList(i * eventsARow, Math.min(preimages.size(), (i + 1) * eventsARow));
+        rows[i] = Segment.pack(chain, ofRow);
+        for (byte[] preimage : ofRow) {
+          chain = Chain.next(chain, ++seq, Chain.leaf(preimage));
+        }
         hashes.put(chain);
       }
-      return new Seals(head, pending, preimages, hashes.array());
+      return new Seals(head, pending, preimages.size(), eventsARow, rows, hashes.array());
     }
 
     /** @throws Overtaken when the head has moved on since it was read, or an event is gone: nothing may be sealed after it any more */
     int write(Transaction tx) {
       AuditMapper audit = AuditMapper.of(tx);
-      int events = preimages.length;
       Long[] eventIds = pending.stream().map(PendingRow::eventId).toArray(Long[]::new);
       byte[] chainHash = Arrays.copyOfRange(chainHashes, chainHashes.length - Chain.HASH_BYTES, chainHashes.length);
       if (audit.moveHead(head.seq(), head.seq() + events, chainHash) != 1
-          || audit.seal(head.seq(), preimages, chainHashes) != events
+          || audit.seal(head.seq(), head.seq() + events, eventsARow, rows, chainHashes) != rows.length
           || audit.dropSegments(eventIds) + audit.dropPending(eventIds) != eventIds.length) {
         throw new Overtaken(head);
       }

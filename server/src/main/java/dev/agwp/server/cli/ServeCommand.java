@@ -175,6 +175,11 @@ public final class ServeCommand implements Callable<Integer> {
           + "JSON lines. What cannot be written stays (default: nothing is written).")
   private Path archive;
 
+  @Option(names = "--compress",
+      description = "Store attestations and the audit log compressed from now on. Servers before 1.7.0 cannot read that: give it once none runs "
+          + "on this database, and none will again (default: store them as they are).")
+  private boolean compress;
+
   @Option(names = "--webhook-host", paramLabel = "HOST", split = ",",
       description = "Webhooks may be sent to these hosts, such as ci.example or *.ci.example, over https and to public addresses "
           + "(default: none are sent).")
@@ -218,7 +223,7 @@ public final class ServeCommand implements Callable<Integer> {
       server = wiring.start(new ServerOptions(host, port, db.url(), requireFencing, access(), limits(),
           CallLimits.ofTime(callTimeout), tls(), audit,
           new Retention(retainSucceeded, retainDead, retainCancelled, retainAttestations, retainLeases, retainIntegrations, retainAudit, archive),
-          webhooks));
+          webhooks, compress));
     } catch (CannotOpenDatabase | BadAccessOptions | IOException refused) {
       command.commandLine().getErr().println("Could not start: " + refused.getMessage());
       return COULD_NOT_START;

@@ -21,7 +21,8 @@ import dev.agwp.server.webhook.Destinations;
  * @param audit what is done with checkpoints of the audit log
  * @param retention how long ended jobs are kept
  * @param webhooks where they may be sent
+ * @param compress whether attestations and sealed events are stored compressed, which no server before 1.7.0 reads
  */
 public record ServerOptions(
     String host, int port, String db, boolean requireFencing, AccessOptions access, Limits limits, CallLimits calls,
-    TlsFiles.Options tls, AuditOptions audit, Retention retention, Destinations webhooks) {}
+    TlsFiles.Options tls, AuditOptions audit, Retention retention, Destinations webhooks, boolean compress) {}

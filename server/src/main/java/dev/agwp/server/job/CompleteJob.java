@@ -59,12 +59,14 @@ public final class CompleteJob {
   private final HolderCalls calls;
   private final SigningKeys keys;
   private final MeterRegistry metrics;
+  private final boolean compress;
 
-  CompleteJob(Database database, HolderCalls calls, SigningKeys keys, MeterRegistry metrics) {
+  CompleteJob(Database database, HolderCalls calls, SigningKeys keys, MeterRegistry metrics, boolean compress) {
     this.database = database;
     this.calls = calls;
     this.keys = keys;
     this.metrics = metrics;
+    this.compress = compress;
   }
 
   Job one(Caller caller, String jobId, CompleteJobRequest request) {
@@ -117,7 +119,7 @@ public final class CompleteJob {
 
   private Completion completion(Caller caller, String jobId, CompleteJobRequest request) {
     HolderCall call = calls.of(caller, request.getWorker(), jobId, request.getFencingToken());
-    StoredAttestation attestation = StoredAttestation.of(request.getAttestation());
+    StoredAttestation attestation = StoredAttestation.of(request.getAttestation(), compress);
     return new Completion(
         call,
         request.getOutcome().toString(),

@@ -24,17 +24,20 @@ public record JobOperations(
     ReadJobs read,
     SearchJobs search) {
 
-  /** @param fencingRequired whether calls of holders must carry a fencing token, whatever their queue says */
+  /**
+   * @param fencingRequired whether calls of holders must carry a fencing token, whatever their queue says
+   * @param compress whether attestations are stored compressed
+   */
   public static JobOperations on(
       Database database, JobWrites writes, QueueSignals signals, DueJobs dueJobs, ClaimWaiters waiters, MeterRegistry metrics,
-      boolean fencingRequired) {
+      boolean fencingRequired, boolean compress) {
     CoalescedCalls coalesced = new CoalescedCalls(database, writes, dueJobs, metrics);
     HolderCalls calls = new HolderCalls(database, coalesced, writes, dueJobs, fencingRequired);
     return new JobOperations(
         new EnqueueJob(database, coalesced, writes, signals, dueJobs),
         new ClaimJob(database, coalesced, writes, dueJobs, waiters),
         new HeartbeatJob(calls),
-        new CompleteJob(database, calls, new SigningKeys(database), metrics),
+        new CompleteJob(database, calls, new SigningKeys(database), metrics, compress),
         new FailJob(calls, signals, dueJobs),
         new ReleaseJob(calls, signals),
         new CancelJob(database, writes),

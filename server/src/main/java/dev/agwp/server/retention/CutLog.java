@@ -113,7 +113,7 @@ public final class CutLog implements AutoCloseable {
   }
 
   private void remove(long upToSeq) {
-    while (database.inTransaction(tx -> AuditMapper.of(tx).removeCut(upToSeq, EVENTS_AT_ONCE)) == EVENTS_AT_ONCE) {
+    while (database.inTransaction(tx -> AuditMapper.of(tx).removeCut(upToSeq, EVENTS_AT_ONCE)) > 0) {
       turn.keep();
     }
   }

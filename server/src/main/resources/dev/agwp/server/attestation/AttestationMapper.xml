@@ -4,23 +4,24 @@
 
   <!-- Called in the transaction of the completions that won, after their UPDATE. -->
   <insert id="store" databaseId="postgresql">
-    insert into attestation (job_id, attempts, media_type, digest, body, stored_at)
-    select job_id, attempts, media_type, digest, body, (select <include refid="dialect.now_ms"/>)
+    insert into attestation (job_id, attempts, media_type, digest, body, encoding, stored_at)
+    select job_id, attempts, media_type, digest, body, encoding, (select <include refid="dialect.now_ms"/>)
       from unnest(#{jobIds,typeHandler=dev.agwp.server.storage.Arrays},
                   #{attempts,typeHandler=dev.agwp.server.storage.Arrays},
                   #{mediaTypes,typeHandler=dev.agwp.server.storage.Arrays},
                   #{digests,typeHandler=dev.agwp.server.storage.Arrays},
-                  #{bodies,typeHandler=dev.agwp.server.storage.Arrays})
-           as given (job_id, attempts, media_type, digest, body)
+                  #{bodies,typeHandler=dev.agwp.server.storage.Arrays},
+                  #{encodings,typeHandler=dev.agwp.server.storage.Arrays})
+           as given (job_id, attempts, media_type, digest, body, encoding)
   </insert>
 
   <!-- SQLite has no arrays, and nothing is sent anywhere. -->
   <insert id="store" databaseId="sqlite">
-    insert into attestation (job_id, attempts, media_type, digest, body, stored_at)
+    insert into attestation (job_id, attempts, media_type, digest, body, encoding, stored_at)
     values
     <foreach collection="rows" item="row" separator=", ">
-      (#{row.jobId}, #{row.attempts}, #{row.attestation.mediaType}, #{row.attestation.digest}, #{row.attestation.body},
-       <include refid="dialect.now_ms"/>)
+      (#{row.jobId}, #{row.attempts}, #{row.attestation.mediaType}, #{row.attestation.digest}, #{row.attestation.encoded.bytes},
+       #{row.attestation.encoded.encoding,jdbcType=VARCHAR}, <include refid="dialect.now_ms"/>)
     </foreach>
   </insert>
 
@@ -30,12 +31,13 @@
       <arg column="media_type" javaType="string"/>
       <arg column="digest" javaType="string"/>
       <arg column="body" javaType="[B" typeHandler="org.apache.ibatis.type.ByteArrayTypeHandler"/>
+      <arg column="encoding" javaType="string"/>
       <arg column="queue" javaType="string"/>
     </constructor>
   </resultMap>
 
   <select id="find" resultMap="stored">
-    select media_type, digest, body, queue
+    select media_type, digest, body, encoding, queue
       from attestation
      where job_id = #{jobId}
   </select>

@@ -73,7 +73,8 @@
   <!-- Gives events their place in the log, after the last one there. The unique seq refuses a second event for the same place. -->
   <insert id="seal">
     insert into audit_event (seq, preimage, chain_hash)
-    select #{seqBefore} + place, bytes, substr(#{chainHashes}, cast(32 * place - 31 as integer), 32)
+    select case when #{seqBefore} + place * #{step} &lt; #{seq} then #{seqBefore} + place * #{step} else #{seq} end,
+           bytes, substr(#{chainHashes}, cast(32 * place - 31 as integer), 32)
       from <include refid="dialect.list_as_rows"/>
   </insert>
 
@@ -141,12 +142,18 @@
        and seq &lt; (select min(seq) from audit_event) + #{eventsMax}
   </delete>
 
-  <select id="events" resultMap="event">
+  <!-- Whoever has tampered may have put a row at the greatest number there is. -->
+  <select id="rows" resultMap="event">
     select seq, preimage, chain_hash
       from audit_event
      where seq &gt; #{after}
+       and seq &lt;= (select case when seq &lt; 9223372036854775807 - #{places} then seq + #{places} else seq end
+                       from audit_event
+                      where seq &gt; #{after}
+                      order by seq
+                      limit 1)
      order by seq
-     limit #{eventsMax}
+     limit #{rowsMax}
   </select>
 
 </mapper>

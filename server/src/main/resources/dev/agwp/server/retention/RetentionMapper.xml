@@ -67,11 +67,12 @@
       <arg column="job_id" javaType="string"/>
       <arg column="media_type" javaType="string"/>
       <arg column="body" javaType="[B" typeHandler="org.apache.ibatis.type.ByteArrayTypeHandler"/>
+      <arg column="encoding" javaType="string"/>
     </constructor>
   </resultMap>
 
   <select id="attestations" resultMap="attestation">
-    select job_id, media_type, body
+    select job_id, media_type, body, encoding
       from attestation
      where job_id in <foreach collection="jobIds" item="jobId" open="(" separator=", " close=")">#{jobId}</foreach>
   </select>

@@ -21,7 +21,7 @@ final class ALog implements AutoCloseable {
 
   ALog(TestDatabase database) {
     this.database = AgwpDatabase.open(database.url());
-    sequencer = new Sequencer(this.database, sealed, () -> {});
+    sequencer = new Sequencer(this.database, sealed, () -> {}, false);
   }
 
   Database database() {
@@ -68,6 +68,11 @@ final class ALog implements AutoCloseable {
 
   ALog seal() {
     sequencer.sealAll();
+    return this;
+  }
+
+  ALog sealCompressed() {
+    new Sequencer(database, sealed, () -> {}, true).sealAll();
     return this;
   }
 

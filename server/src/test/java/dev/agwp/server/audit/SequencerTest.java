@@ -123,7 +123,7 @@ final class SequencerTest {
       log.seal().write(1);
       List<String> sealed = file.rows("select seq from audit_event");
 
-      assertThatThrownBy(() -> log.database().inTransaction(tx -> Sequencer.Seals.of(before, AuditMapper.of(tx).pending(1)).write(tx)))
+      assertThatThrownBy(() -> log.database().inTransaction(tx -> Sequencer.Seals.of(before, AuditMapper.of(tx).pending(1), 1).write(tx)))
           .isInstanceOf(Sequencer.Overtaken.class);
 
       assertThat(file.rows("select seq from audit_event")).isEqualTo(sealed);
@@ -149,7 +149,7 @@ final class SequencerTest {
   @EveryDatabase
   void events_that_an_older_server_has_taken_over_are_not_sealed_twice(TestDatabase file) {
     try (ALog log = new ALog(file).writeTogether(2)) {
-      Sequencer.Seals read = log.database().read(tx -> Sequencer.Seals.of(AuditMapper.of(tx).head(), AuditMapper.of(tx).pending(10)));
+      Sequencer.Seals read = log.database().read(tx -> Sequencer.Seals.of(AuditMapper.of(tx).head(), AuditMapper.of(tx).pending(10), 1));
       log.writeAsOlder(file);
 
       assertThatThrownBy(() -> log.database().inTransaction(read::write)).isInstanceOf(Sequencer.Overtaken.class);

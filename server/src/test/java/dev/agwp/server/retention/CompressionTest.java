@@ -1,0 +1,53 @@
+package dev.agwp.server.retention;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.server.archive.Archive;
+import dev.agwp.server.archive.ArchiveLines;
+import dev.agwp.server.testing.AgwpCommand;
+import dev.agwp.server.testing.Api;
+import dev.agwp.server.testing.AuditRows;
+import dev.agwp.server.testing.EveryDatabase;
+import dev.agwp.server.testing.TestDatabase;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a server with {@code --compress} has stored. */
+final class CompressionTest {
+  @EveryDatabase
+  void a_server_without_the_option_answers_and_archives_the_bytes_that_came(TestDatabase database, @TempDir Path archive) throws IOException {
+    Api compressing = database.serveCompressing();
+    Map<String, String> bodies = new HashMap<>();
+    for (String body : List.of("x", "all checks passed\n".repeat(100))) {
+      String jobId = compressing.aClaimedJob("w");
+      compressing.call("complete", jobId, "w", "\"attestation\": {\"media_type\": \"text/plain\", \"body\": \"" + base64(body) + "\"}").ok();
+      bodies.put(jobId, body);
+    }
+    compressing.post("/v1/jobs/batch", "{\"jobs\": " + Collections.nCopies(50, "{\"queue\": \"q\"}") + "}").ok();
+    AuditRows.awaitSealed(database);
+
+    assertThat(database.number("select min(length(body)) from attestation")).isOne();
+    assertThat(database.number("select max(length(body)) from attestation")).isLessThan(100);
+    assertThat(database.number("select count(*) from audit_event")).isLessThanOrEqualTo(7);
+    Api plain = database.serve();
+    bodies.forEach((jobId, body) -> assertThat(plain.get("/v1/jobs/" + jobId + "/attestation").text()).isEqualTo(body));
+    assertThat(AgwpCommand.here("archive", "--db", database.url(), archive.toString()).output()).contains("2 jobs and 56 events");
+    try (ArchiveLines lines = new ArchiveLines(Archive.in(archive).files("jobs-").get(0))) {
+      for (JsonNode job : List.of(lines.next(), lines.next())) {
+        assertThat(job.at("/attestation/body").asText()).isEqualTo(base64(bodies.get(job.get("job_id").asText())));
+      }
+    }
+  }
+
+  private static String base64(String text) {
+    return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+  }
+}
