@@ -2235,6 +2235,13 @@ components:
           description: What becomes of the job when one of `after` does not pass, as EnqueueJobRequest has it. Later releases may add values.
           x-protobuf-index: 37
           x-since: 1.7.0
+        retry_jitter_percent:
+          type: integer
+          format: int32
+          x-protobuf-data-type: uint32
+          description: By up to how many percent, at random, the delay after a failure is shorter. Absent where its queue decides.
+          x-protobuf-index: 38
+          x-since: 1.7.0
       example:
         job_id: 019aeb3c-5a40-7c3e-9f0b-2f6b8f1d3c55
         queue: validate
@@ -2435,6 +2442,17 @@ components:
             `last_error`; `keep` lets it wait, as for a retry of that one; `run` lets it be claimed all the same once all have ended. Defaults to
             cancel.
           x-protobuf-index: 16
+          x-since: 1.7.0
+        retry_jitter_percent:
+          type: integer
+          format: int32
+          x-protobuf-data-type: uint32
+          minimum: 0
+          maximum: 100
+          description: |
+            By up to how many percent, at random, the delay after a failure is shorter, so that jobs which failed together do not come back together:
+            0 to 100; 0 is the exact delay. Left out, it is as its queue says.
+          x-protobuf-index: 17
           x-since: 1.7.0
       example:
         queue: validate
@@ -3242,6 +3260,13 @@ components:
           description: Where a job is enqueued for each one that ends as `dead`. Absent for nowhere.
           x-protobuf-index: 21
           x-since: 1.7.0
+        retry_jitter_percent:
+          type: integer
+          format: int32
+          x-protobuf-data-type: uint32
+          description: By up to how many percent, at random, the delay after a failure is shorter. Absent for 50.
+          x-protobuf-index: 22
+          x-since: 1.7.0
       example:
         queue: validate
         paused: false
@@ -3540,7 +3565,7 @@ components:
           maximum: 86400
           description: |
             How many seconds a job of this queue waits for its second attempt when a worker gave the first up without a `retry_delay_seconds`, or let its
-            lease run out: 1 to 86400, doubled with each further attempt; after a failure a random 50 to 100 percent of that (jitter).
+            lease run out: 1 to 86400, doubled with each further attempt; after a failure less by `retry_jitter_percent`.
             With it a claim ends when its lease runs out, and not only when another takes the job.
             0 goes back to about a second after a failure, and none after a lease.
             Left as it was when not given.
@@ -3587,6 +3612,17 @@ components:
             queue, and names it as `dead_letter_of`. The dead job stays and can be retried; a dead letter that dies makes no other. At most 128
             characters of `A-Z a-z 0-9 . _ : -`; empty for none. Needs the scope `enqueue` too. Left as it was when not given.
           x-protobuf-index: 16
+          x-since: 1.7.0
+        retry_jitter_percent:
+          type: integer
+          format: int32
+          x-protobuf-data-type: uint32
+          minimum: 0
+          maximum: 100
+          description: |
+            By up to how many percent, at random, the delay after a failure is shorter, so that jobs which failed together do not come back together:
+            0 to 100; 0 is the exact delay. It is 50 at first, and left as it was when not given.
+          x-protobuf-index: 17
           x-since: 1.7.0
       example:
         paused: true
@@ -4146,6 +4182,13 @@ components:
           type: string
           description: For which reasons of a failure the job ends as `dead` at once, separated by commas. Absent where its queue decides.
           x-protobuf-index: 11
+          x-since: 1.7.0
+        retry_jitter_percent:
+          type: integer
+          format: int32
+          x-protobuf-data-type: uint32
+          description: By up to how many percent, at random, the delay after a failure is shorter. Absent where its queue decides.
+          x-protobuf-index: 12
           x-since: 1.7.0
       example:
         queue: validate

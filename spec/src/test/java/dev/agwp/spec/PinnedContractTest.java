@@ -22,11 +22,12 @@ final class PinnedContractTest {
         "claimed_by", "lease_expires_at", "run_at", "created_at", "updated_at", "finished_at", "outcome", "summary", "result",
         "last_error", "progress", "status_message", "unique_key", "subject_digest", "attestation_digest", "log_url", "next_job",
         "attestation_key_id", "concurrency_key", "waiting_for", "traceparent", "claimed_at", "labels",
-        "retry_delay_seconds", "retry_delay_max_seconds", "non_retryable_reasons", "dead_letter_of", "name", "after", "on_dependency_failure");
+        "retry_delay_seconds", "retry_delay_max_seconds", "non_retryable_reasons", "dead_letter_of", "name", "after", "on_dependency_failure",
+        "retry_jitter_percent");
     assertThat(numbers("EnqueueJobRequest"))
         .containsExactly("queue", "payload", "priority", "run_at", "max_attempts", "unique_key", "subject_digest", "concurrency_key",
             "traceparent", "labels", "retry_delay_seconds", "retry_delay_max_seconds", "non_retryable_reasons", "name", "after",
-            "on_dependency_failure");
+            "on_dependency_failure", "retry_jitter_percent");
     assertThat(numbers("ClaimJobRequest"))
         .containsExactly("queues", "worker", "lease_seconds", "wait_seconds", "max_jobs", "request_id");
     assertThat(numbers("ClaimJobResponse")).containsExactly("jobs", "fencing_enforced");
@@ -41,7 +42,7 @@ final class PinnedContractTest {
         "unfenced_calls", "attestation", "attestation_faults", "retain_succeeded_seconds", "retain_dead_seconds", "retain_cancelled_seconds",
         "retain_attestations_seconds", "concurrency_limit", "concurrency_limit_per_key", "rate_limit", "rate_limit_period_seconds",
         "retry_delay_seconds", "retry_delay_max_seconds", "non_retryable_reasons",
-        "max_attempts", "dead_letter_queue");
+        "max_attempts", "dead_letter_queue", "retry_jitter_percent");
     assertThat(numbers("AttestationFaults")).containsExactly("principal", "worker", "kind", "completions", "last_at");
     assertThat(contract.schema("AttestationFaults").at("/properties/kind/x-protobuf-enum").toString())
         .isEqualTo("{\"malformed\":1,\"over_limit\":2,\"not_a_statement\":3,\"old_statement\":4,\"other_job\":5,\"other_principal\":6,"
@@ -49,7 +50,7 @@ final class PinnedContractTest {
     assertThat(numbers("UpdateQueueRequest")).containsExactly("paused", "require_fencing", "attestation", "retain_succeeded_seconds",
         "retain_dead_seconds", "retain_cancelled_seconds", "retain_attestations_seconds", "concurrency_limit", "concurrency_limit_per_key",
         "rate_limit", "rate_limit_period_seconds", "retry_delay_seconds", "retry_delay_max_seconds", "non_retryable_reasons",
-        "max_attempts", "dead_letter_queue");
+        "max_attempts", "dead_letter_queue", "retry_jitter_percent");
     assertThat(numbers("ReleaseJobRequest")).containsExactly("worker", "fencing_token");
     assertThat(numbers("JobError")).containsExactly("reason", "message", "at");
     assertThat(numbers("Error")).containsExactly("code", "detail", "errors", "reason");
@@ -114,7 +115,7 @@ final class PinnedContractTest {
     assertThat(numbers("Schedule")).containsExactly("schedule", "cron", "time_zone", "job", "missed_runs", "paused", "next_runs", "last_run_at",
         "last_job_id");
     assertThat(numbers("ScheduledJob")).containsExactly("queue", "payload", "priority", "max_attempts", "unique_key", "subject_digest",
-        "concurrency_key", "labels", "retry_delay_seconds", "retry_delay_max_seconds", "non_retryable_reasons");
+        "concurrency_key", "labels", "retry_delay_seconds", "retry_delay_max_seconds", "non_retryable_reasons", "retry_jitter_percent");
     assertThat(numbers("UpdateScheduleRequest")).containsExactly("cron", "time_zone", "job", "missed_runs", "paused");
     assertThat(numbers("ListSchedulesResponse")).containsExactly("schedules", "next_page_token");
     assertThat(contract.schema("MissedRuns").get("x-protobuf-enum").toString()).isEqualTo("{\"skip\":1,\"one\":2,\"all\":3}");

@@ -24,9 +24,7 @@ import java.util.concurrent.ThreadLocalRandom;
 public final class FailJob {
   private static final String REASON_DEFAULT = "failed";
   private static final long MS_PER_SECOND = 1_000;
-  // The backoff is taken between half of itself and all of it, so that jobs that failed together do not come back together.
-  private static final int JITTER_PERMILLE_MIN = 500;
-  private static final int JITTER_PERMILLE_MAX = 1_000;
+  private static final int PERMILLE_MAX = 1_000;
 
   private static final Change<Failure> CHANGE = (tx, failures) -> JobMapper.of(tx).fail(failures);
 
@@ -61,7 +59,7 @@ public final class FailJob {
         request.getReason() == null ? REASON_DEFAULT : request.getReason(),
         request.getMessage(),
         request.getRetryDelaySeconds() == null ? null : request.getRetryDelaySeconds() * MS_PER_SECOND,
-        ThreadLocalRandom.current().nextInt(JITTER_PERMILLE_MIN, JITTER_PERMILLE_MAX + 1),
+        ThreadLocalRandom.current().nextInt(PERMILLE_MAX + 1),
         Boolean.TRUE.equals(request.getTerminal()),
         Claiming.next(caller, call, request.getClaimNext()));
   }

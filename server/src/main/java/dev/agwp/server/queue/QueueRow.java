@@ -12,9 +12,10 @@ package dev.agwp.server.queue;
  * @param nonRetryableReasons separated by commas, null for none
  * @param maxAttempts of jobs that do not say it; null for the default of the contract
  * @param deadLetterQueue null for none
+ * @param retryJitterPercent null for 50
  */
 public record QueueRow(
     String name, boolean paused, boolean requireFencing, String attestation, Integer retainSucceeded, Integer retainDead,
     Integer retainCancelled, Integer retainAttestations, Integer concurrencyLimit, Integer concurrencyLimitPerKey, Integer rateLimit,
     Integer rateLimitPeriodSeconds, Integer retryDelay, Integer retryDelayMax, String nonRetryableReasons, Long maxAttempts,
-    String deadLetterQueue) {}
+    String deadLetterQueue, Integer retryJitterPercent) {}

@@ -112,6 +112,7 @@ public final class ReadQueues {
           .rateLimitPeriodSeconds(row.rateLimit() == null ? null : row.rateLimitPeriodSeconds())
           .retryDelaySeconds(row.retryDelay())
           .retryDelayMaxSeconds(row.retryDelayMax())
+          .retryJitterPercent(row.retryJitterPercent())
           .nonRetryableReasons(row.nonRetryableReasons())
           .maxAttempts(row.maxAttempts())
           .deadLetterQueue(row.deadLetterQueue())

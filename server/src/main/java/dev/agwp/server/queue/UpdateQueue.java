@@ -38,7 +38,7 @@ public final class UpdateQueue {
     boolean ofLater = limits || isAnySaid(request.getRequireFencing(), attestation, request.getRetainSucceededSeconds(),
         request.getRetainDeadSeconds(), request.getRetainCancelledSeconds(), request.getRetainAttestationsSeconds(),
         request.getRetryDelaySeconds(), request.getRetryDelayMaxSeconds(), request.getNonRetryableReasons(), request.getMaxAttempts(),
-        request.getDeadLetterQueue());
+        request.getDeadLetterQueue(), request.getRetryJitterPercent());
     Queue queue = database.inTransaction(tx -> {
       if (ofLater) {
         // What holds from the first job on can be said before that.
@@ -92,6 +92,7 @@ public final class UpdateQueue {
         + said("rate_limit_period_seconds", queue.getRateLimitPeriodSeconds())
         + said("retry_delay_seconds", queue.getRetryDelaySeconds())
         + said("retry_delay_max_seconds", queue.getRetryDelayMaxSeconds())
+        + said("retry_jitter_percent", queue.getRetryJitterPercent())
         + said("non_retryable_reasons", queue.getNonRetryableReasons())
         + said("max_attempts", queue.getMaxAttempts())
         + said("dead_letter_queue", queue.getDeadLetterQueue());

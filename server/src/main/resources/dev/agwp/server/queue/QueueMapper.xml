@@ -22,13 +22,14 @@
       <arg column="non_retryable_reasons" javaType="string"/>
       <arg column="max_attempts" javaType="long"/>
       <arg column="dead_letter_queue" javaType="string"/>
+      <arg column="retry_jitter_percent" javaType="int"/>
     </constructor>
   </resultMap>
 
   <sql id="columns">
     name, paused, require_fencing, attestation, retain_succeeded, retain_dead, retain_cancelled, retain_attestations,
     concurrency_limit, concurrency_limit_per_key, rate_limit, rate_limit_period_seconds,
-    retry_delay, retry_delay_max, non_retryable_reasons, max_attempts, dead_letter_queue
+    retry_delay, retry_delay_max, non_retryable_reasons, max_attempts, dead_letter_queue, retry_jitter_percent
   </sql>
 
   <resultMap id="depthRow" type="dev.agwp.server.queue.DepthRow">
@@ -64,7 +65,8 @@
            retry_delay_max = nullif(coalesce(#{to.retryDelayMaxSeconds,jdbcType=INTEGER}, retry_delay_max), 0),
            non_retryable_reasons = nullif(coalesce(#{to.nonRetryableReasons,jdbcType=VARCHAR}, non_retryable_reasons), ''),
            max_attempts = nullif(coalesce(#{to.maxAttempts,jdbcType=BIGINT}, max_attempts), 0),
-           dead_letter_queue = nullif(coalesce(#{to.deadLetterQueue,jdbcType=VARCHAR}, dead_letter_queue), '')
+           dead_letter_queue = nullif(coalesce(#{to.deadLetterQueue,jdbcType=VARCHAR}, dead_letter_queue), ''),
+           retry_jitter_percent = nullif(coalesce(#{to.retryJitterPercent,jdbcType=INTEGER}, retry_jitter_percent), 50)
      where name = #{name}
   </update>
 

@@ -12,6 +12,7 @@ import dev.agwp.server.testing.TestDatabase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -55,6 +56,17 @@ final class QueueRetriesTest {
     assertThat(api.job(jobId).toString()).contains("\"max_attempts\":7", "\"retry_delay_seconds\":1000", "\"non_retryable_reasons\":\"b\"");
     assertThat(api.job(api.aQueuedJob("\"max_attempts\": 2")).get("max_attempts").asInt()).isEqualTo(2);
     api.post("/v1/jobs", "{\"queue\": \"q\", \"retry_delay_max_seconds\": 5}").refused(400, "invalid_argument");
+  }
+
+  @EveryDatabase
+  void jitter_is_as_the_job_or_else_its_queue_says(TestDatabase database) {
+    Api api = database.serve();
+    api.patch("/v1/queues/q", "{\"retry_delay_seconds\": 1000, \"retry_delay_max_seconds\": 1000, \"retry_jitter_percent\": 0}").ok();
+    assertThat(delayOfAFailure(database, api, api.aQueuedJob())).hasSeconds(1000);
+
+    String jobId = api.aQueuedJob("\"retry_jitter_percent\": 10", "\"max_attempts\": 9");
+    assertThat(Stream.generate(() -> delayOfAFailure(database, api, jobId)).limit(6).distinct()).hasSizeGreaterThan(1)
+        .allSatisfy(delay -> assertThat(delay).isBetween(Duration.ofSeconds(900), Duration.ofSeconds(1000)));
   }
 
   @EveryDatabase

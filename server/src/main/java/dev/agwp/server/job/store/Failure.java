@@ -6,7 +6,8 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 /**
  * What {@link JobMapper#fail} writes.
  *
- * @param retryDelayMs null for the backoff of the job's attempts, times {@code jitterPermille} / 1000
+ * @param retryDelayMs null for the backoff of the job's attempts
+ * @param jitterPermille 0..1000: how much of what jitter may take off that backoff it does
  * @param next null for nothing
  */
 public record Failure(

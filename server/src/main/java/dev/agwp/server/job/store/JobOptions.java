@@ -13,23 +13,25 @@ import java.util.Objects;
 /** What few jobs say of themselves, as the contract has it; null says nothing. One column, since each costs every claim and completion something. */
 @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 public record JobOptions(Integer retryDelaySeconds, Integer retryDelayMaxSeconds, String nonRetryableReasons, String deadLetterOf, String name,
-    List<String> after, String onDependencyFailure) {
+    List<String> after, String onDependencyFailure, Integer retryJitterPercent) {
   private static final JobOptions NONE = ofDeadLetter(null);
 
   /** Null where it says none of this. */
   public static JobOptions of(EnqueueJobRequest request) {
     boolean waits = request.getAfter() != null && !request.getAfter().isEmpty();
     JobOptions options = new JobOptions(request.getRetryDelaySeconds(), request.getRetryDelayMaxSeconds(), request.getNonRetryableReasons(), null,
-        request.getName(), waits ? request.getAfter() : null, waits ? Objects.toString(request.getOnDependencyFailure(), "cancel") : null);
+        request.getName(), waits ? request.getAfter() : null, waits ? Objects.toString(request.getOnDependencyFailure(), "cancel") : null,
+        request.getRetryJitterPercent());
     return options.equals(NONE) ? null : options;
   }
 
   public static JobOptions ofDeadLetter(String deadJobId) {
-    return new JobOptions(null, null, null, deadJobId, null, null, null);
+    return new JobOptions(null, null, null, deadJobId, null, null, null, null);
   }
 
   JobOptions comingAfter(List<String> jobIds) {
-    return new JobOptions(retryDelaySeconds, retryDelayMaxSeconds, nonRetryableReasons, deadLetterOf, name, jobIds, onDependencyFailure);
+    return new JobOptions(retryDelaySeconds, retryDelayMaxSeconds, nonRetryableReasons, deadLetterOf, name, jobIds, onDependencyFailure,
+        retryJitterPercent);
   }
 
   static JobOptions read(String column) {
@@ -44,6 +46,7 @@ public record JobOptions(Integer retryDelaySeconds, Integer retryDelayMaxSeconds
     return new Job()
         .retryDelaySeconds(retryDelaySeconds)
         .retryDelayMaxSeconds(retryDelayMaxSeconds)
+        .retryJitterPercent(retryJitterPercent)
         .nonRetryableReasons(nonRetryableReasons)
         .deadLetterOf(deadLetterOf)
         .name(name)

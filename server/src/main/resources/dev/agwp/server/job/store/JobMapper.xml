@@ -438,7 +438,7 @@
 
   <!--
     Ends attempts without a verdict: dead when terminal or when no attempt is left, else queued again after the delay. Without
-    a delay it is half a second doubled with each used attempt up to an hour, times jitter_permille / 1000. No row: not the holder.
+    a delay it is half a second doubled with each used attempt up to an hour, less its jitter. No row: not the holder.
     The limit has each job judged once, and not for each column.
   -->
   <sql id="never_retried">
@@ -453,7 +453,9 @@
     coalesce(retry_delay_ms,
              coalesce(<include refid="queue_delay_ms"/>,
                       case when attempts_used &gt;= 13 then cast(3600000 as bigint)
-                           else 500 * (1 &lt;&lt; cast(attempts_used as integer)) end) * jitter_permille / 1000)
+                           else 500 * (1 &lt;&lt; cast(attempts_used as integer)) end)
+               * (100000 - jitter_permille * coalesce(cast(options->>'retry_jitter_percent' as integer),
+                                                      (select retry_jitter_percent from queue where name = job.queue), 50)) / 100000)
   </sql>
 
   <select id="fail" resultMap="job" affectData="true" flushCache="true">

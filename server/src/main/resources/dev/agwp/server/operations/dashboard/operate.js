@@ -24,8 +24,10 @@ export const LIMITS = {
 };
 export const RETRIES = {
   max_attempts: "Tries", retry_delay_seconds: "First delay, seconds", retry_delay_max_seconds: "Longest delay, seconds",
-  non_retryable_reasons: "Reasons not retried", dead_letter_queue: "Dead-letter queue",
+  retry_jitter_percent: "Jitter, percent", non_retryable_reasons: "Reasons not retried", dead_letter_queue: "Dead-letter queue",
 };
+// What a number is that is left empty, where that is not 0.
+const EMPTY = { rate_limit_period_seconds: 1, retry_jitter_percent: 50 };
 const TEXTS = ["non_retryable_reasons", "dead_letter_queue"];
 
 const p = (...words) => h("p", {}, words);
@@ -44,8 +46,8 @@ async function set(queue, settings, done) {
 
 function setting(queue, label, settings, words) {
   const fields = () => Object.entries(settings)
-    .map(([name, text]) => field(text, name, queue[name], TEXTS.includes(name) ? {} : { type: "number", min: 1 }));
-  const typed = ([name, value]) => [name, TEXTS.includes(name) ? value : Number(value || (name === "rate_limit_period_seconds" ? 1 : 0))];
+    .map(([name, text]) => field(text, name, queue[name], TEXTS.includes(name) ? {} : { type: "number", min: name.endsWith("_percent") ? 0 : 1 }));
+  const typed = ([name, value]) => [name, TEXTS.includes(name) ? value : Number(value || EMPTY[name] || 0)];
   const changed = (chosen) => Object.entries(chosen).filter(([name, value]) => value !== `${queue[name] ?? ""}`);
   return action(label, () => [p(words), fields()],
     (chosen) => set(queue, Object.fromEntries(changed(chosen).map(typed)), `${queue.queue} is changed.`));

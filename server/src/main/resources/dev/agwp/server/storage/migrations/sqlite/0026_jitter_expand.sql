@@ -1,0 +1,2 @@
+-- Null: 50.
+alter table queue add column retry_jitter_percent integer;
