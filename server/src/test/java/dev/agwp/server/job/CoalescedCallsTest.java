@@ -251,7 +251,7 @@ final class CoalescedCallsTest {
       }
 
       assertThat(calls.stream().flatMap(call -> call.join().ok().findValues("job").stream())
-          .map(job -> job.get("job_id").asText() + "|" + job.get("outcome").asText()))
+          .map(job -> job.get("job_id").asText() + "|" + job.get("outcome").asText()).toList())
           .containsExactlyInAnyOrderElementsOf(database.rows("select job_id, outcome from job"));
       assertThat(AuditRows.kinds(database)).filteredOn("job_completed"::equals).hasSize(64);
     }
