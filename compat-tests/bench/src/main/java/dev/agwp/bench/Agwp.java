@@ -19,7 +19,7 @@ final class Agwp implements JobServer {
   private static final int ATTESTATION_BYTES = 1_024;
   /** An attestation, a real one: what says that it is an in-toto Statement is read. */
   static final String STATEMENT = statement();
-  private static final String ATTESTATION = Base64.getEncoder().encodeToString(STATEMENT.getBytes(StandardCharsets.US_ASCII));
+  static final String ATTESTATION = Base64.getEncoder().encodeToString(STATEMENT.getBytes(StandardCharsets.US_ASCII));
   static final String PAYLOAD = "{\"path\":\"" + "p".repeat(88) + "\"}";
 
   private final String name;
@@ -58,8 +58,13 @@ final class Agwp implements JobServer {
 
   /** What completes a claimed job, with the token of its claim and an attestation. */
   static String completion(String worker, Claimed job) {
+    return completion(worker, job, ATTESTATION);
+  }
+
+  /** @param attestation in base64 */
+  static String completion(String worker, Claimed job, String attestation) {
     return "{\"worker\":\"" + worker + "\",\"outcome\":\"passed\",\"fencing_token\":" + job.token() + ",\"attestation\":"
-        + "{\"media_type\":\"application/vnd.in-toto+json\",\"body\":\"" + ATTESTATION + "\"}}";
+        + "{\"media_type\":\"application/vnd.in-toto+json\",\"body\":\"" + attestation + "\"}}";
   }
 
   static String enqueueing(String queue) {

@@ -37,6 +37,8 @@ record Goal(String says, Bound bound, double wanted, Function<Results, Optional<
       atLeast("beside 1,000,000 of 10 priorities, to beside 1,000", List.of("flat-priorities"), List.of("flat-1k"), 0.83),
       atLeast("beside 1,000,000 scheduled jobs, to beside 1,000", List.of("flat-scheduled"), List.of("flat-1k"), 0.83),
       atLeast("beside 1,000,000 ended jobs, to beside 1,000", List.of("flat-ended"), List.of("flat-1k"), 0.83),
+      atLeast("beside a queue with limits, to beside 1,000", List.of("flat-limited"), List.of("flat-1k"), 0.9),
+      atMost("bytes a job on PostgreSQL with --compress", "bytes a job, PostgreSQL, --compress", "all", 1_500),
       atLeast("while 1,000,000 ended jobs are removed, to beside 1,000", List.of("flat-removing"), List.of("flat-1k"), 0.9),
       atLeast("where jobs went through at full speed before, to beside 1,000", List.of("flat-bloated"), List.of("flat-1k"), 0.83));
 

@@ -62,6 +62,7 @@ final class Roster implements AutoCloseable {
     }
     probes.add(new Probes.LiveHeap("memory, PostgreSQL", agwp));
     probes.add(new Probes.LiveHeap("memory, SQLite", agwpSqlite));
+    addSizes(postgres, serverJar);
   }
 
   List<Row> rows() {
@@ -70,6 +71,16 @@ final class Roster implements AutoCloseable {
 
   List<Probe> probes() {
     return probes;
+  }
+
+  private void addSizes(Postgres postgres, Path jar) {
+    probes.add(new BytesOfAJob("PostgreSQL", () -> new Agwp("agwp-weighed", jar, new OnPostgres(postgres))));
+    probes.add(new BytesOfAJob("PostgreSQL, --compress", () -> new Agwp("agwp-weighed", jar, new OnPostgres(postgres), "--compress")));
+    probes.add(new BytesOfAJob("SQLite", () -> new Agwp("agwp-weighed", jar, new OnSqlite())));
+    probes.add(new BytesOfAJob("SQLite, --compress", () -> new Agwp("agwp-weighed", jar, new OnSqlite(), "--compress")));
+    for (int jobs : new int[] {20_000, 1_000_000}) {
+      probes.add(new Search(jobs, () -> new Agwp("agwp-searched", jar, new OnPostgres(postgres))));
+    }
   }
 
   private void addOurs(JobServer agwp, JobServer agwpSqlite) {
@@ -116,6 +127,7 @@ final class Roster implements AutoCloseable {
     backlog("1m", new Backlog("beside 1,000,000 that are claimable", agwp, "backlog-claimable.sql", 1_000_000));
     backlog("priorities", new Backlog("beside 1,000,000 of 10 priorities", agwp, "backlog-priorities.sql", 1_000_000));
     backlog("scheduled", new Backlog("beside 1,000,000 scheduled for later", agwp, "backlog-scheduled.sql", 1_000_000));
+    backlog("limited", new Backlog("beside 100,000 in a queue with limits", agwp, "backlog-limited.sql", 100_000));
     backlog("ended", new Backlog("beside 1,000,000 that have ended", agwp, "backlog-ended.sql", 1_000_000));
   }
 

@@ -2,6 +2,7 @@ package dev.agwp.bench;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** How a caller claims and completes over HTTP. */
@@ -23,9 +24,7 @@ enum Way {
     int claimAndComplete(Connection to) throws IOException {
       List<Claimed> jobs = to.claim(JOBS_PER_CLAIM);
       if (!jobs.isEmpty()) {
-        to.http.post("/v1/jobs/complete", jobs.stream()
-            .map(job -> "{\"job_id\":\"" + job.id() + "\",\"completion\":" + Agwp.completion(to.worker, job) + "}")
-            .collect(Collectors.joining(",", "{\"completions\":[", "]}")));
+        to.completeAll(jobs, job -> Agwp.ATTESTATION);
       }
       return jobs.size();
     }
@@ -94,6 +93,13 @@ enum Way {
 
     void complete(Claimed job) throws IOException {
       http.post(completePath(job), Agwp.completion(worker, job));
+    }
+
+    /** @param attestation of each, in base64 */
+    void completeAll(List<Claimed> jobs, Function<Claimed, String> attestation) throws IOException {
+      http.post("/v1/jobs/complete", jobs.stream()
+          .map(job -> "{\"job_id\":\"" + job.id() + "\",\"completion\":" + Agwp.completion(worker, job, attestation.apply(job)) + "}")
+          .collect(Collectors.joining(",", "{\"completions\":[", "]}")));
     }
 
     String completePath(Claimed job) {
