@@ -23,6 +23,7 @@ final class Segment {
   private static final int HEAD_BYTES = 2 + Chain.HASH_BYTES;
   /** Texts of an event are cut, so that it is smaller than this. */
   private static final int EVENT_BYTES_MAX = 128 * 1024;
+  private static final Zlib ZLIB = new Zlib("");
 
   private Segment() {}
 
@@ -33,7 +34,7 @@ final class Segment {
     }
     ByteBuffer events = ByteBuffer.allocate(preimages.stream().mapToInt(preimage -> Integer.BYTES + preimage.length).sum());
     preimages.forEach(preimage -> events.putInt(preimage.length).put(preimage));
-    byte[] compressed = Zlib.compress(events.array());
+    byte[] compressed = ZLIB.compress(events.array());
     return ByteBuffer.allocate(HEAD_BYTES + compressed.length).put(MARK).put((byte) preimages.size()).put(hashBefore).put(compressed).array();
   }
 
@@ -52,7 +53,7 @@ final class Segment {
 
   private static Optional<List<EventRow>> chained(byte[] packed, long first, int count) {
     try {
-      ByteBuffer bytes = ByteBuffer.wrap(Zlib.expand(Arrays.copyOfRange(packed, HEAD_BYTES, packed.length), count * EVENT_BYTES_MAX));
+      ByteBuffer bytes = ByteBuffer.wrap(ZLIB.expand(Arrays.copyOfRange(packed, HEAD_BYTES, packed.length), count * EVENT_BYTES_MAX));
       byte[] chain = Arrays.copyOfRange(packed, HEAD_BYTES - Chain.HASH_BYTES, HEAD_BYTES);
       List<EventRow> events = new ArrayList<>();
       for (int i = 0; i < count; i++) {

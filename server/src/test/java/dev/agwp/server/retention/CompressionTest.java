@@ -1,10 +1,12 @@
 package dev.agwp.server.retention;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.archive.Archive;
 import dev.agwp.server.archive.ArchiveLines;
+import dev.agwp.server.attestation.EncodedBody;
 import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;
@@ -13,11 +15,13 @@ import dev.agwp.server.testing.TestDatabase;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a server with {@code --compress} has stored. */
@@ -44,6 +48,16 @@ final class CompressionTest {
       for (JsonNode job : List.of(lines.next(), lines.next())) {
         assertThat(job.at("/attestation/body").asText()).isEqualTo(base64(bodies.get(job.get("job_id").asText())));
       }
+    }
+  }
+
+  @Test
+  void what_1_7_0_has_stored_stays_readable_and_no_part_of_it_passes_for_the_whole() {
+    byte[] stored = Base64.getDecoder().decode("eLu35hMPIz74agFMdg8x");
+
+    assertThat(new EncodedBody(stored, "zlib").decoded()).asString().isEqualTo("{\"_type\":\"https://in-toto.io/Statement/v1\"}");
+    for (int length = 0; length < stored.length; length++) {
+      assertThatThrownBy(new EncodedBody(Arrays.copyOf(stored, length), "zlib")::decoded).hasMessageContaining("damaged");
     }
   }
 
