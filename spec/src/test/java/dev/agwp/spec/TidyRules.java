@@ -50,7 +50,8 @@ final class TidyRules {
         while (end < lines.size() - 1 && !lines.get(end).equals(closing)) {
           end++;
         }
-        if (end - i + 1 > METHOD_LINES_MAX) {
+        // What is never closed there is the head of a record, over several lines.
+        if (lines.get(end).equals(closing) && end - i + 1 > METHOD_LINES_MAX) {
           broken.add((i + 1) + ": method of " + (end - i + 1) + " lines");
         }
       }
