@@ -75,13 +75,16 @@ public interface AuditMapper {
     List<EventRow> events = new ArrayList<>();
     long read = after;
     while (events.size() < eventsMax) {
-      int wanted = eventsMax - events.size();
-      List<EventRow> rows = rows(read, wanted, wanted + Segment.EVENTS_MAX);
+      List<EventRow> rows = rows(read, eventsMax - events.size(), eventsMax + Segment.EVENTS_MAX);
       if (rows.isEmpty()) {
         break;
       }
-      rows.stream().flatMap(row -> Segment.unpack(row).stream()).filter(event -> event.seq() > after).limit(wanted).forEach(events::add);
-      read = rows.get(rows.size() - 1).seq();
+      for (int i = 0; i < rows.size() && events.size() < eventsMax; i++) {
+        // Not after alone: a segment that was tampered with may say that it reaches back over others.
+        long before = read;
+        Segment.unpack(rows.get(i)).stream().filter(event -> event.seq() > before).limit(eventsMax - events.size()).forEach(events::add);
+        read = rows.get(i).seq();
+      }
     }
     return events;
   }

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -36,7 +37,7 @@ import picocli.CommandLine.Spec;
         + "with what it has recorded. No database of yours is opened.",
     footer = {
         "",
-        "  java -XX:ArchiveClassesAtExit=agwp.jsa -jar agwp-server.jar train",
+        "  java -Xlog:disable -XX:ArchiveClassesAtExit=agwp.jsa -jar agwp-server.jar train",
         "  java -XX:SharedArchiveFile=agwp.jsa -jar agwp-server.jar serve",
         "",
         "From JDK 25 on, -XX:AOTCacheOutput=agwp.jsa records more.",
@@ -59,6 +60,8 @@ public final class TrainCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     ServeCommand.useOneLog();
+    // It warns of each stop.
+    ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger("org.glassfish.grizzly")).setLevel(ch.qos.logback.classic.Level.ERROR);
     try {
       Path folder = Files.createTempDirectory("agwp-train");
       try (Wiring.RunningServer server = wiring.start(options(folder))) {

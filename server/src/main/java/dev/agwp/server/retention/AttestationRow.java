@@ -1,11 +1,25 @@
 package dev.agwp.server.retention;
 
 import dev.agwp.server.attestation.EncodedBody;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** An attestation and whose it is. */
 public record AttestationRow(String jobId, String mediaType, byte[] body) {
-  /** Of a row: one that is damaged fails as its statement. */
+  private static final Logger LOG = LoggerFactory.getLogger(AttestationRow.class);
+
+  /** Of a row. */
   public AttestationRow(String jobId, String mediaType, byte[] bytes, String encoding) {
-    this(jobId, mediaType, new EncodedBody(bytes, encoding).decoded());
+    this(jobId, mediaType, whatIsLeft(jobId, new EncodedBody(bytes, encoding)));
+  }
+
+  /** A damaged one holds up no other: in the archive it fails to verify, as one does that was never compressed. */
+  private static byte[] whatIsLeft(String jobId, EncodedBody body) {
+    try {
+      return body.decoded();
+    } catch (IllegalStateException damaged) {
+      LOG.warn("the attestation of job {} is archived as it is stored: {}", jobId, damaged.getMessage());
+      return body.bytes();
+    }
   }
 }

@@ -40,9 +40,11 @@ final class SegmentTest {
       Collections.swap(preimages, 100, 101);
       byte[] swapped = Segment.pack(events.get(0).chainHash(), preimages);
       byte[] bomb = Segment.pack(events.get(0).chainHash(), Collections.nCopies(250, new byte[140_000]));
+      byte[] longer = swapped.clone();
+      longer[1]++;
       AuditRows.unlock(file);
 
-      for (byte[] forged : List.of(swapped, Arrays.copyOf(swapped, 100), bomb)) {
+      for (byte[] forged : List.of(swapped, Arrays.copyOf(swapped, 100), bomb, longer)) {
         file.change("update audit_event set preimage = " + AuditRows.sql(file, forged) + " where seq = 503");
         assertThat(log.verify().message()).startsWith("event 254 does not give its hash");
       }

@@ -11,6 +11,7 @@ import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
+import dev.agwp.server.testing.Signer;
 import dev.agwp.server.testing.TestDatabase;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -49,6 +50,15 @@ final class CompressionTest {
         assertThat(job.at("/attestation/body").asText()).isEqualTo(base64(bodies.get(job.get("job_id").asText())));
       }
     }
+  }
+
+  @EveryDatabase
+  void a_damaged_attestation_holds_up_no_archive(TestDatabase database, @TempDir Path archive) {
+    Api api = database.serveCompressing();
+    api.call("complete", api.aClaimedJob("w"), "w", Signer.bare("x".repeat(1_000))).ok();
+    database.change("update attestation set body = substr(body, 1, 9)");
+
+    assertThat(AgwpCommand.here("archive", "--db", database.url(), archive.toString()).output()).startsWith("Wrote 1 jobs");
   }
 
   @Test
