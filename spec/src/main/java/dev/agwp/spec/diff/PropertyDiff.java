@@ -36,7 +36,7 @@ final class PropertyDiff {
       boolean was = isSent(before, property.getValue(), request);
       boolean is = isSent(after, same, request);
       if (was && same.isMissingNode()) {
-        changes.removed(request ? Rule.REQUEST_PROPERTY_REMOVED : Rule.RESPONSE_PROPERTY_REMOVED, where, kind(property.getValue()));
+        changes.removed(request ? Rule.REQUEST_PROPERTY_REMOVED : Rule.RESPONSE_PROPERTY_REMOVED, where, kind(before, property.getValue()));
         if (request && now.path("additionalProperties").isObject()) {
           schemas.compare(where, property.getValue(), now.get("additionalProperties"), direction);
         }
@@ -71,7 +71,7 @@ final class PropertyDiff {
       boolean was = wasRequired.contains(property.getKey());
       boolean is = isRequired.contains(property.getKey());
       if (isSent(after, property.getValue(), request)) {
-        changes.added(addition(is && !was, request), where, kind(property.getValue()));
+        changes.added(addition(is && !was, request), where, kind(after, property.getValue()));
         // Callers could send it already, as an entry of the map.
         if (request && old.path("additionalProperties").isObject()) {
           schemas.compare(where, old.get("additionalProperties"), property.getValue(), Direction.REQUEST);
@@ -125,8 +125,9 @@ final class PropertyDiff {
     return required ? "required" : "optional";
   }
 
-  private static String kind(JsonNode property) {
-    return property.path("type").asText(property.has("$ref") || property.has("allOf") ? "object" : "")
+  private static String kind(Document document, JsonNode property) {
+    boolean refers = property.has("$ref") || property.has("allOf");
+    return document.schema(property).path("type").asText(refers ? "object" : "")
         + (property.has("format") ? " " + property.get("format").asText() : "");
   }
 }

@@ -48,12 +48,22 @@ final class ChangelogCommand implements Callable<Integer> {
     if (documents.size() == 1) {
       history(documents.get(0));
     } else if (tags == null) {
-      documents.stream().map(this::read).forEach(document -> release(document.contract().version(), document));
+      given();
     } else {
       throw new IllegalArgumentException("--tags takes one file, got " + documents.size());
     }
     command.commandLine().getOut().append("# Changelog\n\n").append(String.join("\n", sections)).flush();
     return 0;
+  }
+
+  private void given() {
+    documents.subList(0, documents.size() - 1).stream().map(this::read).forEach(document -> release(document.contract().version(), document));
+    Input last = read(documents.get(documents.size() - 1));
+    if (last.contract().version().equals(released.contract().version())) {
+      unreleased(last);
+    } else {
+      release(last.contract().version(), last);
+    }
   }
 
   private void history(String file) throws IOException {
@@ -76,6 +86,10 @@ final class ChangelogCommand implements Callable<Integer> {
     if (released == null) {
       throw new IllegalArgumentException("git has no release of " + file + ": commit it, check --tags, or give two or more documents");
     }
+    unreleased(working);
+  }
+
+  private void unreleased(Input working) {
     if (!released.changesTo(working, scope.policy()).isEmpty()) {
       release("Unreleased", working);
     }

@@ -2,13 +2,14 @@ package dev.agwp.spec.diff.report;
 
 import dev.agwp.spec.diff.Change;
 import dev.agwp.spec.diff.Rule;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** A comment for a pull request: what fails is seen, the rest is folded. */
 public final class MarkdownReport {
@@ -48,14 +49,31 @@ public final class MarkdownReport {
     StringBuilder changelog = new StringBuilder("## ").append(text(title)).append("\n");
     List<Finding> told = findings.stream().filter(finding -> !UNTOLD.contains(finding.change().rule())).toList();
     for (String heading : List.of("Breaking", "Added", "Changed", "Deprecated", "Removed")) {
-      Map<String, Set<String>> places = new LinkedHashMap<>();
-      told.stream().filter(finding -> heading(finding).equals(heading)).forEach(finding -> places.computeIfAbsent(
-          code(finding.whatChanged()) + (finding.isBreaking() ? ", breaks " + text(finding.whom()) : ""), each -> new LinkedHashSet<>())
-          .add(code(finding.change().place())));
-      changelog.append(places.isEmpty() ? "" : "\n### " + heading + "\n\n");
-      places.forEach((change, where) -> changelog.append("- ").append(String.join(", ", where)).append(": ").append(change).append("\n"));
+      Map<String, List<Change>> kinds = new LinkedHashMap<>();
+      told.stream().filter(finding -> heading(finding).equals(heading))
+          .forEach(finding -> kinds.computeIfAbsent(kind(finding), none -> new ArrayList<>()).add(finding.change()));
+      changelog.append(kinds.isEmpty() ? "" : "\n### " + heading + "\n\n");
+      kinds.forEach((kind, changes) -> changelog.append("- ").append(kind).append("\n").append(items(changes)));
     }
     return changelog.append(told.isEmpty() ? "\nNothing but words changed.\n" : "").toString();
+  }
+
+  private static String kind(Finding finding) {
+    String rule = finding.change().rule().id().replace('-', ' ');
+    return Character.toUpperCase(rule.charAt(0)) + rule.substring(1) + (finding.isBreaking() ? ", breaks " + text(finding.whom()) : "");
+  }
+
+  /** Places with the same changes share a line. Nothing is shortened: a changelog has no source line to look at. */
+  private static String items(List<Change> changes) {
+    Map<String, String> byPlace = new LinkedHashMap<>();
+    for (Change change : changes) {
+      String arrow = change.before().isEmpty() || change.after().isEmpty() ? "" : " → ";
+      String sign = change.before().isEmpty() ? "+ " : change.after().isEmpty() ? "- " : "";
+      byPlace.merge(code(change.place()), code(sign + change.before() + arrow + change.after()), (some, more) -> some + ", " + more);
+    }
+    Map<String, String> places = new LinkedHashMap<>();
+    byPlace.forEach((place, what) -> places.merge(what, place, (some, more) -> some + ", " + more));
+    return places.entrySet().stream().map(item -> "  - " + item.getValue() + ": " + item.getKey() + "\n").collect(Collectors.joining());
   }
 
   private static String heading(Finding finding) {

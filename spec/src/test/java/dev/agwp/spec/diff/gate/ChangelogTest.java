@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agwp.testing.Command;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,8 +46,9 @@ final class ChangelogTest {
     Run run = Run.in(folder, "changelog", "api.yaml");
 
     assertThat(run.output().lines().filter(line -> !line.isEmpty())).containsExactly("# Changelog",
-        "## Unreleased", "### Added", "- `c`: `+ get /c`",
-        "## 2.0.0 - 2026-03-01", "### Breaking", "- `a`: `- get /a`, breaks old clients, generated source", "### Added", "- `b`: `+ get /b`",
+        "## Unreleased", "### Added", "- Operation added", "  - `c`: `+ get /c`",
+        "## 2.0.0 - 2026-03-01", "### Breaking", "- Operation removed, breaks old clients, generated source", "  - `a`: `- get /a`",
+        "### Added", "- Operation added", "  - `b`: `+ get /b`",
         "## 1.0.0 - 2026-03-01", "The earliest release compared.");
     assertThat(run.status()).isZero();
     assertThat(run.errors()).hasLineCount(1).startsWith("Skipped ").contains("not YAML");
@@ -62,5 +66,32 @@ final class ChangelogTest {
 
     assertThat(Run.in(folder, "changelog", "1.yaml", "2.yaml", "3.yaml").output())
         .containsSubsequence("## 1.2.0", "`c`", "## 1.1.0", "`b`", "## 1.0.0").doesNotContain("internal");
+  }
+
+  @Test
+  void a_last_document_that_keeps_its_version_is_unreleased() throws IOException {
+    write("1.yaml", "1.0.0", "a");
+    write("2.yaml", "1.0.0", "a", "b");
+
+    assertThat(Run.in(folder, "changelog", "1.yaml", "2.yaml").output()).containsSubsequence("## Unreleased", "`b`").containsOnlyOnce("## 1.0.0");
+    assertThat(Run.in(folder, "changelog", "1.yaml", "1.yaml").output()).doesNotContain("Unreleased").containsOnlyOnce("## 1.0.0");
+  }
+
+  @Test
+  void the_page_of_our_contract_changes_is_what_changelog_writes() throws IOException {
+    Deque<String> arguments = new ArrayDeque<>(List.of("openapi.yaml"));
+    WorkingContractDiff.releases(Path.of("released")).forEach(release -> arguments.addFirst(release.resolve("openapi.yaml").toString()));
+    arguments.addFirst("changelog");
+
+    Run run = Run.in(Path.of(""), arguments.toArray(String[]::new));
+
+    assertThat(run.errors()).isEmpty();
+    Path written = Files.writeString(Path.of("target/contract-changes.md"), run.output().replaceFirst("# Changelog\n", """
+        # Changes of the contract
+
+        Written by `contract-diff changelog` and held current by `ChangelogTest`. The [changelog](CHANGELOG.md) says what the changes are for.
+        """));
+    assertThat(Path.of("contract-changes.md")).as("to bring it up to date: cp spec/target/contract-changes.md spec/")
+        .usingCharset(StandardCharsets.UTF_8).hasSameTextualContentAs(written, StandardCharsets.UTF_8);
   }
 }

@@ -167,12 +167,15 @@ final class ReportsTest {
 
         ### Breaking
 
-        - `listOrders limit`: `- query`, breaks old clients, generated source
+        - Parameter removed, breaks old clients, generated source
+          - `listOrders limit`: `- query`
 
         ### Added
 
-        - `listOrders size`: `+ query`
-        - `Order.note`, `Order.city`: `+ string`
+        - Parameter added
+          - `listOrders size`: `+ query`
+        - Response property added
+          - `Order.note`, `Order.city`: `+ string`
         """);
   }
 
