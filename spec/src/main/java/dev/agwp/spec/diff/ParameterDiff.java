@@ -45,14 +45,15 @@ final class ParameterDiff {
         changes.removed(Rule.PARAMETER_REMOVED, place + " " + name(parameter), parameter.path("in").asText());
       }
     });
-    boolean oldOnesFollow = false;
+    boolean oldOnesShift = false;
+    List<String> positions = List.copyOf(was.keySet());
     List<String> order = new ArrayList<>(is.keySet());
     for (int i = order.size() - 1; i >= 0; i--) {
       String key = order.get(i);
       if (was.containsKey(key)) {
-        oldOnesFollow = true;
+        oldOnesShift |= positions.indexOf(key) != i;
       } else {
-        added(place, is.get(key), oldOnesFollow);
+        added(place, is.get(key), oldOnesShift);
       }
     }
     List<String> oldOrder = was.keySet().stream().filter(is::containsKey).toList();

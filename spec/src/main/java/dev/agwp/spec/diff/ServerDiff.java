@@ -19,7 +19,7 @@ final class ServerDiff {
   }
 
   void ofAll() {
-    compare("servers", urls(before.root().path("servers")), urls(after.root().path("servers")));
+    compare("servers", urlsOrRoot(before.root().path("servers")), urlsOrRoot(after.root().path("servers")));
   }
 
   void of(String place, Operation old, Operation now) {

@@ -63,7 +63,7 @@ final class TypeDiff {
   }
 
   /** No type stands for any. */
-  private static boolean holds(String wide, String narrow) {
+  static boolean holds(String wide, String narrow) {
     List<String> all = List.of(wide.split("\\|"));
     return wide.isEmpty() || !narrow.isEmpty()
         && List.of(narrow.split("\\|")).stream().allMatch(type -> all.contains(type) || type.equals("integer") && all.contains("number"));

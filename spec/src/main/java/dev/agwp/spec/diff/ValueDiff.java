@@ -28,10 +28,9 @@ final class ValueDiff {
           request ? Rule.REQUEST_ENUM_VALUE_ADDED : Rule.RESPONSE_ENUM_VALUE_ADDED,
           request ? Rule.REQUEST_ENUM_VALUE_REMOVED : Rule.RESPONSE_ENUM_VALUE_REMOVED);
     }
-    boolean nullLeft = old.has(SchemaForm.NULL_LISTED) && now.has("enum") && !now.has(SchemaForm.NULL_LISTED);
-    // Where the type loses null too, that is told already.
-    if (request && nullLeft && old.has("nullable") && now.has("nullable")) {
-      changes.removed(Rule.REQUEST_ENUM_VALUE_REMOVED, place, "null");
+    // Where the type gains or loses null too, that is told already.
+    if (old.has("nullable") && now.has("nullable")) {
+      listedNull(place, old, now, direction);
     }
     openValues(place, old, now, request);
     if (!old.has("enum") && !now.has("enum")) {
@@ -40,6 +39,20 @@ final class ValueDiff {
           request ? Rule.REQUEST_ENUM_VALUE_ADDED : Rule.RESPONSE_KNOWN_VALUE_ADDED,
           request ? Rule.VARIANTS_HARMLESS : Rule.RESPONSE_ENUM_VALUE_REMOVED);
     }
+  }
+
+  private void listedNull(String place, ObjectNode old, ObjectNode now, Direction direction) {
+    if (direction == Direction.REQUEST && old.has(SchemaForm.NULL_LISTED) && omitsNull(now)) {
+      changes.removed(Rule.REQUEST_ENUM_VALUE_REMOVED, place, "null");
+    }
+    // Null as an alternative to the enum is no new value: that is how 3.1 spells nullable.
+    if (direction == Direction.RESPONSE && omitsNull(old) && now.path(SchemaForm.NULL_LISTED).asText().equals("enum")) {
+      changes.added(Rule.RESPONSE_ENUM_VALUE_ADDED, place, "null");
+    }
+  }
+
+  private static boolean omitsNull(ObjectNode schema) {
+    return schema.has("enum") && !schema.has(SchemaForm.NULL_LISTED);
   }
 
   /** An open set may grow, but of what is sent only its values are taken: put on a free text it closes it, as an enum would. */

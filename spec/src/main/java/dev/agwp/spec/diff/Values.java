@@ -67,7 +67,7 @@ record Values(Document document, ObjectNode schema) {
         : listed().stream().map(value -> value.getNodeType().name().toLowerCase(Locale.ROOT)).toList();
   }
 
-  private List<JsonNode> listed() {
+  List<JsonNode> listed() {
     return schema.path("enum").valueStream().toList();
   }
 
@@ -76,30 +76,30 @@ record Values(Document document, ObjectNode schema) {
     return matcher.matches() ? matcher.group(1) : "";
   }
 
-  private boolean declares(String name) {
+  boolean declares(String name) {
     return schema.path("properties").has(name) || required().anyMatch(name::equals) || schema.path("additionalProperties").isObject()
         || schema.path("additionalProperties").asBoolean() || schema.has("patternProperties")
         || !schema.has("properties") && !schema.has("required") && !schema.has(SchemaForm.VARIANTS);
   }
 
-  private boolean refuses(String name) {
+  boolean refuses(String name) {
     return !schema.path("additionalProperties").asBoolean(true) && !schema.path("properties").has(name) && !schema.has("patternProperties");
   }
 
-  private Stream<String> required() {
+  Stream<String> required() {
     return schema.path("required").valueStream().map(JsonNode::asText);
   }
 
-  private Stream<Values> variants() {
+  Stream<Values> variants() {
     JsonNode first = schema.path(SchemaForm.VARIANTS).path(0);
     return first.isEmpty() ? Stream.of(this) : first.valueStream().flatMap(JsonNode::valueStream).map(this::of);
   }
 
-  private Values property(String name) {
+  Values property(String name) {
     return of(schema.path("properties").path(name));
   }
 
-  private Values of(JsonNode part) {
+  Values of(JsonNode part) {
     return new Values(document, document.schema(part));
   }
 }

@@ -40,6 +40,15 @@ final class PublicFormsTest {
         .withMessageStartingWith("post /x request application/json maximum: a limit must be a number");
   }
 
+  @Test
+  void a_first_server_takes_clients_away_from_where_the_document_is_served() {
+    Contract without = contract("call", "");
+
+    assertThat(ContractDiff.between(without, Contract.parse(without.yaml() + "servers: [{url: /v2}]")))
+        .containsExactly(new Change(Rule.SERVER_URL_REMOVED, "servers", "/", ""), new Change(Rule.SERVER_URL_ADDED, "servers", "", "/v2"));
+    assertThat(ContractDiff.between(without, Contract.parse(without.yaml() + "servers: [{url: /}]"))).isEmpty();
+  }
+
   /** The question mark of a form stands for what it has before and after. */
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
@@ -72,11 +81,30 @@ final class PublicFormsTest {
       sent   | type: [string, "null"], enum: [?]            | a, null | a | request-enum-value-removed
       sent   | type: [string, "null"], allOf: [{enum: [?]}] | a, null | a | request-enum-value-removed
       read   | type: [string, "null"], enum: [?]            | a, null | a | ''
+      read   | type: [string, "null"], enum: [?]            | a | a, null | response-enum-value-added
+      read   | type: [string, "null"], allOf: [{enum: [?]}] | a | a, null | response-enum-value-added
+      sent   | type: [string, "null"], enum: [?]            | a | a, null | ''
+      read   | ? | nullable: true, enum: [a] | anyOf: [{enum: [a]}, {type: "null"}] | ''
       sent   | ? | enum: [a, null] | anyOf: [{enum: [a]}, {type: "null"}] | ''
       sent   | oneOf: [@Card, @Cash, ?]     | '' | {required: [number]} | variants-may-overlap
       sent   | oneOf: [@Card, @Cash, ?]     | '' | {required: [iban]}   | ''
       sent   | oneOf: [{type: integer}, ?]  | '' | {type: number}       | variants-may-overlap
       sent   | oneOf: [{pattern: a}, ?]     | '' | {pattern: b}         | variants-may-overlap
+      sent   | allOf: [{oneOf: [{type: integer}, {type: string}, ?]}] | '' | {type: number}  | variants-may-overlap
+      sent   | allOf: [{oneOf: [{type: integer}, {type: string}, ?]}] | '' | {type: boolean} | ''
+      sent   | allOf: [{?: [{type: integer}, {type: number}]}]        | anyOf | oneOf | variants-may-overlap
+      sent   | oneOf: [{maximum: ?}, {minimum: 5}]              | 6 | 9 | variants-may-overlap
+      sent   | oneOf: [{maximum: 6}, {minimum: 5, maximum: ?}]  | 8 | 9 | ''
+      sent   | oneOf: [{enum: [a, b]}, {enum: [b, c, ?]}]       | '' | a | variants-may-overlap
+      sent   | oneOf: [{enum: [a, b]}, {enum: [b, c, ?]}]       | '' | d | ''
+      sent   | oneOf: [{minLength: 1}, {maxLength: 9, ?}]       | pattern: a | '' | variants-may-overlap
+      sent   | oneOf: [{minLength: 1}, {maxLength: 9, description: ?}] | a | b | ''
+      sent   | oneOf: [{minItems: 2}, {items: {maxLength: ?}}]  | 1 | 2 | variants-may-overlap
+      sent   | oneOf: [{properties: {a: {}, b: {}}}, {required: [a, ?]}]       | b | '' | variants-may-overlap
+      sent   | oneOf: [@Card, {properties: {number: {maxLength: ?}}}]          | 1 | 2  | variants-may-overlap
+      sent   | oneOf: [@Card, {properties: {number: {}, till: {maxLength: ?}}}] | 1 | 2 | ''
+      sent   | oneOf: [{enum: [a, ?, c]}] | b, m]}, {enum: [b | b]}, {enum: [m, b | request-enum-value-removed
+      call   | parameters: [{name: ?, in: header}, {name: z, in: query}] | a | b | parameter-removed
       read   | ?: [@Card, @Cash]            | oneOf | anyOf | variants-may-overlap
       read   | ?: [@Card, {type: string}]   | oneOf | anyOf | ''
       sent   | oneOf: [{properties: {k: {const: a}}}, {properties: {k: {const: b}}}, ?] | '' | {properties: {k: {const: c}}} | ''

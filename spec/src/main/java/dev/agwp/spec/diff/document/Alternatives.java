@@ -57,7 +57,7 @@ final class Alternatives {
 
   void addTo(ObjectNode schema) {
     if (nullable) {
-      schema.put("nullable", true).put(SchemaForm.NULL_LISTED, true);
+      schema.put("nullable", true).put(SchemaForm.NULL_LISTED, "alternative");
     }
     boolean anything = members.stream().anyMatch(member -> fitsAnything(member, 0));
     if (members.size() < 2 || anything || addAsTypes(schema) || addAsOpenSet(schema)) {

@@ -20,7 +20,7 @@ public final class SchemaForm {
   public static final String ALSO = "also";
   /** Names of properties that one member of allOf declares and another, closed one does not. */
   public static final String SHUT_OUT = "shutOut";
-  /** Null is among the values of an enum. Many documents mean that by nullable alone, but checkers ask for both. */
+  /** Where null is listed: in the "enum", or as an "alternative". Many documents mean that by nullable alone, but checkers ask for both. */
   public static final String NULL_LISTED = "nullListed";
 
   private static final Set<String> WORDS =
@@ -103,7 +103,7 @@ public final class SchemaForm {
       for (int i = values.size() - 1; i >= 0; i--) {
         if (values.get(i).isNull()) {
           values.remove(i);
-          schema.put("nullable", true).put(NULL_LISTED, true);
+          schema.put("nullable", true).put(NULL_LISTED, "enum");
         }
       }
     }
