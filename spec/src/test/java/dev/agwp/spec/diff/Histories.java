@@ -19,12 +19,15 @@ import java.util.stream.Stream;
 final class Histories {
   private static final int REVISIONS = 50;
   private static final int SAMPLE = 300;
+  /** A sample that was used to mend faults flatters the tool: draw the next with another seed. */
+  private static final String SEED = "2";
 
   boolean check(Path clones) throws IOException {
-    // Ordered by a hash, so that the last are a random sample. The first were used to find faults.
+    // Ordered by a hash, so that the last are a random sample.
     List<String> breaks = Measure.table("public-documents.csv").parallelStream()
         .flatMap(row -> breaks(Measure.cloneOf(clones, row[0]), row[1], row[2]).stream())
-        .map(line -> UUID.nameUUIDFromBytes(line.getBytes(StandardCharsets.UTF_8)).toString().substring(0, 8) + "\t" + line).sorted().toList();
+        .map(line -> UUID.nameUUIDFromBytes((SEED + line).getBytes(StandardCharsets.UTF_8)).toString().substring(0, 8) + "\t" + line)
+        .sorted().toList();
     Path all = Files.write(Measure.output("breaks.tsv"), breaks);
     Map<String, String> labels = new HashMap<>();
     Measure.table("labelled-breaks.csv").forEach(row -> Stream.of(row[1].split(" ")).forEach(id -> labels.put(id, row[0])));
