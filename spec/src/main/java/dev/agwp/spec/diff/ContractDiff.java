@@ -3,6 +3,7 @@ package dev.agwp.spec.diff;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.spec.Contract;
 import dev.agwp.spec.diff.SchemaDiff.Direction;
+import dev.agwp.spec.diff.document.Alike;
 import dev.agwp.spec.diff.document.Document;
 import dev.agwp.spec.diff.document.Document.Operation;
 import dev.agwp.spec.diff.document.SchemaForm;
@@ -19,6 +20,7 @@ public final class ContractDiff {
   private final Document before;
   private final Document after;
   private final Changes changes = new Changes();
+  private final Alike alike;
   private final SchemaDiff schemas;
   private final MessageDiff messages;
   private final ParameterDiff parameters;
@@ -33,7 +35,8 @@ public final class ContractDiff {
     this.after = new Document(after);
     lifetimes = new Lifetimes(changes, policy.deprecationDays());
     extensions = new ExtensionDiff(this.before, this.after, changes, policy.extensions());
-    schemas = new SchemaDiff(this.before, this.after, changes, lifetimes);
+    alike = new Alike(this.before, this.after);
+    schemas = new SchemaDiff(this.before, this.after, changes, lifetimes, alike);
     messages = new MessageDiff(this.before, this.after, changes, schemas);
     parameters = new ParameterDiff(this.before, this.after, changes, schemas, messages, lifetimes);
     callbacks = new CallbackDiff(this.before, this.after, changes, messages, lifetimes);
@@ -62,7 +65,7 @@ public final class ContractDiff {
     diff.extensions.outsideOfOperations();
     diff.components();
     diff.schemasThatNothingUses();
-    new FieldNumbers(diff.before, diff.after, diff.changes).compare();
+    new FieldNumbers(diff.before, diff.after, diff.changes).compare(diff.alike);
     return diff.changes.list();
   }
 
@@ -97,7 +100,9 @@ public final class ContractDiff {
     access.compare(place, old.node(), now.node());
     extensions.operation(place, old, now);
     errorCodes(place, old.node().path("x-error-codes"), now.node().path("x-error-codes"));
-    parameters.compare(place, old, now);
+    if (!old.path().equals(now.path()) || !alike.are(old.item(), now.item())) {
+      parameters.compare(place, old, now);
+    }
     messages.request(place, old.node().path("requestBody"), now.node().path("requestBody"));
     messages.responses(place, old.node().path("responses"), now.node().path("responses"));
     callbacks.compare(place + " callback ", before.callbacks(old), after.callbacks(now), Rule.CALLBACK_ADDED, Rule.CALLBACK_REMOVED);

@@ -2,6 +2,7 @@ package dev.agwp.spec.diff;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agwp.spec.diff.document.Alike;
 import dev.agwp.spec.diff.document.Document;
 import java.util.HashSet;
 import java.util.Set;
@@ -23,13 +24,13 @@ final class FieldNumbers {
     this.changes = changes;
   }
 
-  void compare() {
+  void compare(Alike alike) {
     for (String name : new String[] {"x-protobuf-package", "x-protobuf-options"}) {
       changes.changed(Rule.PROTOBUF_NAME_CHANGED, name, before.root().path(name), after.root().path(name));
     }
     before.schemas().forEach((name, old) -> {
       JsonNode now = after.schemas().get(name);
-      if (now != null) {
+      if (now != null && !alike.are(old, now)) {
         jsonOnly(name, old.path(JSON_ONLY).asBoolean(), now.path(JSON_ONLY).asBoolean());
         message(name, old, now);
         enumeration(name, old, now);

@@ -29,11 +29,11 @@ final class SchemaDiff {
   private final Alike alike;
   private final Set<List<Object>> compared = new HashSet<>();
 
-  SchemaDiff(Document before, Document after, Changes changes, Lifetimes lifetimes) {
+  SchemaDiff(Document before, Document after, Changes changes, Lifetimes lifetimes, Alike alike) {
     this.before = before;
     this.after = after;
     this.changes = changes;
-    alike = new Alike(before, after);
+    this.alike = alike;
     types = new TypeDiff(changes);
     values = new ValueDiff(changes);
     limits = new LimitDiff(changes);

@@ -58,6 +58,8 @@ public final class Alike {
     if (node.path("$ref").isTextual()) {
       references.add(node.get("$ref").asText());
     }
-    node.forEach(each -> gather(each, references));
+    for (JsonNode each : node) {
+      gather(each, references);
+    }
   }
 }

@@ -97,7 +97,9 @@ public final class Document {
     if (from.path("$ref").isTextual() && reached.add(from.get("$ref").asText())) {
       reach(follow(from), reached);
     }
-    from.forEach(each -> reach(each, reached));
+    for (JsonNode each : from) {
+      reach(each, reached);
+    }
   }
 
   public static JsonNode toSchema(String name) {
