@@ -1,14 +1,7 @@
 package dev.agwp.spec;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -16,18 +9,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.function.UnaryOperator;
-import org.yaml.snakeyaml.LoaderOptions;
+import java.util.function.Function;
 
 /** The OpenAPI document: the one source of what the API is. */
 public final class Contract {
   private static final Set<String> METHODS = Set.of("get", "put", "post", "delete", "options", "head", "patch", "trace");
-
-  private static final int CHARACTERS_MAX = 64 * 1024 * 1024;
-  private static final ObjectMapper JSON = JsonMapper.builder()
-      .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-      .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-      .build();
 
   private final String yaml;
   private final ObjectNode document;
@@ -35,26 +21,6 @@ public final class Contract {
   private Contract(String yaml, ObjectNode document) {
     this.yaml = yaml;
     this.document = document;
-  }
-
-  private static LoaderOptions yamlLimits() {
-    LoaderOptions limits = new LoaderOptions();
-    limits.setCodePointLimit(CHARACTERS_MAX);
-    return limits;
-  }
-
-  /** Not made by a server, which reads no YAML. */
-  private static final class YamlReader {
-    private static final ObjectMapper YAML = YAMLMapper.builder(YAMLFactory.builder().loaderOptions(yamlLimits()).build())
-        .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-        .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-        .build();
-
-    private static JsonNode read(String yaml) throws IOException {
-      JsonNode document = YAML.readTree(YamlAliases.writtenOut(yaml, yamlLimits()));
-      YamlAliases.merge(document);
-      return document;
-    }
   }
 
   /**
@@ -71,7 +37,7 @@ public final class Contract {
   public static Contract load() {
     try (InputStream yaml = Contract.class.getResourceAsStream("openapi.yaml");
         InputStream json = Contract.class.getResourceAsStream(DerivedFiles.JSON)) {
-      return new Contract(new String(yaml.readAllBytes(), StandardCharsets.UTF_8), JSON.readValue(json, ObjectNode.class));
+      return new Contract(new String(yaml.readAllBytes(), StandardCharsets.UTF_8), object(new String(json.readAllBytes(), StandardCharsets.UTF_8)));
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
@@ -90,30 +56,16 @@ public final class Contract {
   /**
    * A contract that may be split over files.
    *
-   * @param files gives the text of another file by its path from the folder of this one
-   * @throws IllegalArgumentException when a text is not one YAML or JSON object without duplicate keys
+   * @param files gives a file by its path from the folder of the document, and the document itself by an empty one
    */
-  public static Contract parse(String yaml, UnaryOperator<String> files) {
-    Contract contract = parse(yaml);
-    SplitDocument.join(contract.document, files, Contract::object);
-    return contract;
+  public static Contract joined(Function<String, ObjectNode> files) {
+    ObjectNode document = files.apply("");
+    SplitDocument.join(document, files);
+    return of(document);
   }
 
-  private static ObjectNode object(String yaml) {
-    try {
-      if ((yaml.stripLeading().startsWith("{") ? JSON.readTree(yaml) : YamlReader.read(yaml)) instanceof ObjectNode document) {
-        return document;
-      }
-    } catch (IOException malformed) {
-      throw new IllegalArgumentException("not YAML: " + firstLine(malformed), malformed);
-    }
-    throw new IllegalArgumentException("not a YAML object");
-  }
-
-  private static String firstLine(IOException malformed) {
-    return malformed instanceof JsonProcessingException json && json.getLocation() != null
-        ? json.getOriginalMessage().lines().findFirst().orElse("") + " (line " + json.getLocation().getLineNr() + ")"
-        : String.valueOf(malformed.getMessage());
+  private static ObjectNode object(String text) {
+    return Trees.object(text, Trees.Listener.NONE);
   }
 
   public String yaml() {

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.nio.file.Path;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 
 /** Puts together a document that is split over files: each other file stands under a key of its own, and references lead there. */
 public final class SplitDocument {
@@ -15,35 +14,33 @@ public final class SplitDocument {
   private static final String KEY = "x-files";
 
   private final ObjectNode document;
-  private final UnaryOperator<String> read;
-  private final Function<String, ObjectNode> parse;
+  private final Function<String, ObjectNode> read;
 
-  private SplitDocument(ObjectNode document, UnaryOperator<String> read, Function<String, ObjectNode> parse) {
+  private SplitDocument(ObjectNode document, Function<String, ObjectNode> read) {
     this.document = document;
     this.read = read;
-    this.parse = parse;
   }
 
-  /** @param read gives the text of a file by its path from the folder of the document */
-  static void join(ObjectNode document, UnaryOperator<String> read, Function<String, ObjectNode> parse) {
-    new SplitDocument(document, read, parse).rewrite(document, "");
+  /** @param read gives a file by its path from the folder of the document */
+  static void join(ObjectNode document, Function<String, ObjectNode> read) {
+    new SplitDocument(document, read).rewrite(document, "");
   }
 
   private void rewrite(JsonNode node, String file) {
     if (node.path("$ref") instanceof TextNode reference && node instanceof ObjectNode referring) {
       referring.put("$ref", rewritten(reference.asText(), file));
     }
-    node.properties().stream().filter(member -> node != document || !member.getKey().equals(KEY)).toList()
-        .forEach(member -> rewrite(member.getValue(), file));
-    if (node.isArray()) {
-      node.forEach(each -> rewrite(each, file));
+    // The document gains the other files meanwhile.
+    Iterable<JsonNode> parts = node == document ? node.valueStream().filter(part -> part != document.get(KEY)).toList() : node;
+    for (JsonNode part : parts) {
+      rewrite(part, file);
     }
   }
 
   private String rewritten(String reference, String file) {
     int end = reference.contains("#") ? reference.indexOf('#') : reference.length();
     String pointer = reference.substring(Math.min(end + 1, reference.length()));
-    if (reference.substring(0, end).matches("[a-z]+:.*")) {
+    if (end > 0 && reference.substring(0, end).matches("[a-z]+:.*")) {
       // What is elsewhere on the network may be another tomorrow.
       return reference;
     }
@@ -52,7 +49,7 @@ public final class SplitDocument {
       return "#" + pointer;
     }
     if (!document.path(KEY).has(target)) {
-      ObjectNode content = parse.apply(read.apply(target));
+      ObjectNode content = read.apply(target);
       document.withObject("/" + KEY).set(target, content);
       rewrite(content, target);
     }

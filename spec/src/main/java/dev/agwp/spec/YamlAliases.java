@@ -28,7 +28,7 @@ import org.yaml.snakeyaml.events.SequenceStartEvent;
 /** Writes out what YAML says once and points to elsewhere: the reader of the contract takes a pointer for plain text. */
 final class YamlAliases {
   private static final Pattern POINTER = Pattern.compile("(?m)(?:^|[\\s,\\[{])\\*[^\\s,\\[\\]{}*]+\\s*(?:[,\\]}:#]|$)");
-  private static final String MERGE = "<<";
+  static final String MERGE = "<<";
   /** A few lines can stand for more than any memory holds. */
   private static final int EVENTS_MAX = 5_000_000;
 

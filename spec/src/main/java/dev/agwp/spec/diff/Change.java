@@ -1,6 +1,7 @@
 package dev.agwp.spec.diff;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.spec.Trees;
 import java.util.regex.Pattern;
 
 /**
@@ -15,7 +16,7 @@ public record Change(Rule rule, String place, String before, String after) {
 
   /** What a document says, in one line; empty where it says nothing. */
   public static String text(JsonNode node) {
-    String text = node.isMissingNode() ? "" : node.isTextual() ? node.asText() : node.toString();
+    String text = node.isMissingNode() ? "" : node.isTextual() ? node.asText() : Trees.toJson(node);
     return SPACES.matcher(text.strip()).replaceAll(" ");
   }
 }

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectWriter;
 import dev.agwp.spec.Contract;
 import dev.agwp.spec.diff.source.ChangeLines;
 import dev.agwp.spec.diff.source.Location;
+import dev.agwp.spec.diff.source.SourceFiles;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -33,7 +34,7 @@ final class ChangeLinesTest {
     String before = aValueOnEachLine(mutation.before());
     String after = aValueOnEachLine(mutation.after());
     TextDiff made = TextDiff.of(before, after);
-    ChangeLines lines = new ChangeLines(file -> before, file -> after);
+    ChangeLines lines = new ChangeLines(new SourceFiles(file -> before), new SourceFiles(file -> after));
 
     for (Change change : ContractDiff.between(Contract.parse(before), Contract.parse(after))) {
       ChangeLines.Lines told = lines.of(change);
@@ -64,7 +65,7 @@ final class ChangeLinesTest {
                   type: string
         """.replace("|\n  Many\n  words", "Words");
     String after = before.replace("maxLength: 10", "maxLength: 5").replace("/orders:\n", "/orders:\n    summary: Orders\n");
-    ChangeLines lines = new ChangeLines(file -> before, file -> after);
+    ChangeLines lines = new ChangeLines(new SourceFiles(file -> before), new SourceFiles(file -> after));
 
     assertThat(lines.of(new Change(Rule.REQUEST_LIMIT_TIGHTENED, "get /orders city", "maxLength 10", "maxLength 5")))
         .isEqualTo(new ChangeLines.Lines(new Location("", 5), new Location("", 5)));
@@ -76,7 +77,7 @@ final class ChangeLinesTest {
   @Test
   void what_cannot_be_found_is_told_at_the_nearest_thing_around_it() {
     String text = "openapi: 3.0.3\npaths:\n  /a:\n    get:\n      operationId: a\n      responses:\n        200: {description: x}\n";
-    ChangeLines lines = new ChangeLines(file -> text, file -> text);
+    ChangeLines lines = new ChangeLines(new SourceFiles(file -> text), new SourceFiles(file -> text));
 
     assertThat(lines.of(new Change(Rule.RESPONSE_HEADER_REMOVED, "a 200 header X-Gone", "x", "")).before().line()).isEqualTo(7);
     assertThat(lines.of(new Change(Rule.RESPONSE_HEADER_REMOVED, "a somewhere.else", "x", "")).before().line()).isEqualTo(4);

@@ -2,6 +2,7 @@ package dev.agwp.spec.diff;
 
 import dev.agwp.spec.Contract;
 import dev.agwp.spec.Tool;
+import dev.agwp.spec.diff.source.SourceFiles;
 import dev.agwp.testing.Command;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,7 +36,7 @@ enum DiffTool {
   }
 
   private static Contract contract(Path file) {
-    return Contract.parse(Measure.text(file), other -> Measure.text(file.resolveSibling(other)));
+    return Contract.joined(new SourceFiles(path -> Measure.text(path.isEmpty() ? file : file.resolveSibling(path)))::tree);
   }
 
   /** As a process of its own. */

@@ -1,7 +1,7 @@
 package dev.agwp.spec.diff.gate;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.agwp.spec.Trees;
 import dev.agwp.spec.diff.Change;
 import dev.agwp.spec.diff.Rule;
 import java.io.IOException;
@@ -63,11 +63,11 @@ public final class AcceptedBreaks {
   public static AcceptedBreaks parse(String yaml) {
     JsonNode list;
     try {
-      list = new YAMLMapper().readTree(yaml);
+      list = Trees.yaml(yaml);
     } catch (IOException malformed) {
       throw new IllegalArgumentException("not YAML: " + malformed.getMessage(), malformed);
     }
-    if (list.isMissingNode() || list.isNull() || list.isArray() && list.isEmpty()) {
+    if (!list.isContainerNode() && list.asText("").isEmpty()) {
       return none();
     }
     if (!list.isArray()) {

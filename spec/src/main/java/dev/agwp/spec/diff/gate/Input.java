@@ -10,6 +10,7 @@ import dev.agwp.spec.diff.source.Background;
 import dev.agwp.spec.diff.source.ChangeLines;
 import dev.agwp.spec.diff.source.ChangeLines.Lines;
 import dev.agwp.spec.diff.source.Location;
+import dev.agwp.spec.diff.source.SourceFiles;
 import java.io.InputStream;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +24,7 @@ final class Input {
   private final Origin origin;
   private final InputStream standardInput;
   private final Map<String, String> texts = new ConcurrentHashMap<>();
+  private final SourceFiles files = new SourceFiles(this::text);
   private final Contract contract;
 
   /** @throws IllegalArgumentException when it cannot be read or is not OpenAPI 3 */
@@ -34,7 +36,7 @@ final class Input {
 
   private Contract openApi3(String text, LeftOut without) {
     texts.put(origin.name(), text);
-    Contract read = Contract.parse(text, this::text);
+    Contract read = Contract.joined(files::tree);
     if (!read.document().path("openapi").asText().matches("3\\.[01](\\..*)?")) {
       throw new IllegalArgumentException("not an OpenAPI 3 document: it must say openapi: 3.0.x or 3.1.x");
     }
@@ -67,7 +69,7 @@ final class Input {
   }
 
   Function<Change, Lines> linesOfChangesTo(Input newer) {
-    Supplier<ChangeLines> lines = Background.start(() -> new ChangeLines(this::text, newer::text));
+    Supplier<ChangeLines> lines = Background.start(() -> new ChangeLines(files, newer.files));
     return change -> {
       Lines found = lines.get().of(change);
       return new Lines(origin.named(found.before()), newer.origin.named(found.after()));
@@ -75,6 +77,6 @@ final class Input {
   }
 
   Function<String, Location> linesOfPlaces() {
-    return ChangeLines.ofPlaces(this::text).andThen(origin::named);
+    return ChangeLines.ofPlaces(files).andThen(origin::named);
   }
 }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.agwp.spec.Trees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,14 +51,14 @@ final class Settings implements IDefaultValueProvider {
 
   private static ObjectNode read(Path file) {
     try {
-      return options(Files.exists(file) ? new YAMLMapper().readTree(Files.readString(file)) : MissingNode.getInstance());
+      return options(Files.exists(file) ? Trees.yaml(Files.readString(file)) : MissingNode.getInstance());
     } catch (IOException malformed) {
       throw new IllegalArgumentException(FILE + ": it cannot be read: " + malformed.getMessage(), malformed);
     }
   }
 
   private static ObjectNode options(JsonNode written) {
-    if (!written.isObject() && !written.isMissingNode() && !written.isNull()) {
+    if (!written.isObject() && !isUnset(written)) {
       throw new IllegalArgumentException(FILE + ": write names of options with what they are to be, such as breaks: [old-clients]");
     }
     return written instanceof ObjectNode options ? options : JsonNodeFactory.instance.objectNode();
@@ -77,6 +77,11 @@ final class Settings implements IDefaultValueProvider {
     if (value.isArray()) {
       return StreamSupport.stream(value.spliterator(), false).map(JsonNode::asText).collect(Collectors.joining(","));
     }
-    return value.isMissingNode() || value.isNull() ? null : value.asText();
+    return isUnset(value) ? null : value.asText();
+  }
+
+  /** A key without a value is read as an empty text. */
+  private static boolean isUnset(JsonNode value) {
+    return !value.isContainerNode() && value.asText("").isEmpty();
   }
 }

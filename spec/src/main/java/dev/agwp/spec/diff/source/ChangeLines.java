@@ -3,7 +3,6 @@ package dev.agwp.spec.diff.source;
 import dev.agwp.spec.diff.Change;
 import dev.agwp.spec.diff.source.PlaceFinder.Found;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** Tells on which lines of two documents a change stands. */
@@ -15,12 +14,7 @@ public final class ChangeLines {
   private final KeywordFinder keywordsBefore;
   private final KeywordFinder keywordsAfter;
 
-  /**
-   * Each document gives the text of a file by its path from its folder, and its own by an empty one.
-   *
-   * @throws IllegalArgumentException when a text is neither YAML nor JSON
-   */
-  public ChangeLines(UnaryOperator<String> before, UnaryOperator<String> after) {
+  public ChangeLines(SourceFiles before, SourceFiles after) {
     DocumentSource older = new DocumentSource(before);
     DocumentSource newer = new DocumentSource(after);
     placesBefore = new PlaceFinder(older, newer);
@@ -38,7 +32,7 @@ public final class ChangeLines {
   public record Lines(Location before, Location after) {}
 
   /** Where places stand in a single document. */
-  public static Function<String, Location> ofPlaces(UnaryOperator<String> document) {
+  public static Function<String, Location> ofPlaces(SourceFiles document) {
     DocumentSource source = new DocumentSource(document);
     PlaceFinder places = new PlaceFinder(source, source);
     return place -> location(places.find(place, false).node());

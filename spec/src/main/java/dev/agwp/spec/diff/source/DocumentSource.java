@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** The text of an OpenAPI document, in which operations, parameters and schemas are found with all that they refer to. */
@@ -19,15 +18,14 @@ final class DocumentSource {
   private static final Set<String> METHODS = Set.of("get", "put", "post", "delete", "options", "head", "patch", "trace");
   private static final Pattern FRAGMENT = Pattern.compile("#/?");
 
-  private final UnaryOperator<String> read;
+  private final SourceFiles source;
   private final Map<String, SourceNode> files = new HashMap<>();
   private final SourceNode root;
   private final Map<String, SourceNode> operations = new LinkedHashMap<>();
   private Map<SourceNode, List<SourceNode>> references;
 
-  /** @param read gives the text of a file by its path from the folder of the document, and of the document itself by an empty one */
-  DocumentSource(UnaryOperator<String> read) {
-    this.read = read;
+  DocumentSource(SourceFiles source) {
+    this.source = source;
     root = file("");
     members(root.get("paths")).forEach(path -> members(follow(path)).forEach(operation -> {
       if (METHODS.contains(operation.key())) {
@@ -38,12 +36,7 @@ final class DocumentSource {
   }
 
   private SourceNode file(String path) {
-    SourceNode known = files.get(path);
-    if (known == null) {
-      known = SourceNode.parse(path, read.apply(path));
-      files.put(path, known);
-    }
-    return known;
+    return files.computeIfAbsent(path, source::lines);
   }
 
   SourceNode root() {

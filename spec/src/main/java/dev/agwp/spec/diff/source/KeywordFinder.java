@@ -1,11 +1,11 @@
 package dev.agwp.spec.diff.source;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.agwp.spec.Trees;
 import dev.agwp.spec.diff.Change;
 import dev.agwp.spec.diff.source.PlaceFinder.Found;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 
 /** Finds, at the place of a change, the keyword or the value that its rule is about. */
 final class KeywordFinder {
-  private static final ObjectMapper JSON = new ObjectMapper();
   private static final Pattern REQUIREMENT = Pattern.compile("-property-(required|optional)$");
   private static final Pattern LIMIT = Pattern.compile("(m(?:in|ax)imum|\\w+) .*");
 
@@ -147,8 +146,8 @@ final class KeywordFinder {
       return TextNode.valueOf(text);
     }
     try {
-      return JSON.readTree(text);
-    } catch (JsonProcessingException words) {
+      return Trees.json(text);
+    } catch (IOException words) {
       return TextNode.valueOf(text);
     }
   }

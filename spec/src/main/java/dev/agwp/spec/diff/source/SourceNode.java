@@ -1,23 +1,19 @@
 package dev.agwp.spec.diff.source;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
+import dev.agwp.spec.Trees;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
-import org.yaml.snakeyaml.LoaderOptions;
 
 /** A part of a document with the line on which it begins. Elements of a list are members by their number. */
 final class SourceNode {
-  private static final int CHARACTERS_MAX = 64 * 1024 * 1024;
-
   private final SourceNode parent;
   private final String key;
   private final int line;
@@ -32,50 +28,51 @@ final class SourceNode {
     this.isList = isList;
   }
 
-  /**
-   * The whole of a file, whose name is the key.
-   *
-   * @throws IllegalArgumentException when the text is neither YAML nor JSON
-   */
-  static SourceNode parse(String file, String text) {
-    JsonFactory format = text.stripLeading().startsWith("{") ? new JsonFactory() : yaml();
-    SourceNode root = new SourceNode(null, file, 1, false);
-    try (JsonParser parser = format.createParser(text)) {
-      parser.nextToken();
-      SourceNode open = root;
-      Map<String, SourceNode> anchors = new HashMap<>();
-      int keyLine = 0;
-      for (JsonToken token = parser.nextToken(); token != null && open != null; token = parser.nextToken()) {
-        if (token == JsonToken.FIELD_NAME) {
-          keyLine = parser.currentTokenLocation().getLineNr();
-        } else if (token.isStructEnd()) {
-          open = open.parent;
-        } else {
-          SourceNode child = open.isList
-              ? open.add(String.valueOf(open.members.size()), parser.currentTokenLocation().getLineNr(), token)
-              : open.add(parser.currentName(), keyLine, token);
-          if (parser.getObjectId() != null) {
-            anchors.put(parser.getObjectId().toString(), child);
-          }
-          if (token.isStructStart()) {
-            open = child;
-          } else if (parser instanceof YAMLParser yaml && yaml.isCurrentAlias()) {
-            child.standsFor(anchors.get(parser.getText()));
-          } else {
-            child.text = parser.getText();
-          }
-        }
-      }
-      return root;
-    } catch (IOException malformed) {
-      throw new IllegalArgumentException("neither YAML nor JSON: " + malformed.getMessage(), malformed);
-    }
-  }
+  /** Notes the lines of a file while that is parsed. */
+  static final class Recorder implements Trees.Listener {
+    private final SourceNode root;
+    private final Map<String, SourceNode> anchors = new HashMap<>();
+    private SourceNode open;
+    private int keyLine;
 
-  private static JsonFactory yaml() {
-    LoaderOptions limits = new LoaderOptions();
-    limits.setCodePointLimit(CHARACTERS_MAX);
-    return YAMLFactory.builder().loaderOptions(limits).build();
+    Recorder(String file) {
+      root = new SourceNode(null, file, 1, false);
+    }
+
+    /** The whole of the file, whose name is the key. */
+    SourceNode root() {
+      return root;
+    }
+
+    @Override
+    public void at(JsonParser parser) throws IOException {
+      JsonToken token = parser.currentToken();
+      if (open == null) {
+        open = root;
+      } else if (token == JsonToken.FIELD_NAME) {
+        keyLine = parser.currentTokenLocation().getLineNr();
+      } else if (token.isStructEnd()) {
+        open = open.parent;
+      } else {
+        value(parser, token);
+      }
+    }
+
+    private void value(JsonParser parser, JsonToken token) throws IOException {
+      SourceNode child = open.isList
+          ? open.add(String.valueOf(open.members.size()), parser.currentTokenLocation().getLineNr(), token)
+          : open.add(parser.currentName(), keyLine, token);
+      if (parser.getObjectId() != null) {
+        anchors.put(parser.getObjectId().toString(), child);
+      }
+      if (token.isStructStart()) {
+        open = child;
+      } else if (parser instanceof YAMLParser yaml && yaml.isCurrentAlias()) {
+        child.standsFor(anchors.get(parser.getText()));
+      } else {
+        child.text = parser.getText();
+      }
+    }
   }
 
   private SourceNode add(String name, int at, JsonToken token) {

@@ -1,0 +1,34 @@
+package dev.agwp.spec.diff.source;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agwp.spec.Trees;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/** The files of a document, each parsed once for both what it says and on which lines. */
+public final class SourceFiles {
+  private final UnaryOperator<String> read;
+  private final Map<String, Parsed> files = new HashMap<>();
+
+  private record Parsed(ObjectNode tree, SourceNode lines) {}
+
+  /** @param read gives the text of a file by its path from the folder of the document, and of the document itself by an empty one */
+  public SourceFiles(UnaryOperator<String> read) {
+    this.read = read;
+  }
+
+  /** @throws IllegalArgumentException when the file is not one YAML or JSON object without duplicate keys */
+  public ObjectNode tree(String path) {
+    return files.computeIfAbsent(path, this::parse).tree();
+  }
+
+  SourceNode lines(String path) {
+    return files.computeIfAbsent(path, this::parse).lines();
+  }
+
+  private Parsed parse(String path) {
+    SourceNode.Recorder lines = new SourceNode.Recorder(path);
+    return new Parsed(Trees.object(read.apply(path), lines), lines.root());
+  }
+}
