@@ -13,9 +13,11 @@ archive=${jar%.jar}.jsa
 
 if [ "${1:-}" = archive ]; then
   shift
-  trap 'rm -f "$archive.classes" "$archive.new"' EXIT
-  java -XX:TieredStopAtLevel=1 -XX:DumpLoadedClassList="$archive.classes" -jar "$jar" "$@" > /dev/null || [ $? = 1 ] || exit 2
+  trap 'rm -f "$archive.loaded" "$archive.classes" "$archive.new"' EXIT
+  java -XX:TieredStopAtLevel=1 -XX:DumpLoadedClassList="$archive.loaded" -jar "$jar" "$@" > /dev/null || [ $? = 1 ] || exit 2
   # A static archive, because a dynamic one leaves out picocli, whose class files are too old.
+  # A lambda for one of its interfaces would keep every class that implements that interface out of this one too.
+  grep -v '^@lambda-proxy.*picocli' "$archive.loaded" > "$archive.classes"
   java -Xshare:dump -Xlog:disable -XX:SharedClassListFile="$archive.classes" -XX:SharedArchiveFile="$archive.new" -cp "$jar" || exit 2
   mv -f "$archive.new" "$archive"
   exit

@@ -119,8 +119,7 @@ public final class ContractDiffCommand implements Callable<Integer> {
   }
 
   public static void main(String[] args) {
-    // The YAML reader takes as long to set up as picocli, so both do it at once.
-    Background.start(() -> Contract.parse("openapi: 3.1.0"));
+    Background.start(Rehearsal::run);
     System.setProperty("picocli.converters.excludes", "java\\.(sql|time)\\..*");
     System.exit(execute(Path.of(""), System.in, System.out, System.err, args));
   }

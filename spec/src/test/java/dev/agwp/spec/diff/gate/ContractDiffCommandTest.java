@@ -25,6 +25,12 @@ final class ContractDiffCommandTest {
 
   private record Finished(int status, String output, String errors) {}
 
+  /** Nobody waits for it, so nothing else would show that it fails. */
+  @Test
+  void the_rehearsal_of_a_start_runs_to_its_end() {
+    assertThat(Rehearsal.run()).extracting(lines -> lines.after().line()).containsOnly(5, 8, 14);
+  }
+
   @Test
   void what_breaks_nobody_ends_with_0_and_what_does_with_1() {
     Finished forth = run(OLD, NEW);
