@@ -212,9 +212,9 @@
   patches:
     - file: dev/agwp/server/job/write/CoalescedCalls.java
       from: |-
-        new Coalescer<>(CALLS_MAX, JobCall::subject, this::written)
+        first = new Coalescer<>(CALLS_MAX, JobCall::subject, this::written)
       to: |-
-        new Coalescer<>(CALLS_MAX, call -> new Object(), this::written)
+        first = new Coalescer<>(CALLS_MAX, call -> new Object(), this::written)
 
 - fault: an attestation is stored whoever holds the job
   patches:

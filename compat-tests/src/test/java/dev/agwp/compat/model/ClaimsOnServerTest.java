@@ -95,9 +95,7 @@ final class ClaimsOnServerTest {
           Step step = behaviour.get(i);
           String steps = "step " + i + " of " + behaviour.subList(0, i + 1);
           assertThat(job.take(step)).as(steps).isEqualTo(step.answer());
-          if (!step.isToBeSettled()) {
-            assertThat(step.row()).as(steps).containsAllEntriesOf(job.row());
-          }
+          assertThat(step.row()).as(steps).containsAllEntriesOf(job.row());
         }
       }
     }

@@ -55,7 +55,8 @@ final class JobOnServer {
         case "fail for good" -> applied(client.failJob(jobId, new FailJobRequest().worker(worker).fencingToken(step.of()).terminal(true)));
         case "cancel" -> applied(client.cancelJob(jobId));
         case "retry" -> applied(client.retryJob(jobId));
-        case "lease runs out" -> leaseRunsOut();
+        // What would end the job is due only when the model settles it: the server must not come first.
+        case "lease runs out" -> set(step.isToBeSettled() ? "lease_expires_at = 1" : "lease_expires_at = 1, due_at = 1");
         case "settle" -> settle();
         default -> throw new AssertionError("nobody knows how to " + step.call());
       };
@@ -92,8 +93,8 @@ final class JobOnServer {
     return jobs.isEmpty() ? "no job" : jobs.get(0).getAttempts() > seen.getAttempts() ? "claimed" : "claimed before";
   }
 
-  private String leaseRunsOut() {
-    try (PreparedStatement update = database.prepareStatement("update job set lease_expires_at = 1, due_at = 1 where job_id = ?")) {
+  private String set(String columns) {
+    try (PreparedStatement update = database.prepareStatement("update job set " + columns + " where job_id = ?")) {
       update.setString(1, jobId);
       return update.executeUpdate() == 1 ? "applied" : "no such job";
     } catch (SQLException failed) {
@@ -102,6 +103,7 @@ final class JobOnServer {
   }
 
   private String settle() {
+    set("due_at = 1");
     // Whoever claims looks at what is due before, in every queue.
     client.claimJob(new ClaimJobRequest().queues(List.of("nothing")).worker("c"));
     Awaitility.await().pollDelay(Duration.ZERO).until(() -> !client.getJob(jobId).getState().equals(JobState.CLAIMED));
