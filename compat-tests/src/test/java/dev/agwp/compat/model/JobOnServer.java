@@ -55,7 +55,7 @@ final class JobOnServer {
         case "fail for good" -> applied(client.failJob(jobId, new FailJobRequest().worker(worker).fencingToken(step.of()).terminal(true)));
         case "cancel" -> applied(client.cancelJob(jobId));
         case "retry" -> applied(client.retryJob(jobId));
-        // What would end the job is due only when the model settles it: the server must not come first.
+        // What would end the job is due only once the model ends it: the server must not come first.
         case "lease runs out" -> set(step.isToBeSettled() ? "lease_expires_at = 1" : "lease_expires_at = 1, due_at = 1");
         case "settle" -> settle();
         default -> throw new AssertionError("nobody knows how to " + step.call());
@@ -87,9 +87,16 @@ final class JobOnServer {
   }
 
   private String claim(Step step, String worker) {
+    boolean settles = step.row().get("state").equals("dead") && seen.getState().equals(JobState.CLAIMED);
+    if (settles) {
+      set("due_at = 1");
+    }
     // On PostgreSQL the server may just look at the job by itself, and a claim would pass it by.
     List<Job> jobs = client.claimJob(new ClaimJobRequest().queues(List.of(queue)).worker(worker).requestId(queue + "." + step.of())
         .leaseSeconds(LONG_SECONDS).waitSeconds(step.answer().equals("claimed") ? SOON_SECONDS : 0));
+    if (settles) {
+      awaitEnd();
+    }
     return jobs.isEmpty() ? "no job" : jobs.get(0).getAttempts() > seen.getAttempts() ? "claimed" : "claimed before";
   }
 
@@ -106,7 +113,11 @@ final class JobOnServer {
     set("due_at = 1");
     // Whoever claims looks at what is due before, in every queue.
     client.claimJob(new ClaimJobRequest().queues(List.of("nothing")).worker("c"));
-    Awaitility.await().pollDelay(Duration.ZERO).until(() -> !client.getJob(jobId).getState().equals(JobState.CLAIMED));
+    awaitEnd();
     return "applied";
+  }
+
+  private void awaitEnd() {
+    Awaitility.await().pollDelay(Duration.ZERO).until(() -> !client.getJob(jobId).getState().equals(JobState.CLAIMED));
   }
 }
