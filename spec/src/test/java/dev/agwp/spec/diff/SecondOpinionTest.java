@@ -29,9 +29,13 @@ import org.openapitools.openapidiff.core.OpenApiCompare;
 final class SecondOpinionTest {
   private static final Map<String, String> REDOCLY_IS_STRICTER = Map.of(
       "a format is widened", "int64 holds every int32, and JSON writes both alike",
+      "a number gets the wider format", "int64 holds what clients send for an integer without a format",
+      "a format that nobody defined is put on a text", "no validator refuses a text for it",
       "an error status is told by its range", "the range holds it, and its content is compared");
   private static final Map<String, String> OPENAPI_DIFF_IS_STRICTER = Map.of(
       "a format is widened", "int64 holds every int32, and JSON writes both alike",
+      "a number gets the wider format", "int64 holds what clients send for an integer without a format",
+      "a format that nobody defined is put on a text", "no validator refuses a text for it",
       "a request body becomes optional", "callers that send one go on",
       "an error status is told by its range", "the range holds it, and its content is compared",
       "a header of the answer is always there", "clients that did without it still do",
