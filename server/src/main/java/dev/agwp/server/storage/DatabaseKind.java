@@ -1,6 +1,7 @@
 package dev.agwp.server.storage;
 
 import com.zaxxer.hikari.HikariConfig;
+import dev.agwp.server.storage.sqlite.StatementCache;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -20,7 +21,7 @@ enum DatabaseKind {
       // One writer: the pool's queue is fair and costs nothing, SQLite's own wait is neither.
       HikariConfig pool = pool(url, 1);
       pool.setPoolName("agwp-write");
-      pool.setDataSourceProperties(sqlite(SQLiteConfig.TransactionMode.IMMEDIATE).toProperties());
+      pool.setDataSource(StatementCache.connections(url, sqlite(SQLiteConfig.TransactionMode.IMMEDIATE)));
       return pool;
     }
 
@@ -32,7 +33,7 @@ enum DatabaseKind {
       SQLiteConfig config = sqlite(SQLiteConfig.TransactionMode.DEFERRED);
       // Who only reads must not bring an empty database into being where the name of the file is wrong.
       config.resetOpenMode(SQLiteOpenMode.CREATE);
-      pool.setDataSourceProperties(config.toProperties());
+      pool.setDataSource(StatementCache.connections(url, config));
       pool.setConnectionInitSql("pragma query_only = on");
       return pool;
     }

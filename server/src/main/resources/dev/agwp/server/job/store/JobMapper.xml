@@ -20,6 +20,9 @@
     </constructor>
   </resultMap>
 
+  <!-- SQLite compiles a statement anew for each call where its limit is a bare parameter. -->
+  <sql id="jobs_max">cast(#{jobsMax} as bigint)</sql>
+
   <!-- One reading of the clock for the whole statement; a scalar sub-select of it can serve an index condition. -->
   <sql id="clock">
     clock as materialized (select <include refid="dialect.now_ms"/> as now_ms)
@@ -124,7 +127,7 @@
         from job
        where due_at &lt;= (select now_ms from clock)
        order by due_at
-       limit #{jobsMax}
+       limit <include refid="jobs_max"/>
       <include refid="dialect.skip_locked"/>
     )
     update job
@@ -187,7 +190,7 @@
              and <include refid="may_be_claimed"/>
              and not exists (select 1 from queue where name = #{queue} and (paused or limited))
            order by priority desc, run_at, seq
-           limit #{jobsMax}
+           limit <include refid="jobs_max"/>
           <include refid="dialect.skip_locked"/>
         ) as of_one_queue
   </sql>
