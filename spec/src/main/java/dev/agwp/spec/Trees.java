@@ -15,11 +15,14 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.util.regex.Pattern;
 import org.yaml.snakeyaml.LoaderOptions;
 
 /** YAML and JSON as Jackson's trees, without an ObjectMapper: setting one up takes as long as reading a contract. */
 public final class Trees {
   private static final int CHARACTERS_MAX = 64 * 1024 * 1024;
+  /** YAML may begin with a brace too. */
+  private static final Pattern JSON_BEGINS = Pattern.compile("\\s*\\{\\s*[\"}]");
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
   private static final JsonFactory JSON = JsonFactory.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
 
@@ -41,7 +44,7 @@ public final class Trees {
   /** @throws IllegalArgumentException when the text is not one YAML or JSON object without duplicate keys */
   public static ObjectNode object(String text, Listener listener) {
     try {
-      if ((text.stripLeading().startsWith("{") ? read(JSON, text, listener) : Yaml.read(text, listener)) instanceof ObjectNode object) {
+      if ((JSON_BEGINS.matcher(text).lookingAt() ? read(JSON, text, listener) : Yaml.read(text, listener)) instanceof ObjectNode object) {
         return object;
       }
     } catch (IOException malformed) {
@@ -153,7 +156,8 @@ public final class Trees {
 
   private static String firstLine(IOException malformed) {
     return malformed instanceof JsonProcessingException json && json.getLocation() != null
-        ? json.getOriginalMessage().lines().findFirst().orElse("") + " (line " + json.getLocation().getLineNr() + ")"
+        ? json.getOriginalMessage().lines().findFirst().orElse("").replaceFirst(" \\([^(]*\\[Source: .*", "")
+            + " (line " + json.getLocation().getLineNr() + ")"
         : String.valueOf(malformed.getMessage());
   }
 }

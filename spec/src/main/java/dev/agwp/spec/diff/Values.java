@@ -37,11 +37,15 @@ record Values(Document document, ObjectNode schema) {
   }
 
   private boolean exclude(Values other, int depth) {
-    if (depth > DEPTH_MAX || schema.has("nullable") && other.schema.has("nullable")) {
+    if (depth > DEPTH_MAX || namesNull() && other.namesNull()) {
       return false;
     }
     return areApart(types(), other.types()) || areApart(listed(), other.listed())
         || !prefix().startsWith(other.prefix()) && !other.prefix().startsWith(prefix()) || ruleOut(other, depth) || other.ruleOut(this, depth);
+  }
+
+  private boolean namesNull() {
+    return schema.has("nullable") || schema.path("type").asText().equals("null");
   }
 
   private boolean ruleOut(Values other, int depth) {

@@ -93,6 +93,7 @@ final class PublicFormsTest {
       sent   | allOf: [{oneOf: [{type: integer}, {type: string}, ?]}] | '' | {type: number}  | variants-may-overlap
       sent   | allOf: [{oneOf: [{type: integer}, {type: string}, ?]}] | '' | {type: boolean} | ''
       sent   | allOf: [{?: [{type: integer}, {type: number}]}]        | anyOf | oneOf | variants-may-overlap
+      sent   | oneOf: [{type: ?}, {type: "null"}] | string | [string, "null"] | variants-may-overlap
       sent   | oneOf: [{maximum: ?}, {minimum: 5}]              | 6 | 9 | variants-may-overlap
       sent   | oneOf: [{maximum: 6}, {minimum: 5, maximum: ?}]  | 8 | 9 | ''
       sent   | oneOf: [{enum: [a, b]}, {enum: [b, c, ?]}]       | '' | a | variants-may-overlap

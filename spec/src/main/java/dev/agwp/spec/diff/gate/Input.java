@@ -40,6 +40,9 @@ final class Input {
     if (!read.document().path("openapi").asText().matches("3\\.[01](\\..*)?")) {
       throw new IllegalArgumentException("not an OpenAPI 3 document: it must say openapi: 3.0.x or 3.1.x");
     }
+    if (read.document().path("paths").isValueNode()) {
+      throw new IllegalArgumentException("nothing stands under paths, as in a file that was cut off: write paths: {} where there are none");
+    }
     without.removeFrom(read);
     return read;
   }

@@ -29,6 +29,11 @@ public final class SourceFiles {
 
   private Parsed parse(String path) {
     SourceNode.Recorder lines = new SourceNode.Recorder(path);
-    return new Parsed(Trees.object(read.apply(path), lines), lines.root());
+    String text = read.apply(path);
+    try {
+      return new Parsed(Trees.object(text, lines), lines.root());
+    } catch (IllegalArgumentException malformed) {
+      throw path.isEmpty() ? malformed : new IllegalArgumentException("it refers to " + path + ", which is " + malformed.getMessage(), malformed);
+    }
   }
 }

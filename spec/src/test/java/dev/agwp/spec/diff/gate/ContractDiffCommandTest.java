@@ -46,6 +46,18 @@ final class ContractDiffCommandTest {
   }
 
   @Test
+  void a_file_that_was_cut_off_is_refused_by_its_name_and_yaml_in_braces_is_read() throws IOException {
+    String cut = Files.writeString(folder.resolve("cut.yaml"), "openapi: 3.1.0\npaths:\n").toString();
+    assertThat(run(cut, NEW).errors()).contains("cut.yaml", "nothing stands under paths");
+
+    String split = Files.writeString(folder.resolve("split.yaml"), "{openapi: 3.1.0, paths: {/x: {$ref: part.json}}}").toString();
+    Files.writeString(folder.resolve("part.json"), "{\"get\": {");
+    assertThat(run(split, split).errors()).contains("it refers to part.json").doesNotContain("Source");
+    Files.writeString(folder.resolve("part.json"), "{\"get\": {}}");
+    assertThat(run(split, split).status()).isZero();
+  }
+
+  @Test
   void the_table_shows_long_words_where_they_differ() throws IOException {
     String words = "Seconds the claim is held unless a heartbeat renews it, 1 to 86400. Defaults to 60.";
     Path changed = Files.writeString(folder.resolve("words.yaml"),
