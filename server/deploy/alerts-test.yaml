@@ -23,6 +23,7 @@ tests:
       - {series: agwp_requests_refused_total, values: 3x60}
       - {series: agwp_audit_unsealed_age_seconds, values: 2x60}
       - {series: agwp_database_oldest_transaction_age_seconds, values: 60x60}
+      - {series: agwp_retention_overdue_seconds, values: 3700x60}
     promql_expr_test:
       - expr: ALERTS{alertstate="firing"}
         eval_time: 50m
@@ -42,6 +43,7 @@ tests:
       - {series: agwp_requests_refused_total, values: 0+1x60}
       - {series: agwp_audit_unsealed_age_seconds, values: 90x60}
       - {series: agwp_database_oldest_transaction_age_seconds, values: 4000x60}
+      - {series: agwp_retention_overdue_seconds, values: 8000x60}
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 50m
@@ -54,3 +56,4 @@ tests:
           - {labels: '{alertname="AgwpOverloaded"}', value: 1}
           - {labels: '{alertname="AgwpAuditNotSealed"}', value: 1}
           - {labels: '{alertname="AgwpOldTransaction"}', value: 1}
+          - {labels: '{alertname="AgwpRetentionBehind"}', value: 1}

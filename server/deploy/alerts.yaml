@@ -85,3 +85,13 @@ groups:
         annotations:
           summary: 'A transaction on the database is open for {{ $value | humanizeDuration }}.'
           runbook: server/docs/alerts.md#agwpoldtransaction
+
+      - alert: AgwpRetentionBehind
+        # With an archive jobs are removed once an hour.
+        expr: max(agwp_retention_overdue_seconds) > 7200
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'A job should have been removed {{ $value | humanizeDuration }} ago.'
+          runbook: server/docs/alerts.md#agwpretentionbehind

@@ -104,9 +104,9 @@ public final class AgwpServer implements RunningServer {
     sequencer = new Sequencer(database, counter(metrics, "agwp.audit.events.sealed", "Events of the audit log that this server sealed"),
         eventWaiters::wake, options.compress());
     ReadAudit readAudit = new ReadAudit(database, options.audit().key());
-    gauges(metrics, readAudit);
     endedJobs = new EndedJobs(database, options.retention(), archive,
         counter(metrics, "agwp.jobs.removed", "Ended jobs that this server removed"));
+    gauges(metrics, readAudit);
     oldRecords = new OldRecords(database, options.retention(), archive);
     cutLog = new CutLog(database, options.retention().audit(), options.audit().key(), archive);
     checkpoints = options.audit().folder() == null ? null
@@ -146,6 +146,7 @@ public final class AgwpServer implements RunningServer {
     gauge(metrics, "agwp.jobs.waited", "Calls that wait for a job to end", jobWaiters::waiting);
     gauge(metrics, "agwp.leases.waiting", "Acquires that wait for a file lease", leaseWaiters::waiting);
     gauge(metrics, "agwp.events.waited", "Calls and streams that wait for events", eventWaiters::waiting);
+    gauge(metrics, "agwp.retention.overdue.seconds", "For how long the oldest job should have been removed", endedJobs::overdueSeconds);
     Gauge.builder("agwp.audit.unsealed.age", readAudit, ReadAudit::unsealedAgeSeconds)
         .description("How long the oldest event that is not sealed yet has waited")
         .baseUnit("seconds")

@@ -32,14 +32,13 @@ final class ArchivedEvents {
    * Writes the events behind a place, as long as they are old, and as many as go into a file.
    *
    * @param now an event that says it was long after this was written while the clock was ahead, and is as old as the one before it
-   * @param kept how long before {@code now} an event must have been
+   * @param until when an event must have been at the latest
    * @param file null to go through them alone
    * @param page is told of each page before it is read
    * @return the last of them, or where it began
    * @throws IllegalStateException when they are not as they were sealed
    */
-  static CutRow write(Database database, CutRow from, Instant now, Duration kept, ArchiveFile file, Runnable page) throws IOException {
-    long until = now.minus(kept).toEpochMilli();
+  static CutRow write(Database database, CutRow from, Instant now, Instant until, ArchiveFile file, Runnable page) throws IOException {
     CutRow last = from;
     while (last.seq() - from.seq() < EVENTS_A_FILE) {
       page.run();
@@ -47,7 +46,7 @@ final class ArchivedEvents {
       List<EventRow> events = database.read(tx -> AuditMapper.of(tx).events(after, EVENTS_AT_ONCE));
       for (EventRow event : events) {
         Long atMs = Event.read(event.preimage()).map(Event::atMs).orElse(null);
-        if (atMs != null && atMs > until && (atMs <= now.plus(AHEAD_MIN).toEpochMilli() || last.seq() == 0)) {
+        if (atMs != null && atMs > until.toEpochMilli() && (atMs <= now.plus(AHEAD_MIN).toEpochMilli() || last.seq() == 0)) {
           return last;
         }
         if (event.seq() != last.seq() + 1

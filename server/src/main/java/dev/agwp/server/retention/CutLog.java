@@ -65,9 +65,11 @@ public final class CutLog implements AutoCloseable {
       if (!turn.take()) {
         return;
       }
+      // One time for the whole turn: on a busy server some event has always just got old, and nobody else would have a turn again.
+      Instant until = now().minus(kept);
       boolean more = true;
-      while (more) {
-        more = cutSome();
+      while (more && !repeated.isStopping()) {
+        more = cutSome(until);
       }
       turn.release();
     } catch (ApiException | PersistenceException | IOException | IllegalStateException failed) {
@@ -77,18 +79,18 @@ public final class CutLog implements AutoCloseable {
   }
 
   /** Whether there may be more. */
-  private boolean cutSome() throws IOException {
+  private boolean cutSome(Instant until) throws IOException {
     HeadRow head = database.read(tx -> AuditMapper.of(tx).head());
     CutRow before = database.read(tx -> AuditMapper.of(tx).cut());
     // What was cut and not removed yet, since a server ended in between.
     remove(before.seq());
-    Instant now = Instant.ofEpochMilli(database.read(tx -> AuditMapper.of(tx).now()));
+    Instant now = now();
     CutRow cut;
     if (archive == null) {
-      cut = ArchivedEvents.write(database, before, now, kept, null, turn::keep);
+      cut = ArchivedEvents.write(database, before, now, until, null, turn::keep);
     } else {
       try (ArchiveFile file = archive.begin(now)) {
-        cut = ArchivedEvents.write(database, before, now, kept, file, turn::keep);
+        cut = ArchivedEvents.write(database, before, now, until, file, turn::keep);
         if (file.lines() > 0) {
           file.keepAs(ArchivedEvents.fileName(head, before, cut));
         }
@@ -110,6 +112,10 @@ public final class CutLog implements AutoCloseable {
       remove(cut.seq());
     }
     return isCut;
+  }
+
+  private Instant now() {
+    return Instant.ofEpochMilli(database.read(tx -> AuditMapper.of(tx).now()));
   }
 
   private void remove(long upToSeq) {

@@ -1,12 +1,11 @@
 package dev.agwp.server.retention;
 
-import static dev.agwp.server.retention.Retention.seconds;
-
 import dev.agwp.server.archive.Archive;
 import dev.agwp.server.archive.ArchiveFile;
 import dev.agwp.server.archive.Removed;
 import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.audit.AuditMapper;
+import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
@@ -20,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.apache.ibatis.exceptions.PersistenceException;
 import org.slf4j.Logger;
@@ -32,8 +32,8 @@ import org.slf4j.LoggerFactory;
 public final class EndedJobs implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(EndedJobs.class);
   private static final int JOBS_AT_ONCE = 1_000;
-  /** In transactions of {@link #JOBS_AT_ONCE}. */
-  private static final int JOBS_A_SECOND_MAX = 5_000;
+  /** So many more are removed than are enqueued: with a fixed number a busy server would never catch up. */
+  private static final int JOBS_A_SECOND_MORE = 5_000;
   private static final int JOBS_A_FILE = 50_000;
   private static final long EVERY_MS = 1_000;
 
@@ -42,11 +42,12 @@ public final class EndedJobs implements AutoCloseable {
   private final Archive archive;
   private final Counter removed;
   private final Turn turn;
+  private final Overdue overdue;
   private final RepeatedWork repeated = new RepeatedWork("agwp-retention", EVERY_MS, this::work);
   /** What is still to be looked through, and the last job that was looked at in the first of them. */
   private final Deque<Shelf> shelves = new ArrayDeque<>();
   private long lastSeq;
-  private volatile boolean closing;
+  private long newestSeq;
   /** Whether there may be space to be given back. */
   private boolean shrinks;
   private final Deque<Old> found = new ArrayDeque<>();
@@ -61,10 +62,16 @@ public final class EndedJobs implements AutoCloseable {
     this.archive = archive;
     this.removed = removed;
     this.turn = Turn.eachMinute(database, archive);
+    this.overdue = new Overdue(database, retention);
   }
 
   public void start() {
     repeated.start();
+  }
+
+  /** For how long the oldest job that is still there should have been gone, as of a minute ago at most; 0 where there is none. */
+  public long overdueSeconds() {
+    return overdue.seconds();
   }
 
   private void work(boolean last) {
@@ -76,13 +83,16 @@ public final class EndedJobs implements AutoCloseable {
       if (last) {
         return;
       }
+      overdue.lookEachMinute();
       if (isIdle() && !begins()) {
         shrinks = shrinks && database.shrink();
         return;
       }
       long begunNanos = System.nanoTime();
+      long enqueued = enqueuedMeanwhile();
       // No pause where the database is busy and takes longer: else more might end than is removed.
-      for (long gone = 0; !isIdle() && !closing && gone < allowedSince(begunNanos);) {
+      for (long gone = 0; !isIdle() && !repeated.isStopping() && gone < enqueued + allowedSince(begunNanos);) {
+        overdue.lookEachMinute();
         if (found.isEmpty()) {
           find();
         } else {
@@ -92,6 +102,7 @@ public final class EndedJobs implements AutoCloseable {
       }
       if (isIdle()) {
         turn.release();
+        overdue.look();
       }
     } catch (ApiException | PersistenceException databaseFailed) {
       LOG.atLevel(Database.loudness(databaseFailed)).log("could not remove ended jobs, trying again: {}", databaseFailed.getMessage());
@@ -104,8 +115,15 @@ public final class EndedJobs implements AutoCloseable {
     }
   }
 
+  /** Since this was asked last, by all replicas. */
+  private long enqueuedMeanwhile() {
+    long before = newestSeq;
+    newestSeq = Objects.requireNonNullElse(database.read(tx -> JobMapper.of(tx).lastSeq()), 0L);
+    return Math.max(0, newestSeq - before);
+  }
+
   private static long allowedSince(long begunNanos) {
-    return JOBS_A_SECOND_MAX * (1 + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begunNanos));
+    return JOBS_A_SECOND_MORE * (1 + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begunNanos));
   }
 
   private boolean isIdle() {
@@ -118,8 +136,7 @@ public final class EndedJobs implements AutoCloseable {
       return false;
     }
     shrinks = true;
-    List<Shelf> kept = database.read(tx -> RetentionMapper.of(tx)
-        .shelves(seconds(retention.succeeded()), seconds(retention.dead()), seconds(retention.cancelled()), seconds(retention.attestations())));
+    List<Shelf> kept = database.read(retention::shelves);
     if (kept.isEmpty()) {
       turn.rest();
       return false;
@@ -127,6 +144,7 @@ public final class EndedJobs implements AutoCloseable {
     if (!turn.take()) {
       return false;
     }
+    enqueuedMeanwhile();
     shelves.addAll(kept);
     lastSeq = 0;
     return true;
@@ -192,9 +210,9 @@ public final class EndedJobs implements AutoCloseable {
     List<String> jobIds = mapper.remove(old.shelf(), old.seqs());
     if (!jobIds.isEmpty()) {
       if (old.shelf().leavesAttestations()) {
-        mapper.leaveAttestations(old.shelf().queue(), jobIds);
+        mapper.leaveAttestations(old.shelf().queue(), jobIds.toArray(String[]::new));
       } else {
-        mapper.removeAttestations(jobIds);
+        mapper.removeAttestations(jobIds.toArray(String[]::new));
       }
       Removed.JOB.note(tx, jobIds);
       AuditLog.add(tx, Event.of(EventKind.JOBS_REMOVED, AuditMapper.of(tx).now())
@@ -207,7 +225,6 @@ public final class EndedJobs implements AutoCloseable {
 
   @Override
   public void close() {
-    closing = true;
     repeated.close();
   }
 }

@@ -1,7 +1,9 @@
 package dev.agwp.server.retention;
 
+import dev.agwp.server.storage.Transaction;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * How long jobs are kept after they ended, where their queue says nothing else, and all else.
@@ -16,6 +18,11 @@ import java.time.Duration;
 public record Retention(Duration succeeded, Duration dead, Duration cancelled, Duration attestations, Duration leases, Duration integrations,
     Duration audit, Path archive) {
   public static final Retention FOR_EVER = new Retention(null, null, null, null, null, null, null, null);
+
+  /** The ended jobs that are not kept for ever, by this or by their queues. */
+  List<Shelf> shelves(Transaction tx) {
+    return RetentionMapper.of(tx).shelves(seconds(succeeded), seconds(dead), seconds(cancelled), seconds(attestations));
+  }
 
   static Long seconds(Duration duration) {
     return duration == null ? null : Long.valueOf(duration.toSeconds());

@@ -23,15 +23,18 @@ public interface RetentionMapper {
   /** The first jobs of a shelf behind a place, in the order in which they were enqueued. */
   List<EndedRow> ended(@Param("shelf") Shelf shelf, @Param("afterSeq") long afterSeq, @Param("jobsMax") int jobsMax);
 
+  /** Since when the first job of a shelf that no integration needs could have been removed; 0 or less where none could. */
+  long overdueMs(@Param("shelf") Shelf shelf);
+
   /** The jobs that were removed: not one that was retried meanwhile, or that an integration needs. */
   List<String> remove(@Param("shelf") Shelf shelf, @Param("ids") Long[] seqs);
 
   List<AttestationRow> attestations(@Param("jobIds") List<String> jobIds);
 
-  int removeAttestations(@Param("jobIds") List<String> jobIds);
+  int removeAttestations(@Param("names") String[] jobIds);
 
   /** Keeps them without their jobs. */
-  int leaveAttestations(@Param("queue") String queue, @Param("jobIds") List<String> jobIds);
+  int leaveAttestations(@Param("queue") String queue, @Param("names") String[] jobIds);
 
   /** How long attestations are kept where that is shortest; null for as long as their jobs everywhere. */
   Long shortestOfAttestations(@Param("attestations") Long seconds);

@@ -7,7 +7,6 @@ import dev.agwp.server.audit.CutRow;
 import dev.agwp.server.audit.HeadRow;
 import dev.agwp.server.storage.Database;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +62,7 @@ public final class WholeArchive {
     CutRow from = first;
     while (true) {
       try (ArchiveFile file = archive.begin(now)) {
-        CutRow to = ArchivedEvents.write(database, from, now, Duration.ZERO, file, () -> {});
+        CutRow to = ArchivedEvents.write(database, from, now, now, file, () -> {});
         if (to.seq() == from.seq()) {
           return to.seq() - first.seq();
         }

@@ -51,6 +51,16 @@
      limit #{jobsMax}
   </select>
 
+  <select id="overdueMs" resultType="long">
+    select coalesce((select #{shelf.endedUntil} - finished_at
+                       from job
+                      where queue = #{shelf.queue}
+                        and state = #{shelf.state}
+                        and not exists (select 1 from integration where integration.job_id = job.job_id)
+                      order by seq
+                      limit 1), 0)
+  </select>
+
   <!-- The state of an integration is that of its job, which therefore stays. So does one that has ended anew since it was found. -->
   <select id="remove" resultType="string" affectData="true" flushCache="true">
     delete from job
@@ -79,13 +89,13 @@
 
   <delete id="removeAttestations">
     delete from attestation
-     where job_id in <foreach collection="jobIds" item="jobId" open="(" separator=", " close=")">#{jobId}</foreach>
+     where job_id <include refid="dialect.is_among_names"/>
   </delete>
 
   <update id="leaveAttestations">
     update attestation
        set queue = #{queue}
-     where job_id in <foreach collection="jobIds" item="jobId" open="(" separator=", " close=")">#{jobId}</foreach>
+     where job_id <include refid="dialect.is_among_names"/>
   </update>
 
   <select id="shortestOfAttestations" resultType="java.lang.Long">

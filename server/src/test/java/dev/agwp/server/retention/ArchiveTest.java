@@ -37,6 +37,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -237,6 +238,26 @@ final class ArchiveTest {
     cut(database, 3);
 
     assertThat(lines("audit-v1-")).extracting(event -> event.get("seq").asInt()).containsExactly(1, 2, 3);
+  }
+
+  @EveryDatabase
+  void a_busy_log_is_cut_once_in_a_turn_and_leaves_the_next_to_others(TestDatabase database) {
+    database.serve();
+    long now = now(database);
+    try (Database opened = AgwpDatabase.open(database.url())) {
+      opened.inTransaction(tx -> {
+        // For ten seconds one gets old each millisecond.
+        LongStream.range(now, now + 10_000).forEach(at -> AuditLog.add(tx, Event.of(EventKind.QUEUE_UPDATED, at)));
+        return null;
+      });
+    }
+    AuditRows.awaitSealed(database);
+
+    database.serve(new AuditOptions(key, null), new Retention(null, null, null, null, null, null, MOMENT, null));
+
+    await().until(() -> database.number("select count(*) from audit_cut") == 1);
+    await().until(() -> database.number("select until_ms from retention_turn") <= now(database));
+    assertThat(AuditRows.kinds(database)).containsOnlyOnce(EventKind.LOG_CUT.word());
   }
 
   @EveryDatabase

@@ -106,6 +106,26 @@ final class EndedJobsTest {
     assertThat(status(api, waits)).isEqualTo(200);
   }
 
+  @EveryDatabase
+  void a_job_that_should_have_been_removed_shows_in_the_metrics(TestDatabase database) {
+    Api api = database.serve();
+    twoDaysPass(database, completed(api));
+    completed(api);
+    database.change("alter table attestation rename to out_of_reach");
+
+    Api removes = database.serve(SUCCEEDED_FOR_A_DAY);
+
+    await().untilAsserted(() -> assertThat(overdueSeconds(removes)).isBetween(86_400.0, 86_500.0));
+    database.change("alter table out_of_reach rename to attestation");
+    await().until(() -> overdueSeconds(removes) == 0);
+    assertThat(database.number("select count(*) from job")).isEqualTo(1);
+  }
+
+  private static double overdueSeconds(Api api) {
+    return api.get("/metrics").text().lines().filter(line -> line.startsWith("agwp_retention_overdue_seconds "))
+        .mapToDouble(line -> Double.parseDouble(line.split(" ")[1])).findFirst().orElseThrow();
+  }
+
   @Test
   void an_sqlite_file_gets_smaller_once_much_was_removed() throws IOException {
     try (TestDatabase database = TestDatabase.sqlite()) {
