@@ -162,8 +162,9 @@ paths:
         Answers one page, newest first. Jobs that are enqueued while one pages do not move the pages: follow
         `next_page_token` until it is absent. A credential for some queues only must name one of them as `queue`.
 
-        A job is listed when all parameters that are given say so. `queue`, `state` and the first of `labels` are looked up; among what these
-        leave, a page looks for the others in 10,000 jobs at most: it may hold few jobs, or none, and still have a `next_page_token`.
+        A job is listed when all parameters that are given say so. `queue` with `state`, `labels` and the times are looked up, and so are
+        `worker`, `outcome`, `error_reason` and a `text` of 3 characters or more where the operator has had them indexed. Among what the rarest of
+        these leaves, a page looks for the others in 10,000 jobs at most: it may hold few jobs, or none, and still have a `next_page_token`.
       x-error-codes:
         unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
         permission_denied: The credential is without the scope `read`, or is not for a queue that the call names (since 1.4.0).
@@ -242,7 +243,7 @@ paths:
           example: lease_expired
         - name: text
           in: query
-          description: 'Only jobs whose summary, status message or last error contains this text, 1 to 256 characters; A to Z in either case.'
+          description: 'Only jobs whose summary or last error contains this text, 1 to 256 characters; A to Z in either case.'
           x-since: 1.7.0
           schema:
             type: string
@@ -915,7 +916,7 @@ paths:
           example: lease_expired
         - name: text
           in: query
-          description: 'Only jobs whose summary, status message or last error contains this text, 1 to 256 characters; A to Z in either case.'
+          description: 'Only jobs whose summary or last error contains this text, 1 to 256 characters; A to Z in either case.'
           schema:
             type: string
             minLength: 1
@@ -3755,7 +3756,7 @@ components:
           type: string
           minLength: 1
           maxLength: 256
-          description: 'Only jobs whose summary, status message or last error contains this text, 1 to 256 characters; A to Z in either case.'
+          description: 'Only jobs whose summary or last error contains this text, 1 to 256 characters; A to Z in either case.'
           x-protobuf-index: 6
           x-since: 1.7.0
         created_after:

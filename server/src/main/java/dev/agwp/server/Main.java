@@ -1,17 +1,18 @@
 package dev.agwp.server;
 
-import dev.agwp.server.cli.ArchiveCommand;
 import dev.agwp.server.cli.AttestationCommand;
 import dev.agwp.server.cli.AuditCommand;
 import dev.agwp.server.cli.DatabaseOption;
 import dev.agwp.server.cli.KeyCommand;
-import dev.agwp.server.cli.RestoredCommand;
 import dev.agwp.server.cli.ServeCommand;
 import dev.agwp.server.cli.ServerOptions;
 import dev.agwp.server.cli.TokenCommand;
 import dev.agwp.server.cli.Version;
 import dev.agwp.server.cli.Wiring;
 import dev.agwp.server.cli.Wiring.RunningServer;
+import dev.agwp.server.cli.upkeep.ArchiveCommand;
+import dev.agwp.server.cli.upkeep.IndexCommand;
+import dev.agwp.server.cli.upkeep.RestoredCommand;
 import dev.agwp.server.remote.AuditList;
 import dev.agwp.server.remote.CompletionCommand;
 import dev.agwp.server.remote.DoctorCommand;
@@ -38,8 +39,9 @@ import picocli.CommandLine.Spec;
     description = "Job claims with leases over HTTP, on SQLite or PostgreSQL.")
 public final class Main implements Runnable {
   private static final List<Class<?>> COMMANDS = List.of(ServeCommand.class, TokenCommand.class, KeyCommand.class, AttestationCommand.class,
-      AuditCommand.class, RestoredCommand.class, ArchiveCommand.class, JobsCommand.class, QueuesCommand.class, SchedulesCommand.class,
-      WebhooksCommand.class, LeasesCommand.class, WorkersCommand.class, DoctorCommand.class, TrainCommand.class, CompletionCommand.class);
+      AuditCommand.class, RestoredCommand.class, ArchiveCommand.class, IndexCommand.class, JobsCommand.class, QueuesCommand.class,
+      SchedulesCommand.class, WebhooksCommand.class, LeasesCommand.class, WorkersCommand.class, DoctorCommand.class, TrainCommand.class,
+      CompletionCommand.class);
 
   @Spec
   private CommandSpec command;

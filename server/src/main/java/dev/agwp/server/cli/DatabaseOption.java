@@ -18,12 +18,12 @@ public final class DatabaseOption {
     this.wiring = wiring;
   }
 
-  String url() {
+  public String url() {
     return url;
   }
 
   /** @throws CannotOpenDatabase when there is none at the URL */
-  Database open() {
+  public Database open() {
     return wiring.open(url);
   }
 

@@ -96,12 +96,12 @@ final class SearchJobsTest {
     }
     database.change("update job set outcome = 'passed' where seq = (select min(seq) from job)");
 
-    for (String search : List.of("outcome=passed", "outcome=passed&queue=q", "outcome=passed&labels=all", "labels=all,first")) {
+    for (String search : List.of("outcome=passed", "outcome=passed&queue=q", "outcome=passed&labels=all")) {
       JsonNode page = api.get("/v1/jobs?" + search).ok();
       assertThat(page.get("jobs")).isEmpty();
       assertThat(search(api, search + "&page_token=" + page.get("next_page_token").asText())).containsExactly(first);
     }
-    assertThat(search(api, "labels=first")).containsExactly(first);
+    assertThat(search(api, "labels=all,first")).containsExactly(first);
     assertThat(counts(api, "")).containsExactly("queued 10000");
     assertThat(counts(api, "page_token=" + api.get("/v1/job-counts").ok().get("next_page_token").asText())).containsExactly("queued 1");
   }

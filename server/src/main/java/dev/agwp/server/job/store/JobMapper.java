@@ -101,11 +101,15 @@ public interface JobMapper {
    * @param states in which they may be
    * @param jobsMax how many are looked at
    */
-  List<Page.Row> search(@Param("search") JobSearch search, @Param("queue") String queue, @Param("states") List<String> states,
-      @Param("fromSeq") long fromSeq, @Param("beforeSeq") long beforeSeq, @Param("jobsMax") int jobsMax, @Param("foundMax") int foundMax);
+  List<Page.Row> search(@Param("search") JobSearch search, @Param("lookUp") JobSearch.LookUp lookUp, @Param("queue") String queue,
+      @Param("states") List<String> states, @Param("fromSeq") long fromSeq, @Param("beforeSeq") long beforeSeq, @Param("jobsMax") int jobsMax,
+      @Param("foundMax") int foundMax);
+
+  /** Whether {@code agwp-server index} has made all of its indexes. */
+  boolean hasSearchIndexes();
 
   /** The last job that {@link #search} looks at when it finds less than it may; null when there is none behind it. */
-  Long searchedTo(@Param("search") JobSearch search, @Param("queue") String queue, @Param("states") List<String> states,
+  Long searchedTo(@Param("lookUp") JobSearch.LookUp lookUp, @Param("queue") String queue, @Param("states") List<String> states,
       @Param("fromSeq") long fromSeq, @Param("beforeSeq") long beforeSeq, @Param("jobsMax") int jobsMax);
 
   /** Those of these jobs that are still as searched for, and stay so until the transaction ends. */

@@ -2,6 +2,8 @@ package dev.agwp.server.job.store;
 
 import dev.agwp.server.http.message.Page;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -26,6 +28,17 @@ public record JobSearch(
   /** By so much may the order of jobs differ from that of their times, since calls that began at once end as they like. */
   private static final long DISORDER_MS = Duration.ofMinutes(1).toMillis();
 
+  /** A shorter text is in no index. */
+  private static final int TRIGRAM = 3;
+
+  /**
+   * What is asked of one index.
+   *
+   * @param by {@code queue}, {@code label}, {@code worker}, {@code outcome}, {@code error_reason} or {@code text}
+   * @param value null for all queues
+   */
+  public record LookUp(String by, String value) {}
+
   /** When a job was stored. */
   public record Enqueued(long seq, long createdAt) {}
 
@@ -44,14 +57,36 @@ public record JobSearch(
     }
   }
 
-  /** One step: the newest that are so, below a place. */
+  /** One step: the newest that are so, below a place, by the index that reaches furthest back. */
   public Found next(JobMapper jobs, long belowSeq, int foundMax) {
     long fromSeq = fromSeq(jobs);
     long beforeSeq = Math.min(belowSeq, beforeSeq(jobs));
     // Bounded by a place and not by a number, or jobs that change their state between the two statements would make others be passed over.
-    Long lookedTo = jobs.searchedTo(this, queue, states, fromSeq, beforeSeq, LOOKED_AT_MAX);
-    List<Page.Row> found = jobs.search(this, queue, states, lookedTo == null ? fromSeq : lookedTo, beforeSeq, 2 * LOOKED_AT_MAX, foundMax);
+    LookUp best = null;
+    Long lookedTo = Long.MAX_VALUE;
+    for (Iterator<LookUp> others = lookUps(jobs).iterator(); lookedTo != null && others.hasNext();) {
+      LookUp lookUp = others.next();
+      Long reaches = jobs.searchedTo(lookUp, queue, states, fromSeq, beforeSeq, LOOKED_AT_MAX);
+      if (reaches == null || reaches < lookedTo) {
+        best = lookUp;
+        lookedTo = reaches;
+      }
+    }
+    List<Page.Row> found = jobs.search(this, best, queue, states, lookedTo == null ? fromSeq : lookedTo, beforeSeq, 2 * LOOKED_AT_MAX, foundMax);
     return new Found(found, found.size() == foundMax ? Long.valueOf(found.get(foundMax - 1).seq()) : lookedTo);
+  }
+
+  private List<LookUp> lookUps(JobMapper jobs) {
+    List<LookUp> all = new ArrayList<>(labels.stream().map(label -> new LookUp("label", label)).toList());
+    if (jobs.hasSearchIndexes()) {
+      String longEnough = text != null && text.codePointCount(0, text.length()) >= TRIGRAM ? text : null;
+      Stream.of(new LookUp("error_reason", errorReason), new LookUp("worker", worker), new LookUp("outcome", outcome), new LookUp("text", longEnough))
+          .filter(lookUp -> lookUp.value() != null).forEach(all::add);
+    }
+    if (queue != null || all.isEmpty()) {
+      all.add(new LookUp("queue", queue));
+    }
+    return all;
   }
 
   /** No job before this place was enqueued late enough. */

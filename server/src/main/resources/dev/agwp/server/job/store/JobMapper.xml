@@ -726,13 +726,42 @@
      limit #{jobsMax}
   </select>
 
-  <!-- The jobs that a page of a search looks at: those of a label, else of a queue, else all. Without the others' rules the list is no longer. -->
+  <select id="hasSearchIndexes" resultType="boolean" databaseId="postgresql">
+    select count(*) = 4
+      from pg_index
+     where indexrelid in (to_regclass('job_by_worker'), to_regclass('job_by_outcome'), to_regclass('job_by_reason'), to_regclass('job_text'))
+       and indisvalid
+  </select>
+  <select id="hasSearchIndexes" resultType="boolean" databaseId="sqlite">
+    select count(*) = 4 from sqlite_schema where name in ('job_by_worker', 'job_by_outcome', 'job_by_reason', 'job_text')
+  </select>
+
+  <sql id="with_text" databaseId="postgresql">
+    select seq from jobs_with_text(#{lookUp.value}, #{fromSeq}, #{beforeSeq}, #{jobsMax}) as with_text (seq)
+  </sql>
+  <sql id="with_text" databaseId="sqlite">
+    select rowid as seq
+      from job_text
+     where job_text match '"' || replace(lower(#{lookUp.value}), '"', '""') || '"' and rowid &lt; #{beforeSeq}
+  </sql>
+
+  <!-- The jobs that a page of a search looks at: the newest that one index has. The expressions are those of create_indexes.sql. -->
   <sql id="looked_at">
     looked_at as materialized (
       select seq
         from (
         <choose>
-          <when test="!search.labels.isEmpty()">select seq from job_label where label = #{search.labels[0]} and seq &lt; #{beforeSeq}</when>
+          <when test="lookUp.by == 'label'">select seq from job_label where label = #{lookUp.value} and seq &lt; #{beforeSeq}</when>
+          <when test="lookUp.by == 'text'"><include refid="with_text"/></when>
+          <when test="lookUp.by != 'queue'">
+            select seq + 0 as seq
+              from job
+             where seq + 0 &lt; #{beforeSeq}
+               and #{lookUp.value} =
+            <if test="lookUp.by == 'worker'">substr(claimed_by, length(rtrim(claimed_by, replace(claimed_by, '|', ''))) + 1)</if>
+            <if test="lookUp.by == 'outcome'">outcome || ''</if>
+            <if test="lookUp.by == 'error_reason'">error_reason || ''</if>
+          </when>
           <when test="queue != null"><include refid="of_states"/></when>
           <otherwise>select seq from job where seq &lt; #{beforeSeq}</otherwise>
         </choose>
@@ -788,7 +817,7 @@
   </select>
 
   <sql id="told">
-    lower(coalesce(summary, '') || ' ' || coalesce(status_message, '') || ' ' || coalesce(error_reason, '') || ' ' || coalesce(error_message, ''))
+    lower(coalesce(summary, '') || ' ' || coalesce(error_reason, '') || ' ' || coalesce(error_message, ''))
   </sql>
   <sql id="has_text" databaseId="postgresql">strpos(<include refid="told"/>, lower(#{search.text})) &gt; 0</sql>
   <sql id="has_text" databaseId="sqlite">instr(<include refid="told"/>, lower(#{search.text})) &gt; 0</sql>

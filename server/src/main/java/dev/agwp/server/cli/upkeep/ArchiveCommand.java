@@ -1,6 +1,7 @@
-package dev.agwp.server.cli;
+package dev.agwp.server.cli.upkeep;
 
 import dev.agwp.server.archive.Archive;
+import dev.agwp.server.cli.DatabaseOption;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.retention.WholeArchive;
 import dev.agwp.server.storage.CannotOpenDatabase;

@@ -1,5 +1,6 @@
-package dev.agwp.server.cli;
+package dev.agwp.server.cli.upkeep;
 
+import dev.agwp.server.cli.DatabaseOption;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.operations.RestoredDatabase;
 import dev.agwp.server.operations.RestoredDatabase.Lifted;
