@@ -33,7 +33,7 @@ public final class EndedJobs implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(EndedJobs.class);
   private static final int JOBS_AT_ONCE = 1_000;
   /** So many more are removed than are enqueued: with a fixed number a busy server would never catch up. */
-  private static final int JOBS_A_SECOND_MORE = 5_000;
+  private static final int JOBS_A_SECOND_MORE = 2_000;
   private static final int JOBS_A_FILE = 50_000;
   private static final long EVERY_MS = 1_000;
 
@@ -48,6 +48,7 @@ public final class EndedJobs implements AutoCloseable {
   private final Deque<Shelf> shelves = new ArrayDeque<>();
   private long lastSeq;
   private long newestSeq;
+  private boolean waitsForTurn;
   /** Whether there may be space to be given back. */
   private boolean shrinks;
   private final Deque<Old> found = new ArrayDeque<>();
@@ -95,9 +96,12 @@ public final class EndedJobs implements AutoCloseable {
         overdue.lookEachMinute();
         if (found.isEmpty()) {
           find();
-        } else {
+        } else if (isStillWanted(found.peek().shelf())) {
           gone += remove(found.peek());
           found.remove();
+        } else {
+          found.clear();
+          shelves.clear();
         }
       }
       if (isIdle()) {
@@ -141,10 +145,14 @@ public final class EndedJobs implements AutoCloseable {
       turn.rest();
       return false;
     }
-    if (!turn.take()) {
+    if (!waitsForTurn) {
+      // What is enqueued from here on is made up for, however long another has the turn.
+      enqueuedMeanwhile();
+    }
+    waitsForTurn = !turn.take();
+    if (waitsForTurn) {
       return false;
     }
-    enqueuedMeanwhile();
     shelves.addAll(kept);
     lastSeq = 0;
     return true;
@@ -196,6 +204,11 @@ public final class EndedJobs implements AutoCloseable {
     }
     found.add(new Old(shelf, old));
     return found.getLast();
+  }
+
+  /** Who takes back a time that was too short keeps what is left, though millions were about to go. */
+  private boolean isStillWanted(Shelf shelf) {
+    return shelf.policy().equals(database.read(tx -> RetentionMapper.of(tx).policy(shelf.queue())));
   }
 
   private int remove(Old old) {

@@ -20,6 +20,9 @@ public interface RetentionMapper {
   List<Shelf> shelves(@Param("succeeded") Long succeededSeconds, @Param("dead") Long deadSeconds, @Param("cancelled") Long cancelledSeconds,
       @Param("attestations") Long attestationsSeconds);
 
+  /** What {@link Shelf#policy} would be now. */
+  String policy(@Param("queue") String queue);
+
   /** The first jobs of a shelf behind a place, in the order in which they were enqueued. */
   List<EndedRow> ended(@Param("shelf") Shelf shelf, @Param("afterSeq") long afterSeq, @Param("jobsMax") int jobsMax);
 

@@ -35,7 +35,7 @@ public final class WholeArchive {
       try (ArchiveFile file = archive.begin(now)) {
         while (!shelves.isEmpty() && file.lines() < JOBS_A_FILE) {
           // Whatever is kept how long.
-          Shelf shelf = new Shelf(shelves.get(0).queue(), shelves.get(0).state(), 0, now.toEpochMilli(), false);
+          Shelf shelf = new Shelf(shelves.get(0).queue(), shelves.get(0).state(), 0, now.toEpochMilli(), false, null);
           long after = lastSeq;
           List<EndedRow> jobs = database.read(tx -> RetentionMapper.of(tx).ended(shelf, after, JOBS_AT_ONCE));
           ArchivedJobs.write(database, file, jobs.stream().filter(EndedRow::isOld).map(EndedRow::seq).toArray(Long[]::new));

@@ -15,6 +15,12 @@
        set until_ms = <include refid="dialect.now_ms"/> + #{forMs}
   </update>
 
+  <sql id="policy_of_queue">select concat(retain_succeeded, ',', retain_dead, ',', retain_cancelled, ',', retain_attestations) from queue</sql>
+
+  <select id="policy" resultType="string">
+    <include refid="policy_of_queue"/> where name = #{queue}
+  </select>
+
   <!-- What a queue says goes before what the server is set to. Only where something has ended: there may be a queue for each run or customer. -->
   <select id="shelves" resultType="dev.agwp.server.retention.Shelf">
     with kept as materialized (
@@ -29,7 +35,8 @@
       select queue, state from job_ended_now group by queue, state having sum(jobs) &gt; 0
     )
     select queue, state, kept_seconds, (select <include refid="dialect.now_ms"/>) - kept_seconds * 1000 as ended_until,
-           coalesce(retain_attestations, #{attestations,jdbcType=BIGINT}) is not null as leaves_attestations
+           coalesce(retain_attestations, #{attestations,jdbcType=BIGINT}) is not null as leaves_attestations,
+           (<include refid="policy_of_queue"/> where name = kept.queue) as policy
       from kept join ended using (queue, state)
      where kept_seconds is not null
   </select>

@@ -107,6 +107,26 @@ final class EndedJobsTest {
   }
 
   @EveryDatabase
+  void who_takes_back_a_time_that_was_too_short_keeps_what_is_left(TestDatabase database) {
+    Api api = database.serve();
+    api.aQueuedJob();
+    database.change("with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < 20000) "
+        + "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, finished_at, payload) "
+        + "select 'j' || n, 'q', 'succeeded', 1 = 0, 0, n, 5, n, n, n, '{}' from numbers");
+    api.server().close();
+    database.change("update queue set retain_succeeded = 60");
+    Api removes = database.serve();
+    await().until(() -> database.number("select count(*) from job") < 20_000);
+
+    removes.patch("/v1/queues/q", "{\"retain_succeeded_seconds\": 0}").ok();
+
+    long left = database.number("select count(*) from job");
+    await().until(() -> database.number("select until_ms from retention_turn") <= System.currentTimeMillis());
+    // One transaction may have been on its way.
+    assertThat(database.number("select count(*) from job")).isGreaterThanOrEqualTo(left - 1_000).isGreaterThan(1);
+  }
+
+  @EveryDatabase
   void a_job_that_should_have_been_removed_shows_in_the_metrics(TestDatabase database) {
     Api api = database.serve();
     twoDaysPass(database, completed(api));

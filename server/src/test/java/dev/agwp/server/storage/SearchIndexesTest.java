@@ -41,8 +41,8 @@ final class SearchIndexesTest {
     String old = failedThenCompleted(api, "Links are broken");
     database.change("with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < " + JOBS + ") "
         + "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, payload, "
-        + "labels, claimed_by, outcome, error_reason, summary) "
-        + "select 'j' || n, 'many', 'succeeded', 1 = 0, 0, n, 5, n, n, '{}', 'all', 'a|b|busy', 'passed', 'io', 'fine' from numbers");
+        + "labels, claimed_by, outcome, error_reason, error_at, summary) "
+        + "select 'j' || n, 'many', 'succeeded', 1 = 0, 0, n, 5, n, n, '{}', 'all', 'a|b|busy', 'passed', 'io', n, 'fine' from numbers");
 
     index(database);
 
