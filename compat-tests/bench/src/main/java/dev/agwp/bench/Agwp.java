@@ -93,6 +93,16 @@ final class Agwp implements JobServer {
     return jdbcUrl;
   }
 
+  /** Runs {@code agwp-server index} on its database. */
+  void index() throws IOException, SQLException {
+    uri();
+    List<String> command = new ArrayList<>(java());
+    Collections.addAll(command, "-jar", jar.toString(), "index", "--db", jdbcUrl);
+    try (ChildProcess indexing = ChildProcess.start("agwp-index", command)) {
+      indexing.lineWith("Jobs are indexed");
+    }
+  }
+
   /** What its heap holds when all that nobody needs is collected; its last line says so, in bytes. */
   long liveHeapBytes() throws IOException, SQLException {
     uri();

@@ -5,7 +5,6 @@ import java.net.URI;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 
 /** One at a time over HTTP, as the others of ours, from a queue that holds much more than is claimed, or beside much that cannot be. */
@@ -14,20 +13,13 @@ final class Backlog implements Contender {
   private final Agwp server;
   private final String filling;
   private final int rows;
-  private final boolean removed;
 
   /** @param filling the statements that put so many rows into an empty database */
   Backlog(String says, Agwp server, String filling, int rows) {
-    this(says, server, filling, rows, false);
-  }
-
-  /** @param removed whether the server removes these rows, which it must have begun before the jobs are timed and not have ended after */
-  Backlog(String says, Agwp server, String filling, int rows, boolean removed) {
     this.says = says;
     this.server = server;
     this.filling = filling;
     this.rows = rows;
-    this.removed = removed;
   }
 
   @Override
@@ -52,22 +44,7 @@ final class Backlog implements Contender {
         fill.executeUpdate();
       }
       Sql.run(connection, "settle-postgresql.sql");
-      // It looks once a minute.
-      for (long left = rows; removed && left == rows;) {
-        left = left(connection);
-      }
-      Result result = Callers.run(jobs, callers, number -> Way.ONE_AT_A_TIME.caller(HttpCaller.Client.LEAN.connect(uri), queue, "w" + number));
-      if (removed && left(connection) <= jobs) {
-        throw new IOException("all was removed before the jobs had ended: there must be more of it");
-      }
-      return result;
     }
-  }
-
-  private static long left(Connection connection) throws SQLException {
-    try (PreparedStatement count = connection.prepareStatement(Sql.named("ended-left.sql")); ResultSet answer = count.executeQuery()) {
-      answer.next();
-      return answer.getLong(1);
-    }
+    return Callers.run(jobs, callers, number -> Way.ONE_AT_A_TIME.caller(HttpCaller.Client.LEAN.connect(uri), queue, "w" + number));
   }
 }

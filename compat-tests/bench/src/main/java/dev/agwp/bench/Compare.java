@@ -38,6 +38,9 @@ final class Compare implements Callable<Integer> {
       description = "How long each build is warmed up at most before each kind of load (default: ${DEFAULT-VALUE}).")
   private int warmUpSeconds;
 
+  @Option(names = "--index-last", description = "Run agwp-server index for the last build: with one jar twice, what the indexes cost.")
+  private boolean indexLast;
+
   /** A build and what its turns have cost. */
   private record Build(Path jar, Agwp server, Pace pace, List<Cost> turns) {
     Spread spread(ToDoubleFunction<Cost> part) {
@@ -53,6 +56,9 @@ final class Compare implements Callable<Integer> {
       try {
         for (Path jar : jars) {
           servers.add(new Agwp("agwp-compared-" + servers.size(), bench.named(jar), new OnPostgres(postgres)));
+        }
+        if (indexLast) {
+          servers.get(servers.size() - 1).index();
         }
         for (Load load : LOADS) {
           print(load, compare(load, servers, postgres));

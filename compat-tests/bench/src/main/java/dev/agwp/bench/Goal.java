@@ -39,7 +39,8 @@ record Goal(String says, Bound bound, double wanted, Function<Results, Optional<
       atLeast("beside 1,000,000 ended jobs, to beside 1,000", List.of("flat-ended"), List.of("flat-1k"), 0.83),
       atLeast("beside a queue with limits, to beside 1,000", List.of("flat-limited"), List.of("flat-1k"), 0.9),
       atMost("bytes a job on PostgreSQL with --compress", "bytes a job, PostgreSQL, --compress", "all", 1_500),
-      atLeast("while 1,000,000 ended jobs are removed, to beside 1,000", List.of("flat-removing"), List.of("flat-1k"), 0.9),
+      atMost("time of a job while 1,000,000 are removed, PostgreSQL", "flat-removing, PostgreSQL", Removing.SLOWER, 1.1),
+      atMost("time of a job while 1,000,000 are removed, SQLite", "flat-removing, SQLite", Removing.SLOWER, 1.1),
       atLeast("where jobs went through at full speed before, to beside 1,000", List.of("flat-bloated"), List.of("flat-1k"), 0.83));
 
   /** On which side of what is wanted it is good to be. */

@@ -44,9 +44,6 @@ final class Roster implements AutoCloseable {
     Agwp bloated = new Agwp("agwp-bloated", serverJar, new OnPostgres(postgres));
     keep(bloated);
     backlog("bloated", new Bloated(bloated, bloat));
-    Agwp removing = new Agwp("agwp-removing", serverJar, new OnPostgres(postgres), "--retain-succeeded", "1d");
-    keep(removing);
-    backlog("removing", new Backlog("while 1,000,000 that have ended are removed", removing, "backlog-ended.sql", 1_000_000, true));
     probes.add(new Probes.StartUp("start-up, PostgreSQL", serverJar, new OnPostgres(postgres)));
     probes.add(new Probes.StartUp("start-up, SQLite", serverJar, new OnSqlite()));
     probes.add(new Probes.OneCaller("1 caller, PostgreSQL", agwp));
@@ -79,8 +76,11 @@ final class Roster implements AutoCloseable {
     probes.add(new BytesOfAJob("SQLite", () -> new Agwp("agwp-weighed", jar, new OnSqlite())));
     probes.add(new BytesOfAJob("SQLite, --compress", () -> new Agwp("agwp-weighed", jar, new OnSqlite(), "--compress")));
     for (int jobs : new int[] {20_000, 1_000_000}) {
-      probes.add(new Search(jobs, () -> new Agwp("agwp-searched", jar, new OnPostgres(postgres))));
+      probes.add(new Search(jobs, false, () -> new Agwp("agwp-searched", jar, new OnPostgres(postgres))));
+      probes.add(new Search(jobs, true, () -> new Agwp("agwp-searched", jar, new OnPostgres(postgres))));
     }
+    probes.add(new Removing("PostgreSQL", () -> new Agwp("agwp-removing", jar, new OnPostgres(postgres))));
+    probes.add(new Removing("SQLite", () -> new Agwp("agwp-removing", jar, new OnSqlite())));
   }
 
   private void addOurs(JobServer agwp, JobServer agwpSqlite) {

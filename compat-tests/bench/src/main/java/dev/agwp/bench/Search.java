@@ -12,15 +12,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** What a page of a search takes among so many jobs. One that finds nothing takes longest. */
-record Search(int jobs, Supplier<Agwp> started) implements Probe {
+/** What a page of a search takes among so many jobs. Without indexes one that finds nothing has looked at 10,000 jobs, with them at all. */
+record Search(int jobs, boolean indexed, Supplier<Agwp> started) implements Probe {
   private static final int TIMES = 31;
   private static final List<String> PATHS = List.of("/v1/jobs?labels=commit%3D7", "/v1/jobs?worker=w7", "/v1/jobs?outcome=failed",
-      "/v1/jobs?error_reason=none", "/v1/jobs?text=nowhere", "/v1/jobs?created_before=1970-01-01T04:00:00Z");
+      "/v1/jobs?error_reason=none", "/v1/jobs?text=nowhere", "/v1/jobs?text=passed", "/v1/jobs?created_before=1970-01-01T04:00:00Z");
 
   @Override
   public String name() {
-    return Row.FLAT + "search among " + Spread.shown(jobs) + " jobs";
+    return Row.FLAT + "search among " + Spread.shown(jobs) + " jobs" + (indexed ? ", indexed" : "");
   }
 
   /** Each run has a server of its own. */
@@ -31,6 +31,9 @@ record Search(int jobs, Supplier<Agwp> started) implements Probe {
   public Map<String, Double> run(int samples) throws IOException, SQLException {
     try (Agwp server = started.get()) {
       fill(server);
+      if (indexed) {
+        server.index();
+      }
       Map<String, Double> figures = new LinkedHashMap<>();
       try (LeanHttp http = new LeanHttp(server.uri())) {
         for (String path : PATHS) {

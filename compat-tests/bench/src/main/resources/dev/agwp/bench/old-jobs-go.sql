@@ -1,0 +1,1 @@
+update queue set retain_succeeded = 60 where name = 'old'

@@ -1,0 +1,1 @@
+update queue set retain_succeeded = null where name = 'old'
