@@ -1,4 +1,4 @@
-# No template is replaced. The default library would send requests in the last format the contract offers, Protobuf, and cannot write it; with
+# The default library would send requests in the last format the contract offers, Protobuf, and cannot write it; with
 # Retrofit they are JSON.
 generatorName: kotlin
 additionalProperties:

@@ -3,6 +3,7 @@ import { execFile } from 'node:child_process';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
 import { NoAnswer } from '@agwp/sdk';
+import type { AgwpClient, ListJobsResponse } from '@agwp/sdk';
 import { aClient, answerJson, aQueue, aStub, FaultProxy, JOB } from './support.js';
 
 const node = async (...given: string[]): Promise<string> => (await promisify(execFile)(process.execPath, given)).stdout;
@@ -25,6 +26,17 @@ test('iterating_gives_every_item_and_asks_for_no_page_before_it_is_needed', asyn
   }
   assert.deepEqual(seen.map(([id]) => id).sort(), jobs.map((job) => job.jobId).sort());
   assert.deepEqual(seen.map(([, calls]) => calls), [1, 1, 2, 2, 3]);
+});
+
+test('a_mock_of_a_list_method_is_awaited_and_iterated', async () => {
+  const page: ListJobsResponse = { jobs: [await aClient().enqueueJob({ queue: aQueue() })] };
+  // tag::mock
+  const mock: Pick<AgwpClient, 'listJobs'> = {
+    listJobs: () => Object.assign(Promise.resolve(page), { async *[Symbol.asyncIterator]() { yield* page.jobs; } }),
+  };
+  // end::mock
+  assert.equal(await mock.listJobs(), page);
+  assert.deepEqual(await all(mock.listJobs()), page.jobs);
 });
 
 test('an_empty_page_is_not_the_last_when_it_names_another', async (t) => {

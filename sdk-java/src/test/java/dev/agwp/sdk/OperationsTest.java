@@ -20,6 +20,9 @@ import dev.agwp.sdk.testing.FaultProxy.Fault;
 import dev.agwp.sdk.testing.RecordingServer;
 import dev.agwp.sdk.testing.RecordingServer.Answer;
 import dev.agwp.sdk.testing.SharedServer;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.Collections;
@@ -140,7 +143,23 @@ final class OperationsTest {
     raw.updateBaseUri(SharedServer.uri().toString());
 
     assertThat(new JobsApi(raw).getJob(job.getJobId())).isEqualTo(job);
+    assertThat(new JobsApi(raw).getJob(job.getJobId(), null)).isEqualTo(job);
+    assertThat(new JobsApi(raw).getJobWithHttpInfo(job.getJobId(), null).getData()).isEqualTo(job);
     assertThat(new JobsApi(raw).listJobs(queue, null, 1, null).getJobs()).containsExactly(job);
+  }
+
+  @Test
+  void a_subclass_of_the_raw_calls_still_makes_its_own_errors() {
+    ApiClient raw = new ApiClient();
+    raw.updateBaseUri(SharedServer.uri().toString());
+    JobsApi jobs = new JobsApi(raw) {
+      @Override
+      protected ApiException getApiException(String operationId, HttpResponse<InputStream> response) throws IOException {
+        return new ApiException("mine: " + super.getApiException(operationId, response).getCode());
+      }
+    };
+
+    assertThatThrownBy(() -> jobs.getJob("none")).hasMessageContaining("mine: 404");
   }
 
   private Job aJob() {

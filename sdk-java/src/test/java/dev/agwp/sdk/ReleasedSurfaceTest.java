@@ -21,8 +21,6 @@ import org.junit.jupiter.api.Test;
 /** What a released jar offers stays (ADR-0042). At a release, {@code target/offered.txt} becomes the next {@code released.txt}. */
 final class ReleasedSurfaceTest {
   private static final Path CLASSES = Path.of("target/classes");
-  /** The one public method of the stock classes that is not an operation. */
-  private static final String INHERITED_FROM_STOCK = "downloadFileFromResponse";
 
   @Test
   void what_the_released_jar_offers_is_offered_with_the_same_types() throws IOException, ClassNotFoundException {
@@ -58,7 +56,7 @@ final class ReleasedSurfaceTest {
     Stream.of(type.getFields()).filter(field -> isOurs(field.getDeclaringClass()))
         .forEach(field -> lines.add(named(field, field.getGenericType())));
     Stream.of(type.getMethods()).filter(method -> !method.isSynthetic())
-        .filter(method -> isOurs(method.getDeclaringClass()) || method.getName().equals(INHERITED_FROM_STOCK))
+        .filter(method -> isOurs(method.getDeclaringClass()))
         .forEach(method -> lines.add(named(method, method.getGenericReturnType()) + signatureOf(method)));
     return lines;
   }

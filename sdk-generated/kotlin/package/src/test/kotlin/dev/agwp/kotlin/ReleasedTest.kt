@@ -1,5 +1,6 @@
 package dev.agwp.kotlin
 
+import dev.agwp.kotlin.apis.JobsApi
 import java.io.File
 import kotlin.reflect.KFunction
 import kotlin.reflect.full.declaredFunctions
@@ -22,6 +23,17 @@ class ReleasedTest {
     File("target/offered.txt").writeText(offered.map { it.last() + "\n" }.sorted().joinToString(""))
 
     assertEquals(emptyList<String>(), File("src/test/released.txt").readLines() - offered.flatten().toSet())
+  }
+
+  @Test
+  fun a_class_that_delegates_keeps_the_overrides_that_it_has() {
+    val agwp = Agwp("http://localhost")
+    class Mine : JobsApi by agwp.jobs {
+      override fun listJobs(queue: String?, state: String?, pageSize: Int?, pageToken: String?) = agwp.jobs.listJobs("mine", state)
+    }
+    val jobs: JobsApi = Mine()
+
+    assertEquals("queue=mine&state=dead", jobs.listJobs(state = "dead").request().url.query)
   }
 
   @Test

@@ -1,0 +1,17 @@
+package dev.agwp.kotlin;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.agwp.kotlin.apis.JobsApi;
+import org.junit.jupiter.api.Test;
+
+/** Java knows nothing of Kotlin's defaults. */
+final class JavaCallerTest {
+  @Test
+  void java_calls_an_operation_with_the_parameters_that_it_came_with() {
+    JobsApi jobs = new Agwp("http://localhost", Agwp.http()).getJobs();
+
+    assertEquals("http://localhost/v1/jobs/j1", jobs.getJob("j1").request().url().toString());
+    assertEquals("queue=q&state=dead&page_size=1&page_token=t", jobs.listJobs("q", "dead", 1, "t").request().url().query());
+  }
+}
