@@ -46,25 +46,27 @@
     future, by a clock that was ahead, tells nothing of those after it.
   -->
   <select id="ended" resultType="dev.agwp.server.retention.EndedRow">
+    <bind name="state" value="shelf.state"/>
     select seq,
            finished_at &lt;= #{shelf.endedUntil}
              and not exists (select 1 from integration where integration.job_id = job.job_id) as is_old,
            created_at &gt; #{shelf.endedUntil} and created_at &lt;= <include refid="dialect.now_ms"/> as is_young
       from job
      where queue = #{shelf.queue}
-       and state = #{shelf.state}
+       and <include refid="dialect.is_in_state"/>
        and seq &gt; #{afterSeq}
-     order by seq
+     order by state, seq
      limit #{jobsMax}
   </select>
 
   <select id="overdueMs" resultType="long">
+    <bind name="state" value="shelf.state"/>
     select coalesce((select #{shelf.endedUntil} - finished_at
                        from job
                       where queue = #{shelf.queue}
-                        and state = #{shelf.state}
+                        and <include refid="dialect.is_in_state"/>
                         and not exists (select 1 from integration where integration.job_id = job.job_id)
-                      order by seq
+                      order by state, seq
                       limit 1), 0)
   </select>
 

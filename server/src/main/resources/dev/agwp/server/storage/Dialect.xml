@@ -65,6 +65,13 @@
   <sql id="is_among_names" databaseId="postgresql">= any (#{names,typeHandler=dev.agwp.server.storage.Arrays})</sql>
   <sql id="is_among_names" databaseId="sqlite">in (select value from json_each(#{names,typeHandler=dev.agwp.server.storage.JsonRows}))</sql>
 
+  <!--
+    Whether a row is in the parameter state, for "order by state, seq". With = PostgreSQL orders by seq alone, and where nearly all rows are alike it
+    walks the primary key: the whole table, for a state that is rare.
+  -->
+  <sql id="is_in_state" databaseId="postgresql">state between #{state} and #{state}</sql>
+  <sql id="is_in_state" databaseId="sqlite">state = #{state}</sql>
+
   <!-- The parameter pattern, in which * stands for any run of characters; it holds no other character of the database's own patterns. -->
   <sql id="like_pattern" databaseId="postgresql">like replace(replace(#{pattern}, '_', '\_'), '*', '%')</sql>
   <sql id="like_pattern" databaseId="sqlite">glob #{pattern}</sql>

@@ -2,6 +2,7 @@ package dev.agwp.server.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agwp.server.retention.Shelf;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
@@ -73,6 +74,22 @@ final class ManyEndedJobsTest {
       assertThat(api.get("/v1/jobs?state=dead&page_size=7").ok().get("jobs")).hasSize(7)
           .allSatisfy(job -> assertThat(job.get("state").asText()).isEqualTo("dead"));
       assertThat(api.get("/v1/jobs?queue=q7").ok().get("jobs")).hasSize(Math.min(100, JOBS / QUEUES));
+    }
+  }
+
+  @Test
+  void a_rare_state_is_looked_up_though_nearly_all_jobs_are_of_one_queue_and_succeeded() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      database.change(ROWS.replace("% " + QUEUES, "% 1"));
+      database.change("insert into queue (name, created_at) values ('q0', 1)");
+      database.change("vacuum analyze job");
+
+      assertThat(read(database, "q0", List.of("dead"), 10, 10)).isZero();
+      assertThat(read(database, null, List.of("dead"), 10, null)).as("the row of the queue").isEqualTo(1);
+      for (String statement : List.of("ended", "overdueMs")) {
+        assertThat(new HotStatement(database.url(), "dev.agwp.server.retention.RetentionMapper." + statement,
+            Map.of("shelf", new Shelf("q0", "dead", 1, 1, false, ""), "afterSeq", 0L, "jobsMax", 10), List.of("job")).rowsRead()).isZero();
+      }
     }
   }
 

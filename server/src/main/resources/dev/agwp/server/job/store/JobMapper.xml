@@ -677,10 +677,11 @@
 
   <!-- Each database looks the jobs of one state up in this order, and in no other. -->
   <sql id="of_each_queue" databaseId="postgresql">
+    <bind name="state" value="states[0]"/>
     lateral (select seq
                from job
-              where queue = name and state = #{states[0]} and seq &lt; #{beforeSeq}
-              order by seq desc
+              where queue = name and <include refid="dialect.is_in_state"/> and seq &lt; #{beforeSeq}
+              order by state desc, seq desc
               limit #{jobsMax}) as of_queue
   </sql>
   <sql id="of_each_queue" databaseId="sqlite">
@@ -692,8 +693,8 @@
       select seq
         from (select seq
                 from job
-               where queue = #{queue} and state = #{state} and seq &lt; #{beforeSeq}
-               order by seq desc
+               where queue = #{queue} and <include refid="dialect.is_in_state"/> and seq &lt; #{beforeSeq}
+               order by state desc, seq desc
                limit #{jobsMax}) as of_state
     </foreach>
   </sql>
