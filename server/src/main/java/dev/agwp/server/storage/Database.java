@@ -6,6 +6,7 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.pool.HikariPool;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.storage.sqlite.DiskReserve;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
@@ -64,6 +65,18 @@ public final class Database implements AutoCloseable {
    */
   public static Database open(String url, Tables tables) {
     DatabaseKind kind = DatabaseKind.of(url);
+    try {
+      return open(kind, url, tables);
+    } catch (CannotOpenDatabase failed) {
+      if (kind == DatabaseKind.SQLITE && DiskReserve.lacksRoomToOpen(Migrations.file(url))) {
+        throw new CannotOpenDatabase("the disk of the database is full; free some megabytes on it and try again, but delete neither "
+            + Migrations.file(url) + " nor its -wal file", failed);
+      }
+      throw failed;
+    }
+  }
+
+  private static Database open(DatabaseKind kind, String url, Tables tables) {
     // Read meanwhile: it takes as long as all else here.
     CompletableFuture<SqlSessionFactory> sessions = CompletableFuture.supplyAsync(() -> Mappers.sessions(kind, tables.mappers()));
     HikariDataSource writePool = pool(kind.writePool(url));

@@ -40,7 +40,8 @@ final class Migrations {
     Path lockFile = Path.of(file(url) + ".migrating");
     try (FileChannel channel = FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock held = channel.lock()) {
-      if (Files.size(file(url)) <= ONE_PAGE) {
+      // After a crash all of a young database may still be in its log, and to write it anew takes room that a full disk has not.
+      if (Files.size(file(url)) <= ONE_PAGE && !isCurrent(pool)) {
         letItShrink(pool);
       }
       migrate(kind, pool);

@@ -40,6 +40,11 @@ public final class Api {
     this.credential = credential;
   }
 
+  /** Of a server in a process of its own. */
+  public static Api at(URI base) {
+    return new Api(base, null);
+  }
+
   /** The same server, called with this bearer token. */
   public Api as(String token) {
     return new Api(base, server, "Bearer " + token);
