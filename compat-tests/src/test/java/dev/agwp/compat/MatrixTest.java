@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import dev.agwp.sdk.testing.HostedServer;
 import dev.agwp.sdk.testing.ServerProcess;
 import dev.agwp.spec.Contract;
 import dev.agwp.testing.Thorough;
@@ -117,8 +116,7 @@ final class MatrixTest {
   private Map<String, ServerProcess> start() {
     Map<String, ServerProcess> processes = new ConcurrentHashMap<>();
     Releases.builtAndToday().parallelStream().forEach(release -> processes.put(release,
-        ServerProcess.start(Releases.serverJar(release), "jdbc:sqlite:" + folder.resolve(release + ".db"),
-            Releases.isSince(release, "1.7.0") ? new String[] {"--webhook-host", HostedServer.WEBHOOK_HOST} : new String[0])));
+        ServerProcess.start(Releases.serverJar(release), "jdbc:sqlite:" + folder.resolve(release + ".db"), Releases.serverOptions(release))));
     servers = new LinkedHashMap<>();
     Releases.builtAndToday().forEach(release -> servers.put(release, new Plain(processes.get(release).uri())));
     return processes;

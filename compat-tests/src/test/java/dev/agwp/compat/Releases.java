@@ -1,5 +1,6 @@
 package dev.agwp.compat;
 
+import dev.agwp.sdk.testing.HostedServer;
 import dev.agwp.spec.Contract;
 import dev.agwp.testing.Thorough;
 import java.io.IOException;
@@ -79,6 +80,11 @@ public final class Releases {
 
   public static Path serverJar(String release) {
     return release.equals(CURRENT) ? Path.of("../server/target/agwp-server.jar") : Release.of(release).serverJar();
+  }
+
+  /** With which the server of a release takes the calls that a {@link HostedServer} takes. */
+  public static String[] serverOptions(String release) {
+    return isSince(release, "1.7.0") ? new String[] {"--webhook-host", HostedServer.WEBHOOK_HOST} : new String[0];
   }
 
   static Path workerJar(String release) {

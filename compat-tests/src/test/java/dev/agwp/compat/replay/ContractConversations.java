@@ -31,6 +31,9 @@ final class ContractConversations {
   private static final Map<String, String> BAD_JSON = Map.of("a-list", "[]", "a-text", "\"x\"", "null", "null", "no-value", "",
       "cut-off", "{\"a\":", "more-after-it", "{} {}", "comment", "{/**/}", "single-quotes", "{'a':1}");
 
+  /** What a call of this parameter would wait for has happened already. */
+  private static final String WAIT = "wait_seconds";
+
   private final Contract contract;
   private final Schemas schemas;
   private final boolean protobuf;
@@ -63,7 +66,7 @@ final class ContractConversations {
   }
 
   private static boolean ofAudit(Operation operation) {
-    return operation.path().startsWith("/v1/audit/");
+    return operation.path().startsWith("/v1/audit/") || operation.path().equals("/v1/events");
   }
 
   /** Whether it reads what others made, not only what is named. */
@@ -207,6 +210,9 @@ final class ContractConversations {
       boolean inPath = parameter.get("in").asText().equals("path");
       Script script = new Script(operation.id() + ".." + name, protobuf, null);
       Stage stage = stage(script, operation, 2);
+      if (name.equals(WAIT) && operation.path().contains("{job_id}")) {
+        script.cancel("job0");
+      }
       JsonNode schema = schemas.resolved(parameter.path("schema"));
       for (Variant variant : Variants.of(schema, schemas.smallestOf(name, schema, Given.NOTHING), schemas)) {
         if (variant.value() != null && variant.value().isValueNode() && !variant.value().isNull() && !isRawText(variant.value())) {
@@ -253,7 +259,7 @@ final class ContractConversations {
       JsonNode parameter = schemas.resolved(given);
       String other = parameter.get("name").asText();
       if (parameter.get("in").asText().equals("query") && !other.equals(name)) {
-        String text = narrow(other, script);
+        String text = name.equals(WAIT) && other.equals("after") ? "0" : narrow(other, script);
         if (text != null) {
           query.add(other + "=" + text);
         }

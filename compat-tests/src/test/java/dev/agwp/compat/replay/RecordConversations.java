@@ -37,12 +37,12 @@ public final class RecordConversations {
     Path folder = Files.createTempDirectory("agwp-conversations");
     String sqlite = "jdbc:sqlite:" + folder.resolve("agwp.db");
     Corpus answered;
-    try (ServerProcess server = ServerProcess.start(jar, sqlite)) {
+    try (ServerProcess server = ServerProcess.start(jar, sqlite, Releases.serverOptions(release))) {
       answered = new Corpus(release, questions.contract(),
           new Replay(questions.contract(), jar, sqlite, List.of(server.uri())).record(questions));
     }
     String url = Postgres.emptyDatabase();
-    try (ServerProcess server = ServerProcess.start(jar, url)) {
+    try (ServerProcess server = ServerProcess.start(jar, url, Releases.serverOptions(release))) {
       List<Difference> byChance = new Replay(questions.contract(), jar, url, List.of(server.uri())).compare(answered, name -> true);
       if (!byChance.isEmpty()) {
         throw new IllegalStateException("release " + release + " answers otherwise when it is asked again:\n"

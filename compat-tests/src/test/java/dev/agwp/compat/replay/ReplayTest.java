@@ -80,7 +80,8 @@ final class ReplayTest {
     String url = Postgres.emptyDatabase();
     Corpus corpus = CORPORA.get(release);
     // Today's first, so that the old one serves a schema that it does not know.
-    try (HostedServer today = HostedServer.start(url); ServerProcess old = ServerProcess.start(Releases.serverJar(release), url)) {
+    try (HostedServer today = HostedServer.start(url);
+        ServerProcess old = ServerProcess.start(Releases.serverJar(release), url, Releases.serverOptions(release))) {
       List<Difference> differences =
           new Replay(corpus.contract(), TODAY, url, List.of(old.uri(), today.uri())).compare(corpus, ofWhatOthersLeft(release));
 

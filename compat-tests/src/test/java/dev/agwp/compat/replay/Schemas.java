@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.spec.Contract;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -54,10 +55,12 @@ final class Schemas {
    */
   ObjectNode smallest(JsonNode message, Given given) {
     ObjectNode object = NODES.objectNode();
+    Map<String, JsonNode> always = new HashMap<>();
+    message.path("properties").forEachEntry((name, schema) -> always.putAll(given.always().getOrDefault(name, Map.of())));
     message.path("properties").properties().forEach(property -> {
       String name = property.getKey();
-      if (isRequired(message, name) || given.always().containsKey(name)) {
-        object.set(name, given.always().getOrDefault(name, smallestOf(name, resolved(property.getValue()), given)));
+      if (isRequired(message, name) || always.containsKey(name)) {
+        object.set(name, always.getOrDefault(name, smallestOf(name, resolved(property.getValue()), given)));
       }
     });
     return object;
@@ -99,9 +102,9 @@ final class Schemas {
    * What a request says whatever is varied in it.
    *
    * @param values by the name of the property, where it is required
-   * @param always by the name of the property, also where it could be left out
+   * @param always by a property that tells a message from others: what that message says, though it could be left out
    */
-  record Given(Map<String, JsonNode> values, Map<String, JsonNode> always) {
+  record Given(Map<String, JsonNode> values, Map<String, Map<String, JsonNode>> always) {
     static final Given NOTHING = new Given(Map.of(), Map.of());
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.compat.replay.Exchange.Request;
+import dev.agwp.sdk.testing.HostedServer;
 import dev.agwp.spec.Contract.Operation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -131,9 +132,32 @@ final class Script {
     setUp("claimJob", "/v1/jobs/claim", claim, null);
   }
 
-  /** A call that prepares others; none but a POST is needed. */
+  /** A schedule that enqueues nothing while the conversations last. */
+  void schedule(String path) {
+    ObjectNode schedule = NODES.objectNode().put("cron", "0 0 29 2 *").put("paused", true);
+    schedule.putObject("job").put("queue", name);
+    prepare("updateSchedule", "PATCH", path, schedule, null, null);
+  }
+
+  /** A webhook that sends nothing, and so keeps its place in the log. */
+  void webhook(String path) {
+    prepare("updateWebhook", "PATCH", path, NODES.objectNode().put("url", "https://" + HostedServer.WEBHOOK_HOST + "/")
+        .put("secret", "whsec_" + "9f".repeat(16)).put("queue", name).put("after", 1).put("paused", true), null, null);
+  }
+
+  /** A change of the jobs of its queue that has come to its end, kept as change. */
+  void jobChange() {
+    setUp("changeJobs", "/v1/job-changes", NODES.objectNode().put("change", "cancel").put("queue", name), Map.of("change", "/job_change_id"));
+    prepare("getJobChange", "GET", "/v1/job-changes/${change}", null, null, "/finished_at");
+  }
+
+  /** A POST that prepares other calls. */
   void setUp(String operation, String path, JsonNode body, Map<String, String> keep) {
+    prepare(operation, "POST", path, body, keep, null);
+  }
+
+  private void prepare(String operation, String method, String path, JsonNode body, Map<String, String> keep, String until) {
     String label = "%03d-%s".formatted(exchanges.size(), operation);
-    add(new Exchange(name, label, operation, as, new Request("POST", path, headers(body != null), body, null, null), keep, null, null));
+    add(new Exchange(name, label, operation, as, new Request(method, path, headers(body != null), body, null, null), keep, until, null));
   }
 }

@@ -6,6 +6,8 @@ import dev.agwp.compat.replay.Schemas.Given;
 import dev.agwp.spec.Contract.Operation;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * What has to be there for a call to be taken, found from what the call names: a claimed job for a worker's call on one, a held lease for
@@ -38,9 +40,22 @@ final class Stage {
     boolean ofJobs = isOfJobs(request, schemas);
     boolean ofJob = path.contains("{job_id}");
     if (ofJobs || ofJob || path.contains("{queue}") || request.path("properties").has("queues") || isListOf(operation, "/v1/jobs")
-        || isListOf(operation, "/v1/queues")) {
+        || isListOf(operation, "/v1/queues") || path.startsWith("/v1/job-")) {
       prepareJobs(operation, ofJobs || ofJob && request.path("properties").has("worker"), uses);
     }
+    if (path.contains("{job_change_id}")) {
+      script.jobChange();
+    } else if (path.startsWith("/v1/schedules")) {
+      named(uses).forEach(script::schedule);
+    } else if (path.startsWith("/v1/webhooks")) {
+      named(uses).forEach(script::webhook);
+    }
+  }
+
+  /** The paths of the schedules or webhooks that the calls are about. Those for a list are the first by their names, whatever others leave. */
+  private Stream<String> named(int uses) {
+    return path.contains("{") ? IntStream.range(0, uses).mapToObj(use -> path(use).replace("/remove", "")).distinct()
+        : Stream.of(path + "/0", path + "/1", path + "/2");
   }
 
   private static boolean isListOf(Operation operation, String path) {
@@ -94,13 +109,17 @@ final class Stage {
     values.put("fencing_token", NODES.textNode(Template.NUMBER + "token" + use));
     values.put("fencing_tokens", NODES.arrayNode().add(Template.NUMBER + "token" + use));
     values.put("body", NODES.textNode(Template.BASE64 + "evidence"));
-    // Else a failed job would be claimable again at a moment that chance decides.
-    return new Given(values, Map.of("retry_delay_seconds", NODES.numberNode(Script.LEASE_SECONDS)));
+    return new Given(values, Map.of(
+        // Else a failed job would be claimable again at a moment that chance decides.
+        "terminal", Map.of("retry_delay_seconds", NODES.numberNode(Script.LEASE_SECONDS)),
+        // Whichever of the two is varied, no job of another conversation is changed.
+        "change", Map.of("queue", NODES.textNode(script.name()), "dry_run", NODES.booleanNode(true))));
   }
 
   /** The path of one of the calls. */
   String path(int use) {
     return path.replace("{job_id}", "${job" + use + "}").replace("{queue}", script.name()).replace("{lease_id}", "${lease" + lease(use) + "}")
-        .replace("{integration_id}", "${integration" + use + "}");
+        .replace("{integration_id}", "${integration" + use + "}").replace("{job_change_id}", "${change}")
+        .replaceFirst("\\{(schedule|webhook)}", script.name() + (path.endsWith("/remove") ? use : ""));
   }
 }

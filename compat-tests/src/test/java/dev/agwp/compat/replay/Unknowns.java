@@ -30,10 +30,10 @@ final class Unknowns {
   private static final Pattern ID = Pattern.compile("[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}");
   private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(?:\\.\\d+)?Z");
   private static final Pattern WRITTEN = Pattern.compile("\\$\\{(?:(id\\d+)|time([+-]\\d+)|(hash|opaque|age))}");
-  private static final Set<String> OPAQUE = Set.of("next_page_token", "preimage");
+  private static final Set<String> OPAQUE = Set.of("next_page_token", "preimage", "next_runs");
   private static final Set<String> HASHES = Set.of("leaf_hash", "chain_hash");
   /** Numbers that grow by themselves. */
-  private static final Set<String> AGES = Set.of("oldest_claimable_age_seconds");
+  private static final Set<String> AGES = Set.of("oldest_claimable_age_seconds", "last_seq");
   /** There or not, as chance has it. */
   private static final String UNSEALED_AGE = "unsealed_age_seconds";
   /** What a slow machine takes for one call. */

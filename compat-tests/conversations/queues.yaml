@@ -1,0 +1,28 @@
+# What a queue can do beside giving out jobs in their order. Written as in jobs.yaml.
+- conversation: queue.limits
+  since: 1.7.0
+  calls:
+    - {is: enqueued, operation: enqueueJobs, keep: {a: /jobs/0/job_id, b: /jobs/1/job_id}, body: {jobs: [{queue: "${name}", concurrency_key: k}, {queue: "${name}", concurrency_key: k}, {queue: "${name}"}, {queue: "${name}"}]}}
+    - {is: limited, operation: updateQueue, in_path: {queue: "${name}"}, body: {concurrency_limit: 2}}
+    - {is: one of the key and one more, operation: claimJob, body: {queues: ["${name}"], worker: w, max_jobs: 4, lease_seconds: 3600}}
+    - {is: what the second waits for, operation: getJob, in_path: {job_id: "${b}"}}
+    - {is: completed, operation: completeJob, in_path: {job_id: "${a}"}, body: {worker: w, outcome: passed}}
+    - {is: the second of the key, operation: claimJob, body: {queues: ["${name}"], worker: w, max_jobs: 4, lease_seconds: 3600}}
+- conversation: queue.after
+  since: 1.7.0
+  calls:
+    - {is: a cycle, operation: enqueueJobs, body: {jobs: [{queue: "${name}", name: a, after: [b]}, {queue: "${name}", name: b, after: [a]}]}}
+    - {is: enqueued, operation: enqueueJobs, keep: {build: /jobs/0/job_id}, body: {jobs: [{queue: "${name}", name: build}, {queue: "${name}", after: [build]}]}}
+    - {is: the first alone, operation: claimJob, body: {queues: ["${name}"], worker: w, max_jobs: 2}}
+    - {is: completed, operation: completeJob, in_path: {job_id: "${build}"}, body: {worker: w, outcome: passed}}
+    - {is: then the second, operation: claimJob, body: {queues: ["${name}"], worker: w, wait_seconds: 20, lease_seconds: 3600}}
+- conversation: queue.dead-letter
+  since: 1.7.0
+  calls:
+    - {is: enqueued, operation: enqueueJob, keep: {job: /job_id}, body: {queue: "${name}", labels: [nightly], payload: {n: 1}}}
+    - {is: set, operation: updateQueue, in_path: {queue: "${name}"}, body: {non_retryable_reasons: broken, dead_letter_queue: "${name}.dead"}}
+    - {is: claimed, operation: claimJob, body: {queues: ["${name}"], worker: w}}
+    - {is: not retried, operation: failJob, in_path: {job_id: "${job}"}, body: {worker: w, reason: broken, message: No such file}}
+    - {is: found, operation: listJobs, query: "queue=${name}&labels=nightly&worker=w&error_reason=broken&text=SUCH"}
+    - {is: counted, operation: countJobs, query: "queue=${name}&group_by=error_reason"}
+    - {is: its letter, operation: claimJob, body: {queues: ["${name}.dead"], worker: w, wait_seconds: 20, lease_seconds: 3600}}
