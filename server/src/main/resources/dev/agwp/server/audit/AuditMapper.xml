@@ -142,7 +142,7 @@
        and seq &lt; (select min(seq) from audit_event) + #{eventsMax}
   </delete>
 
-  <!-- Whoever has tampered may have put a row at the greatest number there is. -->
+  <!-- Whoever has tampered may have put a row at the greatest number there is. PostgreSQL calls the result of the case seq too. -->
   <select id="rows" resultMap="event">
     select seq, preimage, chain_hash
       from audit_event
@@ -150,7 +150,7 @@
        and seq &lt;= (select case when seq &lt; 9223372036854775807 - #{places} then seq + #{places} else seq end
                        from audit_event
                       where seq &gt; #{after}
-                      order by seq
+                      order by audit_event.seq
                       limit 1)
      order by seq
      limit #{rowsMax}
