@@ -142,7 +142,7 @@ final class Script {
   /** A webhook that sends nothing, and so keeps its place in the log. */
   void webhook(String path) {
     prepare("updateWebhook", "PATCH", path, NODES.objectNode().put("url", "https://" + HostedServer.WEBHOOK_HOST + "/")
-        .put("secret", "whsec_" + "9f".repeat(16)).put("queue", name).put("after", 1).put("paused", true), null, null);
+        .put("secret", "whsec_" + "9f".repeat(16)).put("queue", name).put("kinds", "job_failed").put("after", 1).put("paused", true), null, null);
   }
 
   /** A change of the jobs of its queue that has come to its end, kept as change. */
