@@ -61,7 +61,7 @@ final class OldAttestations implements OldRecords.Kind<OldAttestations.Attested>
   public String remove(Transaction tx, List<Attested> old) {
     // A job that was completed anew since has another one now.
     long newest = old.stream().mapToLong(Attested::storedAt).max().orElseThrow();
-    int removed = RetentionMapper.of(tx).removeOldAttestations(old.stream().map(Attested::jobId).toList(), newest);
+    int removed = RetentionMapper.of(tx).removeOldAttestations(old.stream().map(Attested::jobId).toList(), newest, keptSeconds);
     return removed == 0 ? null : "attestations=" + removed;
   }
 }

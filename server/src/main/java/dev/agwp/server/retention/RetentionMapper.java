@@ -26,7 +26,7 @@ public interface RetentionMapper {
   /** The first jobs of a shelf behind a place, in the order in which they were enqueued. */
   List<EndedRow> ended(@Param("shelf") Shelf shelf, @Param("afterSeq") long afterSeq, @Param("jobsMax") int jobsMax);
 
-  /** Since when the first job of a shelf that no integration needs could have been removed; 0 or less where none could. */
+  /** Since when the first old job of a shelf that no integration needs could have been removed; 0 or less where none could. */
   long overdueMs(@Param("shelf") Shelf shelf);
 
   /** The jobs that were removed: not one that was retried meanwhile, or that an integration needs. */
@@ -46,7 +46,7 @@ public interface RetentionMapper {
   List<OldAttestations.Attested> attested(
       @Param("afterId") String afterId, @Param("endId") String endId, @Param("attestations") Long seconds, @Param("rowsMax") int rowsMax);
 
-  int removeOldAttestations(@Param("jobIds") List<String> jobIds, @Param("storedUntil") long storedUntil);
+  int removeOldAttestations(@Param("jobIds") List<String> jobIds, @Param("storedUntil") long storedUntil, @Param("attestations") Long seconds);
 
   /** The next repos behind one. */
   List<String> repos(@Param("after") String after, @Param("reposMax") int reposMax);

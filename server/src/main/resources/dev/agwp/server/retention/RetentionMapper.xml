@@ -59,6 +59,7 @@
      limit #{jobsMax}
   </select>
 
+  <!-- The walk of ended, up to the first job that is old or young: one that was retried and ended of late tells nothing. -->
   <select id="overdueMs" resultType="long">
     <bind name="state" value="shelf.state"/>
     select coalesce((select #{shelf.endedUntil} - finished_at
@@ -66,6 +67,7 @@
                       where queue = #{shelf.queue}
                         and <include refid="dialect.is_in_state"/>
                         and not exists (select 1 from integration where integration.job_id = job.job_id)
+                        and (finished_at &lt;= #{shelf.endedUntil} or created_at between #{shelf.endedUntil} and <include refid="dialect.now_ms"/>)
                       order by state, seq
                       limit 1), 0)
   </select>
@@ -133,9 +135,15 @@
      order by job_id
   </select>
 
+  <!-- Its queue may have taken the time back since it was found. -->
   <delete id="removeOldAttestations">
     delete from attestation
      where job_id in <foreach collection="jobIds" item="jobId" open="(" separator=", " close=")">#{jobId}</foreach>
+       and stored_at &lt;= <include refid="dialect.now_ms"/> - 1000 * coalesce(
+             (select retain_attestations
+                from queue
+               where name = coalesce(attestation.queue, (select job.queue from job where job.job_id = attestation.job_id))),
+             #{attestations,jdbcType=BIGINT})
        and stored_at &lt;= #{storedUntil}
   </delete>
 

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.lease.Leases;
+import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
@@ -13,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -127,8 +130,28 @@ final class EndedJobsTest {
   }
 
   @EveryDatabase
+  void an_attestation_that_was_about_to_go_stays_once_its_queue_takes_the_time_back(TestDatabase database) {
+    Api api = database.serve();
+    completed(api);
+    api.server().close();
+    database.change("update attestation set stored_at = 1");
+    database.change("update queue set retain_attestations = 60");
+    try (Database opened = AgwpDatabase.open(database.url())) {
+      OldAttestations old = new OldAttestations(null, Instant.now().plusSeconds(1));
+      List<OldAttestations.Attested> found = opened.read(old::find);
+      assertThat(found).hasSize(1);
+
+      database.change("update queue set retain_attestations = null");
+      opened.inTransaction(tx -> old.remove(tx, found));
+    }
+    assertThat(database.number("select count(*) from attestation")).isEqualTo(1);
+  }
+
+  @EveryDatabase
   void a_job_that_should_have_been_removed_shows_in_the_metrics(TestDatabase database) {
     Api api = database.serve();
+    String endedLate = completed(api);
+    database.change("update job set created_at = 1 where job_id = '" + endedLate + "'");
     twoDaysPass(database, completed(api));
     completed(api);
     database.change("alter table attestation rename to out_of_reach");
@@ -138,7 +161,7 @@ final class EndedJobsTest {
     await().untilAsserted(() -> assertThat(overdueSeconds(removes)).isBetween(86_400.0, 86_500.0));
     database.change("alter table out_of_reach rename to attestation");
     await().until(() -> overdueSeconds(removes) == 0);
-    assertThat(database.number("select count(*) from job")).isEqualTo(1);
+    assertThat(database.number("select count(*) from job")).isEqualTo(2);
   }
 
   private static double overdueSeconds(Api api) {
