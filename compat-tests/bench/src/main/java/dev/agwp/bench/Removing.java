@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * How much slower jobs go through, one at a time, while a million old ones are removed with their attestations. One server is timed in short spans, and
- * its retention is switched on and off: what else the machine does slows both.
+ * How much slower jobs go through, one at a time, while a million old ones are removed with their attestations. One server is timed in short
+ * spans, and its retention is switched on and off: what else the machine does slows both.
  */
 record Removing(String database, Supplier<Agwp> started) implements Probe {
   static final String SLOWER = "time of a job, to before and after";

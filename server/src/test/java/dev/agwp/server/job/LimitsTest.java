@@ -170,9 +170,13 @@ final class LimitsTest {
 
   @EveryDatabase
   void of_those_who_race_for_the_places_of_a_queue_exactly_so_many_get_one(TestDatabase database) {
+    race(database, "\"concurrency_limit\": 2", () -> {});
+  }
+
+  private static void race(TestDatabase database, String limitOfTwo, Runnable afterEachRound, String... ofJobs) {
     List<Api> servers = database.isPostgresql() ? List.of(database.serve(), database.serve()) : List.of(database.serve());
-    servers.forEach(server -> limit(server, "\"concurrency_limit\": 2"));
-    jobs(servers.get(0), 8);
+    servers.forEach(server -> limit(server, limitOfTwo));
+    IntStream.range(0, 8).forEach(i -> servers.get(0).aQueuedJob(ofJobs));
 
     for (int round = 0; round < (Thorough.ASKED ? 1_000 : 20); round++) {
       List<CompletableFuture<Api.Answer>> claims = IntStream.range(0, 6)
@@ -181,7 +185,18 @@ final class LimitsTest {
 
       assertThat(given).as("round %d", round).hasSize(2);
       given.forEach(job -> servers.get(0).call("release", job, "w").ok());
+      afterEachRound.run();
     }
+  }
+
+  @EveryDatabase
+  void of_those_who_race_for_the_starts_of_a_period_exactly_so_many_get_one(TestDatabase database) {
+    race(database, "\"rate_limit\": 2, \"rate_limit_period_seconds\": 600", () -> database.change("delete from queue_claims"));
+  }
+
+  @EveryDatabase
+  void of_those_who_race_for_the_places_of_a_key_exactly_so_many_get_one(TestDatabase database) {
+    race(database, "\"concurrency_limit_per_key\": 2", () -> {}, key("k"));
   }
 
   private static List<String> jobs(Api api, int count) {
