@@ -23,8 +23,11 @@ final class JobFilter {
   @Option(names = "--worker", paramLabel = "LABEL", description = "Only jobs that this worker claimed last: what follows the bar in their holder.")
   private String worker;
 
-  @Option(names = "--error", paramLabel = "TEXT", description = "Only jobs whose last error, summary or status message contains this.")
+  @Option(names = "--error", paramLabel = "REASON", description = "Only jobs whose last error has this very reason.")
   private String error;
+
+  @Option(names = "--text", paramLabel = "TEXT", description = "Only jobs whose summary or last error contains this.")
+  private String text;
 
   @Option(names = "--older", paramLabel = "DURATION", converter = DurationOption.class,
       description = "Only jobs that were enqueued longer ago than this, for example 30m.")
@@ -35,12 +38,13 @@ final class JobFilter {
   }
 
   private boolean isSearch() {
-    return !labels.isEmpty() || worker != null || error != null || older != null;
+    return !labels.isEmpty() || worker != null || error != null || text != null || older != null;
   }
 
   /** As fields of a ChangeJobsRequest. */
   ObjectNode fields(Server server) {
-    ObjectNode fields = Server.JSON.createObjectNode().put("queue", queue).put("state", state).put("worker", worker).put("text", error);
+    ObjectNode fields = Server.JSON.createObjectNode().put("queue", queue).put("state", state).put("worker", worker).put("error_reason", error)
+        .put("text", text);
     if (isSearch()) {
       // A server before 1.7.0 would ignore these and answer other jobs; this it refuses. The others tell their time with it.
       server.get("/v1/events");

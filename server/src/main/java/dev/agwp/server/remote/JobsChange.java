@@ -37,7 +37,7 @@ abstract class JobsChange extends RemoteCommand {
   @Override
   protected int run(Server server) {
     if (!filter.isGiven()) {
-      throw wrong("Say which jobs: --queue, --state, --label, --worker, --error, --older");
+      throw wrong("Say which jobs: --queue, --state, --label, --worker, --error, --text, --older");
     }
     ObjectNode request = request(filter.fields(server).put("change", command().name()));
     if (states.size() == 1 && !request.has("state")) {
@@ -83,7 +83,7 @@ abstract class JobsChange extends RemoteCommand {
     @Override
     protected final int run(Server server) {
       if (ids.isEmpty() != super.filter.isGiven()) {
-        throw wrong("Give either ids of jobs, or options that say which: --queue, --state, --label, --worker, --error, --older");
+        throw wrong("Give either ids of jobs, or options that say which: --queue, --state, --label, --worker, --error, --text, --older");
       }
       return ids.isEmpty() ? super.run(server) : each(server, ids);
     }

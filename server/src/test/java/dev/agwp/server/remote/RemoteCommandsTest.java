@@ -118,6 +118,15 @@ final class RemoteCommandsTest {
   }
 
   @Test
+  void an_error_is_named_by_its_whole_reason_and_a_text_by_any_part() {
+    String meant = aJobThatDied("reasons", "disk");
+    String other = aJobThatDied("reasons", "disk_image_missing");
+
+    assertThat(call("jobs", "list", "--queue", "reasons", "--error", "disk").out()).contains(meant).doesNotContain(other);
+    assertThat(call("jobs", "list", "--queue", "reasons", "--text", "disk").out()).contains(meant, other);
+  }
+
+  @Test
   void programs_get_a_line_of_json_with_all_fields() {
     String id = call("jobs", "enqueue", "json", "{\"payload\": {\"path\": \"é\"}, \"priority\": 3}").out().strip();
 
