@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
     name = "doctor",
     description = {
         "Looks for what is wrong with a server, and says what to do: queues that nobody works on, workers that send no fencing token or doubtful "
-            + "evidence, clock, certificate, audit log, and what is kept for ever.",
+            + "evidence, clock, certificate, audit log, and what is kept for ever or for too long.",
         "With --db or AGWP_DB it looks at the database itself too. It changes nothing."},
     footer = {"", "Exit status: 0 no fault, though there may be warnings, 1 a fault, 2 wrong usage."})
 public final class DoctorCommand extends Listing {

@@ -6,7 +6,9 @@ import dev.agwp.server.cli.DurationOption;
 import dev.agwp.server.remote.call.Server;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** Which jobs a command is about. */
@@ -23,6 +25,10 @@ final class JobFilter {
   @Option(names = "--worker", paramLabel = "LABEL", description = "Only jobs that this worker claimed last: what follows the bar in their holder.")
   private String worker;
 
+  @Option(names = "--outcome", paramLabel = "OUTCOME",
+      description = "Only jobs that were completed so: passed or failed. None of them can be changed.")
+  private String outcome;
+
   @Option(names = "--error", paramLabel = "REASON", description = "Only jobs whose last error has this very reason.")
   private String error;
 
@@ -33,22 +39,27 @@ final class JobFilter {
       description = "Only jobs that were enqueued longer ago than this, for example 30m.")
   private Duration older;
 
+  @Option(names = "--newer", paramLabel = "DURATION", converter = DurationOption.class,
+      description = "Only jobs that were enqueued no longer ago than this, for example 2h.")
+  private Duration newer;
+
   boolean isGiven() {
     return queue != null || state != null || isSearch();
   }
 
   private boolean isSearch() {
-    return !labels.isEmpty() || worker != null || error != null || text != null || older != null;
+    return !labels.isEmpty() || Stream.of(worker, outcome, error, text, older, newer).anyMatch(Objects::nonNull);
   }
 
-  /** As fields of a ChangeJobsRequest. */
+  /** By the names that listJobs and changeJobs have for them. */
   ObjectNode fields(Server server) {
     ObjectNode fields = Server.JSON.createObjectNode().put("queue", queue).put("state", state).put("worker", worker).put("error_reason", error)
-        .put("text", text);
+        .put("text", text).put("outcome", outcome);
     if (isSearch()) {
       // A server before 1.7.0 would ignore these and answer other jobs; this it refuses. The others tell their time with it.
       server.get("/v1/events");
       fields.put("created_before", older == null ? null : server.now().minus(older).toString());
+      fields.put("created_after", newer == null ? null : server.now().minus(newer).toString());
       labels.forEach(label -> fields.withArrayProperty("labels").add(label));
     }
     return fields.removeNulls();

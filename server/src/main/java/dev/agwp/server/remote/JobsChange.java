@@ -15,6 +15,7 @@ import picocli.CommandLine.Parameters;
 /** What commands have in common that change all jobs which their options find, once one says so. The server does it, and goes on without them. */
 abstract class JobsChange extends RemoteCommand {
   private static final String CHANGES = "/v1/job-changes";
+  private static final String OPTIONS = "--queue, --state, --label, --worker, --error, --text, --older, --newer";
 
   @Mixin
   private JobFilter filter;
@@ -37,9 +38,12 @@ abstract class JobsChange extends RemoteCommand {
   @Override
   protected int run(Server server) {
     if (!filter.isGiven()) {
-      throw wrong("Say which jobs: --queue, --state, --label, --worker, --error, --text, --older");
+      throw wrong("Say which jobs: " + OPTIONS);
     }
     ObjectNode request = request(filter.fields(server).put("change", command().name()));
+    if (request.has("outcome")) {
+      throw wrong("A job with an --outcome was completed, and stays as it is: enqueue a new one. For jobs that died say --state dead");
+    }
     if (states.size() == 1 && !request.has("state")) {
       request.put("state", states.get(0));
     }
@@ -83,7 +87,7 @@ abstract class JobsChange extends RemoteCommand {
     @Override
     protected final int run(Server server) {
       if (ids.isEmpty() != super.filter.isGiven()) {
-        throw wrong("Give either ids of jobs, or options that say which: --queue, --state, --label, --worker, --error, --text, --older");
+        throw wrong("Give either ids of jobs, or options that say which: " + OPTIONS);
       }
       return ids.isEmpty() ? super.run(server) : each(server, ids);
     }

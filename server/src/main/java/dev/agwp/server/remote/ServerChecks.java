@@ -12,13 +12,15 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What can be told of a server by its contract. */
+/** What can be told of a server by its contract and its metrics. */
 final class ServerChecks {
   private static final Duration CLOCK_MAX = Duration.ofSeconds(5);
   private static final Duration CERTIFICATE_MIN = Duration.ofDays(14);
   private static final int WAITING_SECONDS_MAX = 300;
   private static final int UNSEALED_SECONDS_MAX = 10;
   private static final int KEPT_MAX = 1_000_000;
+  /** With an archive one hour is usual. */
+  private static final Duration OVERDUE_MAX = Duration.ofHours(2);
 
   private final Server server;
   private final List<JsonNode> findings = new ArrayList<>();
@@ -34,6 +36,7 @@ final class ServerChecks {
       clock();
       certificate();
       queues(queues);
+      server.metric("agwp_retention_overdue_seconds").ifPresent(seconds -> removal(Duration.ofSeconds((long) seconds)));
       auditLog();
     } catch (CallFailed failed) {
       findings.add(Finding.fault("server", failed.getMessage()));
@@ -83,6 +86,12 @@ final class ServerChecks {
   private void check(String check, Stream<String> found, String ifNone, String before, String next) {
     String names = found.collect(Collectors.joining(", "));
     findings.add(names.isEmpty() ? Finding.ok(check, ifNone) : Finding.warning(check, before + names + ". " + next));
+  }
+
+  private void removal(Duration overdue) {
+    findings.add(overdue.compareTo(OVERDUE_MAX) <= 0 ? Finding.ok("removal", "is not behind")
+        : Finding.warning("removal",
+            "a job should have gone " + Table.length(overdue) + " ago. Where that does not get less, the servers' logs say why."));
   }
 
   private void auditLog() {

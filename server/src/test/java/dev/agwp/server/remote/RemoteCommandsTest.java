@@ -78,6 +78,20 @@ final class RemoteCommandsTest {
   }
 
   @Test
+  void jobs_are_found_by_their_outcome_and_by_how_new_they_are() {
+    String old = aJob("verdicts");
+    claim("verdicts", "w1");
+    api.post("/v1/jobs/" + old + "/complete", "{\"worker\": \"w1\", \"fencing_token\": 1, \"outcome\": \"failed\"}").ok();
+    database.change("update job set created_at = 1");
+    String recent = aJob("verdicts");
+
+    assertThat(run("jobs list --outcome failed")).contains(old).doesNotContain(recent);
+    assertThat(run("jobs list --newer 1h")).contains(recent).doesNotContain(old);
+    assertThat(call("jobs", "cancel", "--queue", "verdicts", "--outcome", "failed", "--yes").err()).contains("stays as it is");
+    assertThat(api.job(recent).path("state").asText()).isEqualTo("queued");
+  }
+
+  @Test
   void a_schedule_is_made_listed_paused_and_removed() {
     assertThat(call("schedules", "set", "yearly", "0 0 1 1 *", "{\"queue\": \"reports\"}").out()).startsWith("yearly: ").contains("-01-01T00:00");
     assertThat(call("schedules").out()).containsPattern("yearly +reports +0 0 1 1 \\* +UTC ");

@@ -1,5 +1,6 @@
 package dev.agwp.server.retention;
 
+import static dev.agwp.server.testing.AgwpCommand.here;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -159,8 +160,10 @@ final class EndedJobsTest {
     Api removes = database.serve(SUCCEEDED_FOR_A_DAY);
 
     await().untilAsserted(() -> assertThat(overdueSeconds(removes)).isBetween(86_400.0, 86_500.0));
+    assertThat(here("doctor", "--server", removes.base().toString()).out()).containsPattern("warning +removal +a job should have gone ");
     database.change("alter table out_of_reach rename to attestation");
     await().until(() -> overdueSeconds(removes) == 0);
+    assertThat(here("doctor", "--server", removes.base().toString()).out()).containsPattern("ok +removal ");
     assertThat(database.number("select count(*) from job")).isEqualTo(2);
   }
 

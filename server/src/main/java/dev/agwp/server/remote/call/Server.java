@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.Objects;
+import java.util.OptionalDouble;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -107,13 +108,20 @@ public final class Server {
     return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
+  /** The value of a metric without labels; empty where it has none, or does not tell this caller. */
+  public OptionalDouble metric(String name) {
+    return new String(send(request("/metrics").build()).body(), StandardCharsets.UTF_8).lines().filter(line -> line.startsWith(name + " "))
+        .mapToDouble(line -> Double.parseDouble(line.substring(name.length()))).findFirst();
+  }
+
+  private HttpRequest.Builder request(String path) {
+    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(base.toString().replaceFirst("/+$", "") + path)).timeout(ANSWER_MAX);
+    return token == null ? request : request.header("Authorization", "Bearer " + token);
+  }
+
   private JsonNode call(String method, String path, JsonNode body) {
-    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(base.toString().replaceFirst("/+$", "") + path)).timeout(ANSWER_MAX)
-        .header("Accept", "application/json").header("Content-Type", "application/json")
+    HttpRequest.Builder request = request(path).header("Accept", "application/json").header("Content-Type", "application/json")
         .method(method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body.toString()));
-    if (token != null) {
-      request.header("Authorization", "Bearer " + token);
-    }
     latest = send(request.build());
     // The server did nothing, and says when to ask again.
     for (int tries = 1; latest.statusCode() == TOO_MANY_REQUESTS && tries < TRIES_MAX; tries++) {
