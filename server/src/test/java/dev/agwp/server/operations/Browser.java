@@ -81,6 +81,14 @@ final class Browser implements AutoCloseable {
     awaitPage();
   }
 
+  /** In place of what the field has. */
+  void fill(String name, String value) {
+    use(By.name(name), field -> {
+      field.clear();
+      field.sendKeys(value);
+    });
+  }
+
   void inAnotherTab(Runnable steps) {
     String first = chromium.getWindowHandle();
     chromium.switchTo().newWindow(WindowType.TAB);

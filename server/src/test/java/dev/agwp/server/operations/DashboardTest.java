@@ -165,6 +165,34 @@ final class DashboardTest {
   }
 
   @Test
+  void a_schedule_is_added_and_changed_and_a_mistake_loses_nothing_that_was_typed() throws IOException {
+    browser.open(api.base().resolve("/ui#/schedules"));
+    browser.ask("Add a schedule");
+    browser.fill("schedule", "annual");
+    browser.fill("job", "{\"queue\": \"q\", \"payload\": {\"n\": 9007199254740993}}");
+    browser.fill("cron", "once a year");
+    browser.answer("Add a schedule");
+    assertThat(browser.asked()).contains("cron");
+    lightAndDark("schedule-refused");
+    browser.fill("cron", "0 0 1 1 *");
+    browser.answer("Add a schedule");
+    assertThat(browser.told()).isEqualTo("annual is set.");
+
+    browser.ask("Add a schedule");
+    browser.fill("schedule", "annual");
+    browser.answer("Add a schedule");
+    assertThat(browser.asked()).contains("There is a schedule annual");
+    browser.answer("Leave it");
+
+    assertThat(browser.page("schedules?")).contains("annual");
+    browser.ask("Change");
+    browser.fill("time_zone", "Asia/Tokyo");
+    browser.answer("Change");
+    browser.told();
+    assertThat(api.post("/v1/schedules/annual/remove", "").text()).contains("0 0 1 1 *", "Asia/Tokyo", "9007199254740993");
+  }
+
+  @Test
   void nothing_that_a_job_says_is_markup() {
     browser.open(api.base().resolve("/ui"));
     browser.complaints();

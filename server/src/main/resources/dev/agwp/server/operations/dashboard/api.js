@@ -96,9 +96,8 @@ async function call(method, path, body, accept = "application/json", signal) {
   }
 }
 
-async function message(answer) {
-  return JSON.parse(await answer.text(), exact);
-}
+export const parse = (json) => JSON.parse(json, exact);
+const message = async (answer) => parse(await answer.text());
 
 // A number of a payload may have more digits than JavaScript keeps: it stays as it was written.
 function exact(key, value, { source } = {}) {

@@ -78,6 +78,10 @@ export function search(page, verb, ...fields) {
 export const field = (label, name, value, attributes) =>
   h("label", {}, label, h("input", { name, value, spellcheck: "false", autocomplete: "off", ...attributes }));
 
+/** @param options each a value and its words */
+export const choice = (label, name, chosen, options) =>
+  h("label", {}, label, h("select", { name }, options.map(([value, words]) => h("option", { value, selected: value === chosen }, words))));
+
 export const badge = (word, kind = word) => h("span", { class: `badge ${kind}` }, word);
 
 export const STATES = { queued: "plain", claimed: "plain", succeeded: "good", dead: "bad", cancelled: "warning" };

@@ -1,7 +1,7 @@
 import { get, now } from "/ui/api.js";
 import { button } from "/ui/ask.js";
 import { attestation } from "/ui/attestation.js";
-import { STATES, code, facts, field, h, link, row, search as find, state, table, when } from "/ui/elements.js";
+import { STATES, choice, code, facts, field, h, link, row, search as find, state, table, when } from "/ui/elements.js";
 import { graph } from "/ui/graph.js";
 import { jobActions, jobsActions } from "/ui/operate.js";
 import { timeline } from "/ui/timeline.js";
@@ -42,10 +42,11 @@ export async function jobs(_, filters) {
 }
 
 /** As listJobs and changeJobs take it, so that what is changed is what is shown. */
-function searched({ queue, state, labels, worker, error_reason, text, older }) {
+function searched({ queue, state, labels, worker, outcome, error_reason, text, older, newer }) {
+  const ago = (seconds) => seconds && new Date(now() - seconds * 1000).toISOString();
   const all = {
-    queue, state, worker, error_reason, text, labels: labels?.match(/[^,\s]+/g),
-    created_before: older && new Date(now() - older * 1000).toISOString(),
+    queue, state, worker, outcome, error_reason, text, labels: labels?.match(/[^,\s]+/g),
+    created_before: ago(older), created_after: ago(newer),
   };
   return Object.fromEntries(Object.entries(all).filter(([, value]) => value));
 }
@@ -65,6 +66,7 @@ export async function job(id) {
         "Lease ends": when(one.lease_expires_at), Ended: when(one.finished_at), Outcome: one.outcome, Summary: one.summary,
         Progress: one.progress !== undefined && `${one.progress} %`, "It says": one.status_message, "Last error": error(one),
         Name: one.name, "Waits for": WAITS[one.waiting_for] ?? one.waiting_for, "Concurrency key": one.concurrency_key,
+        "If one before it fails": one.after && one.on_dependency_failure,
         "Dead letter of": one.dead_letter_of && link(one.dead_letter_of, "jobs", one.dead_letter_of),
         Priority: one.priority || "", Labels: one.labels?.join(", "),
         "Unique key": one.unique_key, Subject: one.subject_digest, Trace: one.traceparent?.split("-")[1],
@@ -86,13 +88,11 @@ const cells = (one) => [link(one.job_id, "jobs", one.job_id), state(one), link(o
   `${one.attempts}/${one.max_attempts}`, one.claimed_by, known(one)];
 
 function form(filters) {
-  const choice = (label, name, values) => h("label", {}, label, h("select", { name },
-    values.map(([value, text]) => h("option", { value, selected: value === (filters[name] ?? "") }, text))));
-  return find("jobs", "Find", field("Queue", "queue", filters.queue),
-    choice("State", "state", [["", "any"], ...Object.keys(STATES).map((each) => [each, each])]),
-    field("Labels", "labels", filters.labels),
-    field("Worker", "worker", filters.worker), field("Reason", "error_reason", filters.error_reason),
-    choice("Older than", "older", AGES), field("Text", "text", filters.text));
+  const anyOf = (values) => [["", "any"], ...values.map((each) => [each, each])];
+  return find("jobs", "Find", field("Queue", "queue", filters.queue), choice("State", "state", filters.state, anyOf(Object.keys(STATES))),
+    choice("Outcome", "outcome", filters.outcome, anyOf(["passed", "failed"])), field("Labels", "labels", filters.labels),
+    field("Worker", "worker", filters.worker), field("Reason", "error_reason", filters.error_reason), field("Text", "text", filters.text),
+    choice("Older than", "older", filters.older, AGES), choice("Newer than", "newer", filters.newer, AGES));
 }
 
 /** What one would ask next of a job in its state. */

@@ -1,6 +1,6 @@
 import { get, list, now, patch, pause, post } from "/ui/api.js";
 import { action, ask, button, tell } from "/ui/ask.js";
-import { count, field, h, when, who } from "/ui/elements.js";
+import { choice, count, field, h, when, who } from "/ui/elements.js";
 
 const PROGRESS_MS = 300;
 const COUNTED = 1_000;
@@ -72,9 +72,8 @@ function fencing(queue) {
 
 function attesting(queue) {
   const proposed = queue.attestation === "none" ? "required" : queue.attestation;
-  const policies = Object.entries(POLICIES).map(([value, words]) => h("option", { value, selected: value === proposed }, words));
   return action("Require attestations", () => [
-    h("label", {}, "A completion must carry", h("select", { name: "attestation" }, policies)),
+    choice("A completion must carry", "attestation", proposed, Object.entries(POLICIES)),
     p("Completions without it are refused. Of those that came with evidence in the last 30 days these would have been:"),
     callers(queue.attestation_faults),
   ], ({ attestation }) => set(queue, { attestation }, `${queue.queue} requires of completions ${POLICIES[attestation]}.`));
