@@ -21,7 +21,10 @@ enum DatabaseKind {
       // One writer: the pool's queue is fair and costs nothing, SQLite's own wait is neither.
       HikariConfig pool = pool(url, 1);
       pool.setPoolName("agwp-write");
-      pool.setDataSource(StatementCache.connections(url, sqlite(SQLiteConfig.TransactionMode.IMMEDIATE)));
+      SQLiteConfig config = sqlite(SQLiteConfig.TransactionMode.IMMEDIATE);
+      // It is kept in the file, so no reader sets it.
+      config.setJournalMode(SQLiteConfig.JournalMode.WAL);
+      pool.setDataSource(StatementCache.connections(url, config));
       return pool;
     }
 
@@ -173,7 +176,6 @@ enum DatabaseKind {
 
   private static SQLiteConfig sqlite(SQLiteConfig.TransactionMode mode) {
     SQLiteConfig config = new SQLiteConfig();
-    config.setJournalMode(SQLiteConfig.JournalMode.WAL);
     // FULL: an acknowledged write survives a power cut. WAL alone would lose the last ones.
     config.setSynchronous(SQLiteConfig.SynchronousMode.FULL);
     config.setBusyTimeout(SQLITE_BUSY_MS);

@@ -6,6 +6,7 @@ import dev.agwp.server.retention.Shelf;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.Thorough;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
  * {@code -Dended.jobs=10000000} has ten million, and the output of the test then says how long it takes.
  */
 final class ManyEndedJobsTest {
-  private static final int JOBS = Integer.getInteger("ended.jobs", 20_000);
+  private static final int JOBS = Integer.getInteger("ended.jobs", Thorough.ASKED ? 1_000_000 : 20_000);
   private static final int QUEUES = 1_000;
   private static final int TRIES = 20;
   private static final String ROWS = "with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < " + JOBS + ") "

@@ -11,20 +11,29 @@ import dev.agwp.server.testing.AgwpCommand.Ran;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.Thorough;
+import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** {@code agwp-server index} (ADR-0052); {@code -Dsearched.jobs=1000000} asks among a million. */
+/** {@code agwp-server index} (ADR-0052); {@code -Dthorough} asks among a million. */
 @Execution(ExecutionMode.CONCURRENT)
 final class SearchIndexesTest {
-  private static final int JOBS = Integer.getInteger("searched.jobs", 21_000);
+  private static final int JOBS = Thorough.ASKED ? 1_000_000 : 21_000;
   private static final int PAGE = 10;
   private static final String JOB_MAPPER = "dev.agwp.server.job.store.JobMapper.";
 
@@ -99,6 +108,18 @@ final class SearchIndexesTest {
     try (TestDatabase empty = database.empty()) {
       assertThat(here("index", "--db", empty.url()).err()).startsWith("not done: ").hasLineCount(1);
     }
+  }
+
+  @Test
+  void the_file_of_another_program_is_left_as_it_is(@TempDir Path folder) throws IOException, SQLException {
+    Path file = folder.resolve("other.db");
+    try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file); Statement statement = connection.createStatement()) {
+      statement.execute("create table theirs (n integer)");
+    }
+    byte[] before = Files.readAllBytes(file);
+
+    assertThat(here("index", "--db", "jdbc:sqlite:" + file).err()).startsWith("not done: ");
+    assertThat(file).hasBinaryContent(before);
   }
 
   private static void assertLookedUp(TestDatabase database, LookUp lookUp, int rowsMax) throws SQLException {
