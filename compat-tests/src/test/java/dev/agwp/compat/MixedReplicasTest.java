@@ -27,7 +27,10 @@ import dev.agwp.sdk.model.Queue;
 import dev.agwp.sdk.model.UpdateQueueRequest;
 import dev.agwp.sdk.model.Validation;
 import dev.agwp.sdk.testing.FaultProxy;
+import dev.agwp.sdk.testing.HostedServer;
 import dev.agwp.sdk.testing.ServerProcess;
+import dev.agwp.testing.Command;
+import dev.agwp.testing.Thorough;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -38,6 +41,7 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -53,6 +57,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class MixedReplicasTest {
   private static final Path TODAY = Releases.serverJar(Releases.CURRENT);
 
+  private static String url;
   private static ServerProcess oldServer;
   private static ServerProcess newServer;
   private static AgwpClient old;
@@ -71,7 +76,7 @@ final class MixedReplicasTest {
   @BeforeParameterizedClassInvocation
   static void serve(String version) {
     Path oldJar = Releases.serverJar(version);
-    String url = Postgres.emptyDatabase();
+    url = Postgres.emptyDatabase();
     // The new one first, so that the old one starts on a schema it does not know.
     newServer = ServerProcess.start(TODAY, url);
     oldServer = ServerProcess.start(oldJar, url);
@@ -252,6 +257,26 @@ final class MixedReplicasTest {
         assertThat(proxy.count("/v1/jobs/complete ")).as("reports that waited at the same moment, if any did").isLessThanOrEqualTo(1);
         assertThat(proxy.seen()).filteredOn(request -> jobs.stream().anyMatch(jobId -> request.line().contains(jobId + "/complete ")))
             .hasSize(4).allMatch(request -> request.body().contains("claim_next"));
+      }
+    }
+  }
+
+  @Test
+  @Thorough
+  @Order(8)
+  void what_an_older_server_writes_is_found_by_the_indexes_for_search(@TempDir Path folder) {
+    for (String database : List.of(url, "jdbc:sqlite:" + folder.resolve("agwp.db"))) {
+      HostedServer.start(database).close();
+      assertThat(Maven.run(folder, Command.java("-jar", TODAY.toAbsolutePath().toString(), "index", "--db", database)).status()).isZero();
+      String jobId;
+      try (ServerProcess older = ServerProcess.start(Releases.serverJar(version), database);
+          AgwpClient client = AgwpClient.builder(older.uri()).build()) {
+        jobId = enqueue(client).getJobId();
+        claim(client, "w");
+        client.completeJob(jobId, completion("w", JobOutcome.FAILED).fencingToken(1L).summary("links are broken"));
+      }
+      try (HostedServer newer = HostedServer.start(database)) {
+        assertThat(new Plain(newer.uri()).get("/v1/jobs?text=broken").findValuesAsText("job_id")).containsExactly(jobId);
       }
     }
   }
