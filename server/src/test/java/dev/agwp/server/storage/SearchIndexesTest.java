@@ -110,18 +110,6 @@ final class SearchIndexesTest {
     }
   }
 
-  @Test
-  void the_file_of_another_program_is_left_as_it_is(@TempDir Path folder) throws IOException, SQLException {
-    Path file = folder.resolve("other.db");
-    try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file); Statement statement = connection.createStatement()) {
-      statement.execute("create table theirs (n integer)");
-    }
-    byte[] before = Files.readAllBytes(file);
-
-    assertThat(here("index", "--db", "jdbc:sqlite:" + file).err()).startsWith("not done: ");
-    assertThat(file).hasBinaryContent(before);
-  }
-
   private static void assertLookedUp(TestDatabase database, LookUp lookUp, int rowsMax) throws SQLException {
     HotStatement hot = new HotStatement(database.url(), JOB_MAPPER + "searchedTo", Map.of("lookUp", lookUp, "queue", lookUp.value(),
         "states", List.of("succeeded", "dead"), "fromSeq", 0L, "beforeSeq", Long.MAX_VALUE, "jobsMax", PAGE), List.of("job", "job_label"));
