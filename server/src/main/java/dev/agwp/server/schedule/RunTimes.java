@@ -15,39 +15,42 @@ import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.problem.Quoted;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
 import java.time.zone.ZoneOffsetTransition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
-/** The times of a cron expression in a time zone. */
+/** The times of a cron expression in a time zone. The library is asked about a clock that is never changed: it repeats some runs else. */
 final class RunTimes {
   private static final CronParser PARSER = new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX));
+  private static final Set<String> EVERY_HOUR = Set.of("*", "*/1", "0/1", "0-23", "0-23/1");
 
   private final ExecutionTime times;
   private final ZoneId zone;
-  /** Whether it is for set hours of a day, rather than every so often. */
+  /** Whether it is for set hours of a day, rather than for every hour. */
   private final boolean ofSetHours;
 
   private RunTimes(Cron cron, ZoneId zone) {
     this.zone = zone;
     times = ExecutionTime.forCron(cron);
-    FieldExpression hour = cron.retrieve(CronFieldName.HOUR).getExpression();
-    ofSetHours = !(hour instanceof Always || hour instanceof Every);
+    ofSetHours = !EVERY_HOUR.contains(cron.retrieve(CronFieldName.HOUR).getExpression().asString());
   }
 
-  /** @throws ApiException {@code invalid_argument} when one of them is none */
+  /** @throws ApiException {@code invalid_argument} when the expression is none */
   static RunTimes of(String cron, String timeZone) {
     if (cron.contains("|")) {
       // The library's own way to join expressions, of which it then cannot tell the hours.
       throw new ApiException(INVALID_ARGUMENT, "cron must be one expression, with a schedule for each, got " + Quoted.text(cron)).at("cron");
     }
     try {
-      return new RunTimes(PARSER.parse(cron), ZoneId.of(timeZone));
-    } catch (DateTimeException unknown) {
-      throw new ApiException(INVALID_ARGUMENT, "time_zone must be a name such as Europe/Berlin or UTC").at("time_zone");
+      // To the library SUN is 7, with which no range can begin.
+      return new RunTimes(PARSER.parse(cron.replaceAll("(?i)SUN-(?!SUN)", "0-")), ZoneId.of(timeZone));
     } catch (IllegalArgumentException malformed) {
       throw new ApiException(INVALID_ARGUMENT,
           "cron must be minute, hour, day of the month, month and day of the week, such as 30 2 * * 1-5: " + malformed.getMessage()).at("cron");
@@ -57,16 +60,28 @@ final class RunTimes {
   /** In milliseconds; null when no time comes any more. */
   Long after(long time) {
     Instant after = Instant.ofEpochMilli(time);
-    Instant next = times.nextExecution(after.atZone(zone)).map(ZonedDateTime::toInstant).orElse(null);
-    ZoneOffsetTransition change = zone.getRules().nextTransition(after);
-    boolean leftOut = ofSetHours && change != null && change.isGap() && (next == null || change.getInstant().isBefore(next)) && isInGap(change);
-    return leftOut ? (Long) change.getInstant().toEpochMilli() : next == null ? null : (Long) next.toEpochMilli();
+    return (ofSetHours ? once(after, LocalDateTime.ofInstant(after, zone)) : wheneverShown(after, zone.getRules().getOffset(after)))
+        .map(Instant::toEpochMilli).orElse(null);
   }
 
-  /** Whether it has a time that the clocks leave out as they are put forward. */
-  private boolean isInGap(ZoneOffsetTransition gap) {
-    return times.nextExecution(gap.getDateTimeBefore().minusNanos(1).atZone(ZoneOffset.UTC))
-        .filter(time -> time.toLocalDateTime().isBefore(gap.getDateTimeAfter())).isPresent();
+  /** When the clocks first show one of its times, or are put forward over it. */
+  private Optional<Instant> once(Instant after, LocalDateTime shown) {
+    return next(shown).flatMap(next -> {
+      ZoneOffsetTransition change = zone.getRules().getTransition(next);
+      Instant first = change != null && change.isGap() ? change.getInstant() : next.atZone(zone).toInstant();
+      return first.isAfter(after) ? Optional.of(first) : once(after, next);
+    });
+  }
+
+  private Optional<Instant> wheneverShown(Instant after, ZoneOffset offset) {
+    ZoneOffsetTransition change = zone.getRules().nextTransition(after.plusNanos(1));
+    return next(LocalDateTime.ofInstant(after, offset)).map(next -> next.toInstant(offset))
+        .flatMap(next -> change == null || next.isBefore(change.getInstant()) ? Optional.of(next)
+            : wheneverShown(change.getInstant().minusNanos(1), change.getOffsetAfter()));
+  }
+
+  private Optional<LocalDateTime> next(LocalDateTime shown) {
+    return times.nextExecution(shown.truncatedTo(ChronoUnit.SECONDS).atZone(ZoneOffset.UTC)).map(ZonedDateTime::toLocalDateTime);
   }
 
   /** The next ones, the first of which is given. */
