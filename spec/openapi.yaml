@@ -2268,7 +2268,8 @@ components:
           type: string
           description: |
             A word for programs: what the worker gave to failJob (`failed` where it gave none), `lease_expired` when the lease of the
-            last allowed attempt ran out, or since 1.7.0 `no_claims_left` when the job was given the last number that a claim can have.
+            last allowed attempt ran out. Since 1.7.0 also `no_claims_left` when the job was given the last number that a claim can have, and
+            `dependency_failed` when one of its `after` did not pass.
           x-protobuf-index: 1
         message:
           type: string
@@ -2395,8 +2396,8 @@ components:
           maximum: 86400
           x-protobuf-data-type: uint32
           description: |
-            To how many seconds `retry_delay_seconds`, which must be given too, grows at most: 1 to 86400; the same for both is the same delay each
-            time. Left out, it is an hour, or `retry_delay_seconds` where that is more.
+            To how many seconds `retry_delay_seconds`, which must be given too and not be greater, grows at most: 1 to 86400; the same for both is
+            the same delay each time. Left out, it is an hour, or `retry_delay_seconds` where that is more.
           x-protobuf-index: 12
           x-since: 1.7.0
         non_retryable_reasons:
@@ -4242,7 +4243,8 @@ components:
           maxLength: 64
           description: |
             The time zone in which `cron` is meant, 1 to 64 characters, as the IANA names them, for example `Europe/Berlin`. Where a clock is put
-            forward over a time, its job is enqueued right after that; where it is put back, the job of a set hour is enqueued once.
+            forward over a time, its job is enqueued right after that; where it is put back, the job of a set hour is enqueued once. With `*` for
+            the hour, jobs come whenever the clock shows one of their times.
             Defaults to `UTC`; of a schedule that there is it is left as it was when not given.
           x-server-default: UTC
           x-protobuf-index: 2
@@ -4250,7 +4252,9 @@ components:
         job:
           allOf:
             - $ref: '#/components/schemas/EnqueueJobRequest'
-          description: What each of the jobs is; `run_at` may not be given. Needed for a new schedule, else left as it was when not given.
+          description: |
+            What each of the jobs is, without `run_at`, `traceparent`, `name`, `after` and `on_dependency_failure`. Needed for a new schedule, else
+            left as it was when not given.
           x-protobuf-index: 3
           x-since: 1.7.0
         missed_runs:

@@ -24,12 +24,14 @@ import dev.agwp.spec.audit.Event;
 import dev.agwp.spec.audit.Event.Field;
 import dev.agwp.spec.audit.EventKind;
 import java.io.UncheckedIOException;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
 
 /** The operations on schedules. */
 final class Schedules {
   private static final int PAGE_SIZE_DEFAULT = 100;
+  private static final String LIST = "schedules:";
   private static final String TIME_ZONE_DEFAULT = "UTC";
   private static final String MISSED_RUNS_DEFAULT = "one";
 
@@ -54,7 +56,7 @@ final class Schedules {
 
   ListSchedulesResponse page(NamePatterns queues, Integer pageSize, String pageToken) {
     int schedulesMax = pageSize == null ? PAGE_SIZE_DEFAULT : pageSize;
-    String afterName = pageToken == null ? "" : PageToken.read(pageToken);
+    String afterName = pageToken == null ? "" : PageToken.read(pageToken, LIST);
     // One more than asked for tells whether there is a next page.
     List<ScheduleRow> rows = database.read(
         tx -> ScheduleMapper.of(tx).list(queues.areAll() ? null : queues.patterns(), afterName, schedulesMax + 1));
@@ -62,10 +64,14 @@ final class Schedules {
     List<ScheduleRow> page = last ? rows : rows.subList(0, schedulesMax);
     return new ListSchedulesResponse()
         .schedules(page.stream().map(ScheduleRow::toMessage).toList())
-        .nextPageToken(last ? null : PageToken.of(page.get(schedulesMax - 1).name()));
+        .nextPageToken(last ? null : PageToken.of(LIST + page.get(schedulesMax - 1).name()));
   }
 
   Schedule update(Caller caller, String name, UpdateScheduleRequest request) {
+    // Java would take GMT+5 too, and for the opposite of the IANA's Etc/GMT+5.
+    if (request.getTimeZone() != null && !ZoneId.getAvailableZoneIds().contains(request.getTimeZone())) {
+      throw new ApiException(INVALID_ARGUMENT, "time_zone must be a name such as Europe/Berlin or UTC").at("time_zone");
+    }
     String job = request.getJob() == null ? null : checked(caller, request.getJob());
     return database.inTransaction(tx -> {
       ScheduleRow before = ScheduleMapper.of(tx).lock(name);
@@ -90,7 +96,7 @@ final class Schedules {
     String missedRuns = orElse(Objects.toString(request.getMissedRuns(), null), before == null ? MISSED_RUNS_DEFAULT : before.missedRuns());
     boolean sameTimes = before != null && before.cron().equals(cron) && before.timeZone().equals(timeZone) && before.paused() == paused;
     Long next = sameTimes ? before.nextAt() : RunTimes.of(cron, timeZone).after(AuditMapper.of(tx).now());
-    if (next == null && !paused) {
+    if (next == null && !sameTimes) {
       throw new ApiException(INVALID_ARGUMENT, "cron must name a day that there is, got " + cron).at("cron");
     }
     return new ScheduleRow(name, cron, timeZone, job == null ? before.queue() : request.getJob().getQueue(), orElse(job, before == null ? null
@@ -108,8 +114,12 @@ final class Schedules {
     if (job.getRunAt() != null) {
       throw new ApiException(INVALID_ARGUMENT, "job.run_at must be left out: cron says when").at("job.run_at");
     }
-    if (JobGraph.isAmong(List.of(enqueue.newJob(caller, job, "job.")))) {
-      throw new ApiException(INVALID_ARGUMENT, "job must be without name and after: let its worker enqueue the graph").at("job");
+    if (job.getTraceparent() != null) {
+      throw new ApiException(INVALID_ARGUMENT, "job.traceparent must be left out: each run is a trace of its own").at("job.traceparent");
+    }
+    if (JobGraph.isAmong(List.of(enqueue.newJob(caller, job, "job."))) || job.getOnDependencyFailure() != null) {
+      throw new ApiException(INVALID_ARGUMENT, "job must be without name, after and on_dependency_failure: let its worker enqueue the graph")
+          .at("job");
     }
     try {
       return Json.MAPPER.writeValueAsString(job);

@@ -28,6 +28,7 @@ import java.util.List;
 
 /** The operations on webhooks over HTTP. {@link Deliveries} sends by them. */
 public final class WebhookResource implements WebhooksApi {
+  private static final String LIST = "webhooks:";
   private static final int PAGE_SIZE_DEFAULT = 100;
   private static final Duration OLD_SECRET_SIGNS = Duration.ofHours(24);
 
@@ -43,11 +44,11 @@ public final class WebhookResource implements WebhooksApi {
   public ListWebhooksResponse listWebhooks(Integer pageSize, String pageToken) {
     NamePatterns queues = Caller.of(CurrentRequest.get()).queues();
     int rowsMax = pageSize == null ? PAGE_SIZE_DEFAULT : pageSize;
-    String afterName = pageToken == null ? "" : PageToken.read(pageToken);
+    String afterName = pageToken == null ? "" : PageToken.read(pageToken, LIST);
     List<WebhookRow> rows = database.read(tx -> WebhookMapper.of(tx).list(queues.areAll() ? null : queues.patterns(), afterName, rowsMax + 1));
     return new ListWebhooksResponse()
         .webhooks(rows.stream().limit(rowsMax).map(WebhookRow::toMessage).toList())
-        .nextPageToken(rows.size() > rowsMax ? PageToken.of(rows.get(rowsMax - 1).name()) : null);
+        .nextPageToken(rows.size() > rowsMax ? PageToken.of(LIST + rows.get(rowsMax - 1).name()) : null);
   }
 
   @Override

@@ -169,14 +169,14 @@ final class DashboardTest {
     browser.open(api.base().resolve("/ui#/schedules"));
     browser.ask("Add a schedule");
     browser.fill("schedule", "annual");
-    browser.fill("job", "{\"queue\": \"q\", \"payload\": {\"n\": 9007199254740993}}");
+    browser.fill("job", "{\"queue\": \"q\", \"payload\": {\"n\": 9007199254740993}, \"prio\": 1}");
     browser.fill("cron", "once a year");
     browser.answer("Add a schedule");
     assertThat(browser.asked()).contains("cron");
     lightAndDark("schedule-refused");
     browser.fill("cron", "0 0 1 1 *");
     browser.answer("Add a schedule");
-    assertThat(browser.told()).isEqualTo("annual is set.");
+    assertThat(browser.told()).isEqualTo("annual is set, but its job is without prio.");
 
     browser.ask("Add a schedule");
     browser.fill("schedule", "annual");
@@ -186,10 +186,11 @@ final class DashboardTest {
 
     assertThat(browser.page("schedules?")).contains("annual");
     browser.ask("Change");
+    api.patch("/v1/schedules/annual", "{\"cron\": \"0 0 2 1 *\"}").ok();
     browser.fill("time_zone", "Asia/Tokyo");
     browser.answer("Change");
     browser.told();
-    assertThat(api.post("/v1/schedules/annual/remove", "").text()).contains("0 0 1 1 *", "Asia/Tokyo", "9007199254740993");
+    assertThat(api.post("/v1/schedules/annual/remove", "").text()).contains("0 0 2 1 *", "Asia/Tokyo", "9007199254740993");
   }
 
   @Test

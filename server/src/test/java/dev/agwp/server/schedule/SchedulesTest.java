@@ -9,10 +9,12 @@ import dev.agwp.server.caller.Scope;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.server.testing.Webhooks;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -123,8 +125,27 @@ final class SchedulesTest {
     assertThat(set(api, "s", YEARLY, JOB, "\"time_zone\": \"Berlin\"").json().at("/errors/0/field").asText()).isEqualTo("time_zone");
     assertThat(set(api, "s", YEARLY, "\"job\": {\"queue\": \"q\", \"run_at\": \"2026-12-01T00:00:00Z\"}").json().get("detail").asText())
         .contains("job.run_at must be left out");
+    set(api, "s", "\"cron\": \"0 0 30 2 *\", \"paused\": true", JOB).refused(400, "invalid_argument");
+    set(api, "s", YEARLY, JOB, "\"time_zone\": \"GMT+5\"").refused(400, "invalid_argument");
+    set(api, "s", YEARLY, "\"job\": {\"queue\": \"q\", \"on_dependency_failure\": \"run\"}").refused(400, "invalid_argument");
+    String traceparent = "00-" + "1".repeat(32) + "-" + "1".repeat(16) + "-01";
+    assertThat(set(api, "s", YEARLY, "\"job\": {\"queue\": \"q\", \"traceparent\": \"" + traceparent + "\"}").text()).contains("must be left out");
     assertThat(set(api, "s", YEARLY, "\"job\": {}").json().at("/errors/0/field").asText()).isEqualTo("job.queue");
     assertThat(database.number("select count(*) from schedule")).isZero();
+  }
+
+  @EveryDatabase
+  void a_page_token_is_for_the_list_that_gave_it(TestDatabase database) {
+    Api api = database.serve(Webhooks.LOOPBACK);
+    List<String> names = List.of("a", "z".repeat(128), "y".repeat(128));
+    names.forEach(name -> set(api, name, YEARLY, JOB).ok());
+    names.forEach(name -> api.patch("/v1/webhooks/" + name, Webhooks.PAUSED).ok());
+
+    Map.of("schedules", "webhooks", "webhooks", "schedules").forEach((list, other) -> {
+      String next = "?page_token=" + api.get("/v1/" + list + "?page_size=2").ok().get("next_page_token").asText();
+      assertThat(api.get("/v1/" + list + next).ok().get(list)).hasSize(1);
+      api.get("/v1/" + other + next).refused(400, "invalid_argument");
+    });
   }
 
   @EveryDatabase

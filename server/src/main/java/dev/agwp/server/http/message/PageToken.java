@@ -13,7 +13,7 @@ public final class PageToken {
   private static final Pattern OURS = Pattern.compile("[A-Za-z0-9._:-]+");
 
   /** As many digits as are no number too large. */
-  private static final Pattern NUMBERED = Pattern.compile("(?<list>[a-z]*:?)(?<number>[1-9][0-9]{0,17})");
+  private static final Pattern NUMBERED = Pattern.compile("[1-9][0-9]{0,17}");
 
   private PageToken() {}
 
@@ -39,13 +39,21 @@ public final class PageToken {
    * @param list that was paged, as {@link Page#of} was told
    * @throws ApiException {@code invalid_argument} when this is no token of ours, or one of another list
    */
-  public static long readNumber(String token, String list) {
+  public static String read(String token, String list) {
     String last = read(token);
-    Matcher numbered = NUMBERED.matcher(last);
-    if (!numbered.matches() || !numbered.group("list").equals(list)) {
+    if (!last.startsWith(list)) {
       throw refused();
     }
-    return Long.parseLong(numbered.group("number"));
+    return last.substring(list.length());
+  }
+
+  /** As {@link #read(String, String)}, of a list that goes by numbers. */
+  public static long readNumber(String token, String list) {
+    String last = read(token, list);
+    if (!NUMBERED.matcher(last).matches()) {
+      throw refused();
+    }
+    return Long.parseLong(last);
   }
 
   private static ApiException refused() {

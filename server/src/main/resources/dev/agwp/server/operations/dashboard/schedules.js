@@ -23,6 +23,7 @@ export async function schedules() {
 
 /** Asks again, with what was typed, until the server takes it. */
 function editing(label, { schedule: name, job, ...settings }) {
+  const shown = { ...settings, job: JSON.stringify(job, null, 2) };
   const fields = (typed) => [
     name ? h("p", {}, `Jobs that ${name} has enqueued stay as they are.`) : field("Name", "schedule", typed.schedule, { required: true }),
     field("Minute, hour, day, month, weekday", "cron", typed.cron, { required: true }),
@@ -34,14 +35,18 @@ function editing(label, { schedule: name, job, ...settings }) {
       if (!name && (await listed()).some((each) => each.schedule === schedule)) {
         throw new Error(`There is a schedule ${schedule}: change that, or give this another name.`);
       }
-      await patch(pathOf(schedule), { ...typed, job: parse(typed.job) });
-      return `${schedule} is set.`;
+      // What was left alone is not sent: somebody else may have changed it since.
+      const changed = Object.fromEntries(Object.entries(typed).filter(([key, value]) => !name || value !== shown[key]));
+      changed.job &&= { ...parse(changed.job) };
+      const stored = await patch(pathOf(schedule), changed);
+      const dropped = Object.keys(changed.job ?? {}).filter((key) => !(key in stored.job));
+      return `${schedule} is set${dropped.length ? `, but its job is without ${dropped.join(", ")}` : ""}.`;
     } catch (refused) {
       const again = await ask(label, [h("p", { role: "alert" }, refused.message), fields({ schedule, ...typed })]);
       return again ? save(again) : "";
     }
   };
-  return action(label, () => fields({ ...settings, job: JSON.stringify(job, null, 2) }), save);
+  return action(label, () => fields(shown), save);
 }
 
 function actions(one) {
