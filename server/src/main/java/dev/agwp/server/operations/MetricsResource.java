@@ -19,6 +19,9 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /** /metrics in the Prometheus text format. Queues are read when somebody scrapes. */
@@ -28,6 +31,13 @@ public final class MetricsResource {
   /** One series for each queue and state: more queues than this would swamp the scraper. */
   private static final int QUEUES_MAX = 1000;
   private static final double MS_PER_SECOND = 1000;
+  /** Made once and in order: to check and to sort labels is much of a scrape. */
+  private static final Map<Labels, ToLongFunction<QueueDepth>> DEPTHS = new TreeMap<>(Map.of(
+      Labels.of("state", "queued"), QueueDepth::getQueued,
+      Labels.of("state", "claimed"), QueueDepth::getClaimed,
+      Labels.of("state", "succeeded"), QueueDepth::getSucceeded,
+      Labels.of("state", "dead"), QueueDepth::getDead,
+      Labels.of("state", "cancelled"), QueueDepth::getCancelled));
 
   private final PrometheusMeterRegistry metrics;
   private final ReadQueues queues;
@@ -84,13 +94,8 @@ public final class MetricsResource {
   }
 
   private static Stream<GaugeDataPointSnapshot> depths(Queue queue) {
-    QueueDepth jobs = queue.getDepth();
-    return Stream.of(depth(queue, "queued", jobs.getQueued()), depth(queue, "claimed", jobs.getClaimed()),
-        depth(queue, "succeeded", jobs.getSucceeded()), depth(queue, "dead", jobs.getDead()), depth(queue, "cancelled", jobs.getCancelled()));
-  }
-
-  private static GaugeDataPointSnapshot depth(Queue queue, String state, long jobs) {
-    return point(jobs, Labels.of("queue", queue.getQueue(), "state", state));
+    Labels name = Labels.of("queue", queue.getQueue());
+    return DEPTHS.entrySet().stream().map(state -> point(state.getValue().applyAsLong(queue.getDepth()), name.merge(state.getKey())));
   }
 
   /** A queue with nothing to claim keeps nobody waiting; a gap in the series would hide that from an alert. */

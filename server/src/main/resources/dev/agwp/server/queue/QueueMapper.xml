@@ -122,16 +122,21 @@
      limit #{queuesMax}
   </select>
 
-  <!-- Jobs that have ended are counted as they end, and may be many; the others job_by_state counts. -->
+  <!--
+    Jobs that have ended are counted as they end, and may be many; the others job_by_state counts. State by state: for a list of states PostgreSQL
+    before 17 reads all jobs of the queue.
+  -->
   <select id="depths" resultMap="depthRow">
     select queue, state, cast(sum(jobs) as bigint) as jobs
       from (
+      <foreach collection="{'queued', 'claimed'}" item="state">
         select queue, state, count(seq) as jobs
           from job
          where queue <include refid="dialect.is_among_names"/>
-           and state in ('queued', 'claimed')
+           and state = #{state}
          group by queue, state
          union all
+      </foreach>
         select queue, state, jobs
           from job_ended_now
          where queue <include refid="dialect.is_among_names"/>
@@ -156,12 +161,18 @@
   <!-- When the oldest claimable job of each queue became claimable, as an age in milliseconds. -->
   <select id="oldestClaimable" resultType="dev.agwp.server.queue.AgeRow">
     with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms)
-    select queue, (select now_ms from clock) - min(case when state = 'queued' then run_at else lease_expires_at end) as age_ms
-      from job
-     where queue <include refid="dialect.is_among_names"/>
-       and state in ('queued', 'claimed')
-       and (state = 'queued' and run_at &lt;= (select now_ms from clock) and blocked is null
-            or state = 'claimed' and lease_expires_at &lt;= (select now_ms from clock) and attempts_used &lt; max_attempts)
+    select queue, (select now_ms from clock) - min(since) as age_ms
+      from (
+        select queue, run_at as since
+          from job
+         where queue <include refid="dialect.is_among_names"/>
+           and state = 'queued' and run_at &lt;= (select now_ms from clock) and blocked is null
+         union all
+        select queue, lease_expires_at
+          from job
+         where queue <include refid="dialect.is_among_names"/>
+           and state = 'claimed' and lease_expires_at &lt;= (select now_ms from clock) and attempts_used &lt; max_attempts
+      ) as waiting
      group by queue
   </select>
 

@@ -1,6 +1,7 @@
 package dev.agwp.server.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.retention.Shelf;
 import dev.agwp.server.testing.Api;
@@ -11,6 +12,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +26,8 @@ import org.junit.jupiter.api.Test;
 final class ManyEndedJobsTest {
   private static final int JOBS = Integer.getInteger("ended.jobs", Thorough.ASKED ? 1_000_000 : 20_000);
   private static final int QUEUES = 1_000;
-  private static final int TRIES = 20;
+  /** Where the time is wanted, enough for the JVM to warm up. */
+  private static final int TRIES = System.getProperty("ended.jobs") == null ? 20 : 1_000;
   private static final String ROWS = "with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < " + JOBS + ") "
       + "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, payload) "
       + "select 'j' || n, 'q' || (n % " + QUEUES + "), 'succeeded', 1 = 0, 0, n, 5, n, n, '{}' from numbers";
@@ -35,7 +38,11 @@ final class ManyEndedJobsTest {
     database.change(ROWS);
     database.change("insert into queue (name, created_at) select distinct queue, 1 from job");
     String waits = api.post("/v1/jobs", "{\"queue\": \"q7\"}").ok().get("job_id").asText();
-    database.change(database.isPostgresql() ? "vacuum analyze job" : "analyze job");
+    if (database.isPostgresql()) {
+      // All ended in one instant here; a server at work has those of a second to add up.
+      await().atMost(Duration.ofMinutes(10)).until(() -> database.rows("select queue from job_ended_change limit 1").isEmpty());
+    }
+    database.change(database.isPostgresql() ? "vacuum analyze" : "analyze job");
 
     for (String statement : List.of("depths", "oldestClaimable")) {
       HotStatement hot = new HotStatement(database.url(), "dev.agwp.server.queue.QueueMapper." + statement,
