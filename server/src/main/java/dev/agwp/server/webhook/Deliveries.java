@@ -29,6 +29,7 @@ public final class Deliveries implements AutoCloseable {
   private static final Duration TURN = Duration.ofSeconds(30);
   private static final Duration SENDING = Duration.ofSeconds(5);
   private static final int GONE = 410;
+  private static final int WAIT_SECONDS_MAX = 3_600;
 
   private final Database database;
   private final Sender sender;
@@ -79,7 +80,7 @@ public final class Deliveries implements AutoCloseable {
       } else {
         failed.increment();
         LOG.info("webhook {}: {}", webhook.name(), failure.why());
-        database.inTransaction(tx -> WebhookMapper.of(tx).fail(webhook, failure.why(), failure.gone()));
+        database.inTransaction(tx -> WebhookMapper.of(tx).fail(webhook, failure.why(), failure.gone(), failure.waitMs()));
       }
     } catch (ApiException | PersistenceException databaseFailed) {
       LOG.atLevel(Database.loudness(databaseFailed)).log("webhook {} goes on later: {}", webhook.name(), databaseFailed.getMessage());
@@ -89,7 +90,7 @@ public final class Deliveries implements AutoCloseable {
   }
 
   /** @param gone whether the receiver wants no more */
-  private record Failure(String why, boolean gone) {
+  private record Failure(String why, boolean gone, int waitMs) {
     Failure {
       // A part of it may be the receiver's words.
       why = "%.500s".formatted(why).replaceAll("\\p{Cntrl}", " ");
@@ -113,7 +114,7 @@ public final class Deliveries implements AutoCloseable {
       }
       return null;
     } catch (ApiException refused) {
-      return new Failure(refused.getMessage(), false);
+      return new Failure(refused.getMessage(), false, 0);
     }
   }
 
@@ -123,14 +124,15 @@ public final class Deliveries implements AutoCloseable {
 
   private Failure send(WebhookRow webhook, AuditEvent event) {
     try {
-      int status = sender.send(webhook, event, database.read(tx -> AuditMapper.of(tx).now()));
-      if (Response.Status.Family.familyOf(status) != Response.Status.Family.SUCCESSFUL) {
-        return new Failure("event " + event.getSeq() + " was answered with " + status, status == GONE);
+      Sender.Answer answer = sender.send(webhook, event, database.read(tx -> AuditMapper.of(tx).now()));
+      if (Response.Status.Family.familyOf(answer.status()) != Response.Status.Family.SUCCESSFUL) {
+        return new Failure("event " + event.getSeq() + " was answered with " + answer.status(), answer.status() == GONE,
+            Math.min(answer.retryAfterSeconds(), WAIT_SECONDS_MAX) * 1000);
       }
       delivered.increment();
       return null;
     } catch (IOException noAnswer) {
-      return new Failure("event " + event.getSeq() + " was not delivered: " + noAnswer.getMessage(), false);
+      return new Failure("event " + event.getSeq() + " was not delivered: " + noAnswer.getMessage(), false, 0);
     }
   }
 

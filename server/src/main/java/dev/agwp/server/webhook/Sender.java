@@ -3,12 +3,16 @@ package dev.agwp.server.webhook;
 import dev.agwp.server.http.message.Json;
 import dev.agwp.server.message.AuditEvent;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
@@ -16,6 +20,8 @@ import org.apache.hc.client5.http.impl.classic.HttpClients;
 import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.core5.http.ContentType;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpHeaders;
 import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.HttpResponse;
 import org.apache.hc.core5.http.config.Http1Config;
@@ -32,6 +38,14 @@ final class Sender implements AutoCloseable {
   private final CloseableHttpClient http;
 
   private record Body(String type, OffsetDateTime timestamp, AuditEvent data) {}
+
+  /** @param retryAfterSeconds 0 where it names none */
+  record Answer(int status, int retryAfterSeconds) {
+    static Answer of(HttpResponse response) {
+      Header wait = response.getFirstHeader(HttpHeaders.RETRY_AFTER);
+      return new Answer(response.getCode(), wait != null && wait.getValue().matches("[0-9]{1,9}") ? Integer.parseInt(wait.getValue()) : 0);
+    }
+  }
 
   Sender(Destinations destinations, int atOnce) {
     this.destinations = destinations;
@@ -54,26 +68,42 @@ final class Sender implements AutoCloseable {
 
   /**
    * @param nowMs by the database's clock
-   * @return the status of the answer
-   * @throws IOException when there is none in time, or the address may not be called
+   * @throws IOException when there is no answer in time, or the address may not be called
    */
-  int send(WebhookRow webhook, AuditEvent event, long nowMs) throws IOException {
+  Answer send(WebhookRow webhook, AuditEvent event, long nowMs) throws IOException {
     URI uri = destinations.allowed(webhook.url());
-    List<InetAddress> addresses = destinations.addresses(uri);
-    // With its port: where that is left out, the library makes the host anew, and may look its name up again.
-    HttpHost host = new HttpHost(uri.getScheme(), addresses.get(webhook.failures() % addresses.size()), uri.getHost(),
-        uri.getPort() > 0 ? uri.getPort() : uri.toURL().getDefaultPort());
+    List<InetAddress> addresses = new ArrayList<>(destinations.addresses(uri));
+    // One that does not answer at all takes all the time there is.
+    Collections.rotate(addresses, -webhook.failures());
     HttpPost post = signed(uri, webhook, event, TimeUnit.MILLISECONDS.toSeconds(nowMs));
     // For the whole call: a time-out of the socket does not end an answer that comes a byte at a time.
     CompletableFuture<Boolean> answered = new CompletableFuture<>();
     answered.orTimeout(ANSWER_SECONDS_MAX, TimeUnit.SECONDS).exceptionally(late -> post.cancel());
     try {
-      return http.execute(host, post, HttpResponse::getCode);
+      return toFirstThatListens(uri, addresses, post);
     } catch (IOException | IllegalStateException failed) {
       throw new IOException(post.isCancelled() ? "no answer within " + ANSWER_SECONDS_MAX + " seconds" : failed.getMessage(), failed);
     } finally {
       answered.complete(true);
     }
+  }
+
+  private Answer toFirstThatListens(URI uri, List<InetAddress> addresses, HttpPost post) throws IOException {
+    // With its port: where that is left out, the library makes the host anew, and may look its name up again.
+    HttpHost host = new HttpHost(uri.getScheme(), addresses.get(0), uri.getHost(), uri.getPort() > 0 ? uri.getPort() : uri.toURL().getDefaultPort());
+    AtomicReference<Answer> head = new AtomicReference<>();
+    try {
+      http.execute(host, post, response -> head.getAndSet(Answer.of(response)));
+    } catch (IOException failed) {
+      if (failed instanceof ConnectException && addresses.size() > 1) {
+        return toFirstThatListens(uri, addresses.subList(1, addresses.size()), post);
+      }
+      // Nobody needs the body.
+      if (head.get() == null) {
+        throw failed;
+      }
+    }
+    return head.get();
   }
 
   private static HttpPost signed(URI uri, WebhookRow webhook, AuditEvent event, long seconds) throws IOException {

@@ -33,5 +33,5 @@ public interface WebhookMapper {
 
   int endTurn(@Param("webhook") WebhookRow webhook);
 
-  int fail(@Param("webhook") WebhookRow webhook, @Param("why") String why, @Param("gone") boolean gone);
+  int fail(@Param("webhook") WebhookRow webhook, @Param("why") String why, @Param("gone") boolean gone, @Param("waitMs") int waitMs);
 }

@@ -100,13 +100,15 @@
        and turn = #{webhook.turn}
   </update>
 
-  <!-- A second, doubled with each failure up to an hour. -->
+  <!-- A second, doubled with each failure up to an hour, and no less than the receiver asked for. -->
   <update id="fail">
     update webhook
        set failures = failures + 1,
            last_error = #{why},
            paused = #{gone},
-           next_at = <include refid="dialect.now_ms"/> + case when failures &gt;= 12 then 3600000 else 1000 * (1 &lt;&lt; failures) end
+           next_at = <include refid="dialect.now_ms"/> + case when failures &gt;= 12 then 3600000
+                                                              when #{waitMs} &gt; 1000 * (1 &lt;&lt; failures) then #{waitMs}
+                                                              else 1000 * (1 &lt;&lt; failures) end
      where name = #{webhook.name}
        and turn = #{webhook.turn}
   </update>

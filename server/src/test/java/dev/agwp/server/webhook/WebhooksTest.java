@@ -20,6 +20,8 @@ import java.net.InetSocketAddress;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
@@ -107,6 +109,28 @@ final class WebhooksTest {
     await().until(() -> received.size() == 4);
     assertThat(received).zipSatisfy(List.of(first, first, first, second), (call, job) -> assertThat(call.body()).contains(job));
     assertThat(received).extracting(Received::path).as("no redirect is followed").containsOnly("/hook?key=1");
+  }
+
+  @EveryDatabase
+  void a_status_counts_though_its_body_breaks_off_and_a_receiver_gets_the_rest_that_it_asks_for(TestDatabase database) {
+    statuses.addAll(List.of(200, 429));
+    receiver.createContext("/hook", call -> {
+      call.getRequestBody().readAllBytes();
+      call.getResponseHeaders().add("Retry-After", "86400");
+      call.sendResponseHeaders(statuses.remove(), 5);
+      call.getResponseBody().flush();
+      throw new IOException("breaks off");
+    });
+    Api api = database.serve(Webhooks.LOOPBACK);
+    make(api, url("http", "127.0.0.1")).ok();
+    api.aQueuedJob();
+    api.aQueuedJob();
+
+    JsonNode waits = await().until(() -> api.get(PATH).ok(), webhook -> webhook.has("last_error"));
+
+    assertThat(waits.get("last_error").asText()).isEqualTo("event 3 was answered with 429");
+    assertThat(Duration.between(Instant.now(), Instant.parse(waits.get("next_attempt_at").asText())))
+        .isBetween(Duration.ofMinutes(59), Duration.ofHours(1));
   }
 
   @Test
