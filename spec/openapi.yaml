@@ -1321,7 +1321,8 @@ paths:
         same `webhook-id`.
 
         An event that is not answered with 2xx within 10 seconds is sent again after a second, then after twice as long each time up to an hour, and
-        those behind it wait. 410 pauses the webhook. A redirect is not followed. Any call of this operation ends the wait.
+        those behind it wait; for longer where `Retry-After` asks for that in seconds, an hour at most. 410 pauses the webhook. A redirect is not
+        followed. Any call of this operation ends the wait.
       x-error-codes:
         unauthenticated: The call carries no credential where one is required, or one that is not valid.
         permission_denied: The credential is without the scope `operate` or not for the queue, or the server may not send to this address.
@@ -4262,7 +4263,7 @@ components:
             - $ref: '#/components/schemas/MissedRuns'
           description: |
             What becomes of runs that are more than a minute late, since no server was there: `skip` leaves them out, `one` enqueues one job for all
-            of them, `all` one for each of the last 24 hours.
+            of them, `all` one for each of the last 24 hours, and one at least.
             Defaults to `one`; of a schedule that there is it is left as it was when not given.
           x-server-default: one
           x-protobuf-index: 4

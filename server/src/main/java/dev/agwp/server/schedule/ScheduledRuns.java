@@ -10,6 +10,7 @@ import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
 import dev.agwp.server.waiting.RepeatedWork;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -66,6 +67,7 @@ public final class ScheduledRuns implements AutoCloseable {
     RunTimes times = RunTimes.of(schedule.cron(), schedule.timeZone());
     long at = schedule.nextAt();
     if (now - at > MISSED_AFTER_MS) {
+      LOG.warn("schedule {} missed its run of {}; missed_runs is {}", schedule.name(), Instant.ofEpochMilli(at), schedule.missedRuns());
       switch (schedule.missedRuns()) {
         case "skip" :
           return schedule.goingOnAt(times.after(now - MISSED_AFTER_MS));
@@ -73,7 +75,8 @@ public final class ScheduledRuns implements AutoCloseable {
           return enqueue(tx, schedule, at, enqueued).goingOnAt(times.after(now));
         default :
           if (now - at > MADE_UP_FOR_MS) {
-            return schedule.goingOnAt(times.after(now - MADE_UP_FOR_MS));
+            Long next = times.after(now - MADE_UP_FOR_MS);
+            return (next != null && next <= now ? schedule : enqueue(tx, schedule, at, enqueued)).goingOnAt(next);
           }
       }
     }

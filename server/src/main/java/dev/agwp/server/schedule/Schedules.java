@@ -95,9 +95,14 @@ final class Schedules {
     boolean paused = orElse(request.getPaused(), before != null && before.paused());
     String missedRuns = orElse(Objects.toString(request.getMissedRuns(), null), before == null ? MISSED_RUNS_DEFAULT : before.missedRuns());
     boolean sameTimes = before != null && before.cron().equals(cron) && before.timeZone().equals(timeZone) && before.paused() == paused;
-    Long next = sameTimes ? before.nextAt() : RunTimes.of(cron, timeZone).after(AuditMapper.of(tx).now());
+    long now = AuditMapper.of(tx).now();
+    Long next = sameTimes ? before.nextAt() : RunTimes.of(cron, timeZone).after(now);
     if (next == null && !sameTimes) {
       throw new ApiException(INVALID_ARGUMENT, "cron must name a day that there is, got " + cron).at("cron");
+    }
+    if (before != null && before.nextAt() != null && before.nextAt() <= now) {
+      // Its time has come, and no server has looked yet.
+      next = before.nextAt();
     }
     return new ScheduleRow(name, cron, timeZone, job == null ? before.queue() : request.getJob().getQueue(), orElse(job, before == null ? null
         : before.job()), caller.principal(), missedRuns, paused, paused ? null : next, before == null ? null : before.lastRunAt(),

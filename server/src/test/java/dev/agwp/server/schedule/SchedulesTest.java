@@ -13,6 +13,8 @@ import dev.agwp.server.testing.Webhooks;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.parallel.Execution;
@@ -72,6 +74,18 @@ final class SchedulesTest {
     assertThat(depth(api, "skip")).isLessThanOrEqualTo(1);
     assertThat(depth(api, "one")).isBetween(1L, 2L);
     assertThat(depth(api, "all")).isBetween(6L, 7L);
+  }
+
+  @EveryDatabase
+  void a_run_that_is_due_is_lost_neither_by_a_change_nor_for_being_days_ago(TestDatabase database) {
+    Api api = database.serve();
+    String farAway = " 1 " + YearMonth.now(ZoneOffset.UTC).plusMonths(6).getMonthValue() + " *\"";
+    set(api, "s", "\"cron\": \"0 0" + farAway, "\"job\": {\"queue\": \"q\"}", "\"missed_runs\": \"all\"").ok();
+
+    comesNow(database, Duration.ofDays(3));
+    set(api, "s", "\"cron\": \"0 1" + farAway).ok();
+
+    await().until(() -> depth(api, "q") == 1);
   }
 
   private static long depth(Api api, String queue) {
