@@ -38,7 +38,7 @@
     returning job_id, after_id, ended_as
   </select>
 
-  <!-- Also of a job that was cancelled meanwhile, so that a retry finds it free. No row: it waits for another, or did not wait. -->
+  <!-- Of a job that was cancelled meanwhile only if all passed: others may be retried with it. No row: it waits for another, or did not wait. -->
   <select id="unblock" resultType="string" affectData="true" flushCache="true">
     with <include refid="dev.agwp.server.job.store.JobMapper.clock"/>
     update job
@@ -53,7 +53,8 @@
        and not exists (select 1
                          from job_dependency
                         where job_dependency.job_id = #{jobId}
-                          and (ended_as is null or ended_as &lt;&gt; 'passed' and options->>'on_dependency_failure' &lt;&gt; 'run'))
+                          and (ended_as is null
+                               or ended_as &lt;&gt; 'passed' and (state &lt;&gt; 'queued' or options->>'on_dependency_failure' &lt;&gt; 'run')))
     returning queue
   </select>
 

@@ -85,6 +85,29 @@ final class DependenciesTest {
   }
 
   @EveryDatabase
+  void a_clean_up_that_was_cancelled_with_its_graph_runs_alone_or_after_what_is_retried_with_it(TestDatabase database) {
+    Api api = database.serve();
+    String test = api.aQueuedJob("\"name\": \"test\"");
+    String alone = api.aQueuedJob(after(test), "\"name\": \"alone\", \"on_dependency_failure\": \"run\"");
+    api.aQueuedJob(after(test), "\"name\": \"with\", \"on_dependency_failure\": \"run\"");
+    api.post("/v1/job-changes", "{\"change\": \"cancel\", \"queue\": \"q\"}").ok();
+    await().until(() -> api.job(test).has("finished_at"));
+    awaitSettled(database);
+
+    api.retry(alone).ok();
+    awaitSettled(database);
+    assertThat(claimed(api)).containsExactly("alone");
+
+    api.post("/v1/job-changes", "{\"change\": \"retry\", \"queue\": \"q\"}").ok();
+    await().until(() -> !api.job(test).has("finished_at"));
+    awaitSettled(database);
+    assertThat(claimed(api)).containsExactly("test");
+    api.call("complete", test, "w").ok();
+    awaitSettled(database);
+    assertThat(claimed(api)).containsExactly("with");
+  }
+
+  @EveryDatabase
   void a_graph_with_a_cycle_or_a_missing_member_is_refused_whole(TestDatabase database) {
     Api api = database.serve();
     String ofOthers = api.post("/v1/jobs", "{\"queue\": \"other\"}").ok().get("job_id").asText();
