@@ -124,9 +124,12 @@
 
   <!--
     Jobs that have ended are counted as they end, and may be many; the others job_by_state counts. State by state: for a list of states PostgreSQL
-    before 17 reads all jobs of the queue.
+    before 17 reads all jobs of the queue. The names come in the database's order, and queues between them may be told too: what is not added up
+    yet has no index, and each of its rows would be held against each name.
   -->
   <select id="depths" resultMap="depthRow">
+    <bind name="first" value="names[0]"/>
+    <bind name="last" value="names[names.length - 1]"/>
     select queue, state, cast(sum(jobs) as bigint) as jobs
       from (
       <foreach collection="{'queued', 'claimed'}" item="state">
@@ -139,7 +142,7 @@
       </foreach>
         select queue, state, jobs
           from job_ended_now
-         where queue <include refid="dialect.is_among_names"/>
+         where queue between #{first} and #{last}
       ) as counted
      group by queue, state
   </select>
