@@ -71,8 +71,11 @@ final class ClaimsOnServerTest {
   @Test
   void a_server_that_does_not_check_the_token_is_found_out_by_the_step_that_shows_it(@TempDir Path folder) throws SQLException {
     String url = "jdbc:sqlite:" + folder.resolve("agwp.db");
+    // A repeated completion is known by its token too, and might show it first.
+    List<List<Step>> untilRepeated =
+        behaviours.stream().map(steps -> steps.stream().takeWhile(step -> !step.answer().equals("applied before")).toList()).toList();
     try (HostedServer server = HostedServer.start(url); Between without = new Between(server.uri(), (said, body) -> withoutToken(body))) {
-      assertThatThrownBy(() -> play(without.uri(), url)).isInstanceOf(AssertionError.class)
+      assertThatThrownBy(() -> play(untilRepeated, without.uri(), url)).isInstanceOf(AssertionError.class)
           .hasMessageContaining("stale_fencing_token").hasMessageContaining("but was: \"applied\"");
     }
   }
@@ -83,13 +86,13 @@ final class ClaimsOnServerTest {
 
   private static void playAll(String url) throws SQLException {
     try (HostedServer server = HostedServer.start(url)) {
-      play(server.uri(), url);
+      play(behaviours, server.uri(), url);
     }
   }
 
-  private static void play(URI server, String url) throws SQLException {
+  private static void play(List<List<Step>> played, URI server, String url) throws SQLException {
     try (AgwpClient client = AgwpClient.builder(server).build(); Connection database = DriverManager.getConnection(url)) {
-      for (List<Step> behaviour : behaviours) {
+      for (List<Step> behaviour : played) {
         JobOnServer job = new JobOnServer(client, database, behaviour.get(0));
         for (int i = 1; i < behaviour.size(); i++) {
           Step step = behaviour.get(i);
