@@ -5,7 +5,6 @@ import static dev.agwp.server.problem.ErrorCode.INVALID_ARGUMENT;
 import dev.agwp.server.problem.ApiException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Where a page of a list ended, wrapped so that callers do not build on what it holds. */
