@@ -8,8 +8,6 @@ import dev.agwp.server.storage.Database;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
-import org.apache.ibatis.exceptions.PersistenceException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -46,7 +44,7 @@ public final class KeyCommand implements Runnable {
       @Option(names = "--public-key", required = true, paramLabel = "FILE",
           description = "A PEM file, BEGIN PUBLIC KEY, with an Ed25519 or an ECDSA P-256 key.") Path file) {
     VerificationKey key = TextFile.read(command, "--public-key", file, VerificationKey::ofPem);
-    return on(db::open, keys -> {
+    return on(db, keys -> {
       keys.add(principal, key);
       say(key.id());
     });
@@ -55,7 +53,7 @@ public final class KeyCommand implements Runnable {
   @Command(name = "list", mixinStandardHelpOptions = true, sortOptions = false,
       description = "Prints a line for each key: its id, its kind, its principal, since when it counts and when it was revoked.")
   int list(@Mixin DatabaseOption db) {
-    return on(db::openToRead, keys -> {
+    return on(db, keys -> {
       for (KeyRow key : keys.list()) {
         say(key.keyId() + "  " + VerificationKey.ofDer(key.publicKey()).kind() + "  " + key.principal()
             + "  since " + Instant.ofEpochMilli(key.createdAt())
@@ -68,27 +66,24 @@ public final class KeyCommand implements Runnable {
       description = "Prints a key as PEM, revoked or not, for agwp-server attestation verify --key and other tools. Trust it as far as you trust "
           + "the database it comes from.")
   int show(@Mixin DatabaseOption db, @Parameters(paramLabel = "ID", description = "As key add and key list print it.") String id) {
-    return on(db::openToRead, keys -> command.commandLine().getOut().print(keys.get(id).pem()));
+    return on(db, keys -> command.commandLine().getOut().print(keys.get(id).pem()));
   }
 
   @Command(name = "revoke", mixinStandardHelpOptions = true, sortOptions = false,
       description = "Ends a key at once, on every server and for ever. What was completed before stays as it was attested.")
   int revoke(@Mixin DatabaseOption db, @Parameters(paramLabel = "ID", description = "As key add and key list print it.") String id) {
-    return on(db::open, keys -> {
+    return on(db, keys -> {
       keys.revoke(id);
       say("The key " + id + " is revoked: it signs nothing more.");
     });
   }
 
-  private int on(Supplier<Database> db, Consumer<RegisteredKeys> work) {
-    try (Database database = db.get()) {
+  private int on(DatabaseOption db, Consumer<RegisteredKeys> work) {
+    try (Database database = db.open()) {
       work.accept(new RegisteredKeys(database));
       return DONE;
     } catch (CannotOpenDatabase | IllegalArgumentException refused) {
       command.commandLine().getErr().println("not done: " + refused.getMessage());
-      return NOT_DONE;
-    } catch (PersistenceException unreadable) {
-      command.commandLine().getErr().println("not done: " + DatabaseOption.why(unreadable) + ". Is --db the database of a server?");
       return NOT_DONE;
     }
   }

@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.ToIntFunction;
-import org.apache.ibatis.exceptions.PersistenceException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Mixin;
@@ -52,17 +51,11 @@ public final class TokenCommand implements Runnable {
       return command;
     }
 
-    Database open(DatabaseOption option) {
-      return option.open();
-    }
-
     int onTokens(ToIntFunction<Tokens> work) {
-      try (Database database = open(db)) {
+      try (Database database = db.open()) {
         return work.applyAsInt(new Tokens(database));
       } catch (CannotOpenDatabase | ApiException refused) {
         return failed(refused.getMessage());
-      } catch (PersistenceException unreadable) {
-        return failed(DatabaseOption.why(unreadable) + ". Is --db the database of a server?");
       }
     }
 
@@ -125,11 +118,6 @@ public final class TokenCommand implements Runnable {
       mixinStandardHelpOptions = true,
       description = "Lists all tokens ever made, oldest first, without their secrets. The last use is behind by up to a minute.")
   static final class Show extends OnDatabase {
-    @Override
-    Database open(DatabaseOption option) {
-      return option.openToRead();
-    }
-
     @Override
     public Integer call() {
       return onTokens(tokens -> {
