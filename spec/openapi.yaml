@@ -4253,9 +4253,7 @@ components:
         job:
           allOf:
             - $ref: '#/components/schemas/EnqueueJobRequest'
-          description: |
-            What each of the jobs is, without `run_at`, `traceparent`, `name`, `after` and `on_dependency_failure`. Needed for a new schedule, else
-            left as it was when not given.
+          description: What each of the jobs is; `run_at` may not be given. Needed for a new schedule, else left as it was when not given.
           x-protobuf-index: 3
           x-since: 1.7.0
         missed_runs:

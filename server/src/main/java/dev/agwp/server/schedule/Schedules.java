@@ -18,6 +18,7 @@ import dev.agwp.server.message.ListSchedulesResponse;
 import dev.agwp.server.message.Schedule;
 import dev.agwp.server.message.UpdateScheduleRequest;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.problem.Quoted;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
 import dev.agwp.spec.audit.Event;
@@ -70,7 +71,8 @@ final class Schedules {
   Schedule update(Caller caller, String name, UpdateScheduleRequest request) {
     // Java would take GMT+5 too, and for the opposite of the IANA's Etc/GMT+5.
     if (request.getTimeZone() != null && !ZoneId.getAvailableZoneIds().contains(request.getTimeZone())) {
-      throw new ApiException(INVALID_ARGUMENT, "time_zone must be a name such as Europe/Berlin or UTC").at("time_zone");
+      throw new ApiException(INVALID_ARGUMENT, "time_zone must be a name such as Europe/Berlin or UTC, got " + Quoted.text(request.getTimeZone()))
+          .at("time_zone");
     }
     String job = request.getJob() == null ? null : checked(caller, request.getJob());
     return database.inTransaction(tx -> {
@@ -119,12 +121,8 @@ final class Schedules {
     if (job.getRunAt() != null) {
       throw new ApiException(INVALID_ARGUMENT, "job.run_at must be left out: cron says when").at("job.run_at");
     }
-    if (job.getTraceparent() != null) {
-      throw new ApiException(INVALID_ARGUMENT, "job.traceparent must be left out: each run is a trace of its own").at("job.traceparent");
-    }
-    if (JobGraph.isAmong(List.of(enqueue.newJob(caller, job, "job."))) || job.getOnDependencyFailure() != null) {
-      throw new ApiException(INVALID_ARGUMENT, "job must be without name, after and on_dependency_failure: let its worker enqueue the graph")
-          .at("job");
+    if (JobGraph.isAmong(List.of(enqueue.newJob(caller, job, "job.")))) {
+      throw new ApiException(INVALID_ARGUMENT, "job must be without name and after: let its worker enqueue the graph").at("job");
     }
     try {
       return Json.MAPPER.writeValueAsString(job);

@@ -141,9 +141,6 @@ final class SchedulesTest {
         .contains("job.run_at must be left out");
     set(api, "s", "\"cron\": \"0 0 30 2 *\", \"paused\": true", JOB).refused(400, "invalid_argument");
     set(api, "s", YEARLY, JOB, "\"time_zone\": \"GMT+5\"").refused(400, "invalid_argument");
-    set(api, "s", YEARLY, "\"job\": {\"queue\": \"q\", \"on_dependency_failure\": \"run\"}").refused(400, "invalid_argument");
-    String traceparent = "00-" + "1".repeat(32) + "-" + "1".repeat(16) + "-01";
-    assertThat(set(api, "s", YEARLY, "\"job\": {\"queue\": \"q\", \"traceparent\": \"" + traceparent + "\"}").text()).contains("must be left out");
     assertThat(set(api, "s", YEARLY, "\"job\": {}").json().at("/errors/0/field").asText()).isEqualTo("job.queue");
     assertThat(database.number("select count(*) from schedule")).isZero();
   }
