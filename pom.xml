@@ -41,6 +41,9 @@
     <caffeine.version>3.3.1</caffeine.version>
     <bucket4j.version>8.14.0</bucket4j.version>
     <micrometer.version>1.17.2</micrometer.version>
+    <opentelemetry.version>1.68.0</opentelemetry.version>
+    <opentelemetry-semconv.version>1.45.0</opentelemetry-semconv.version>
+    <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <jakarta.annotation.version>3.0.0</jakarta.annotation.version>
     <jspecify.version>1.0.0</jspecify.version>
     <cron-utils.version>9.2.1</cron-utils.version>
@@ -48,6 +51,7 @@
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.6</logback.version>
+    <logstash-encoder.version>8.1</logstash-encoder.version>
     <swagger-ui.version>5.34.1</swagger-ui.version>
     <uplot.version>1.6.30</uplot.version>
     <junit.version>6.1.3</junit.version>

@@ -2363,7 +2363,7 @@ components:
           pattern: '^[0-9a-f]{2}-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}$'
           description: |
             The trace that the job belongs to, in the form of the header `traceparent` of W3C Trace Context. Left out, it is that header of
-            the call, where there is one.
+            the call, where there is one; else a server that sends traces gives the job that of the call.
           x-protobuf-index: 9
           x-since: 1.7.0
         labels:

@@ -1,9 +1,11 @@
 <configuration>
   <!-- Standard output holds the one line that names the address; a line break in a message cannot forge a log line. -->
+  <property name="message" value="%replace(%msg){'[\p{Cntrl}\x{85}\x{2028}\x{2029}]', '_'}"/>
+  <property name="ids" value="%replace( %kvp{NONE}){' \z', ''}"/>
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <encoder>
-      <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z', UTC} %-5level %logger{24} %replace(%msg){'[\p{Cntrl}\x{85}\x{2028}\x{2029}]', '_'}%n%ex</pattern>
+      <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z', UTC} %-5level %logger{24} ${message}${ids}%n%ex</pattern>
     </encoder>
   </appender>
   <logger name="agwp" level="info"/>

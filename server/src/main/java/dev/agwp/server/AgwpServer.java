@@ -47,6 +47,7 @@ import dev.agwp.server.schedule.ScheduledRuns;
 import dev.agwp.server.storage.CannotOpenDatabase;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.ReplicaSignals;
+import dev.agwp.server.telemetry.Telemetry;
 import dev.agwp.server.webhook.Deliveries;
 import dev.agwp.server.webhook.WebhookResource;
 import dev.agwp.spec.Contract;
@@ -56,6 +57,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -85,11 +87,13 @@ public final class AgwpServer implements RunningServer {
   private final JobChanges jobChanges;
   private final BlockedJobs blockedJobs;
   private final Deliveries deliveries;
+  private final Telemetry telemetry;
   private final URI uri;
 
-  private AgwpServer(ServerOptions options, Contract contract, Archive archive, Database database) throws IOException {
+  private AgwpServer(ServerOptions options, Contract contract, Archive archive, Database database, Telemetry telemetry) throws IOException {
     PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     this.database = database;
+    this.telemetry = telemetry;
     Authentication authentication = new Authentication(options.access(), contract, database, metrics);
     waiters = new ClaimWaiters(database);
     jobWaiters = new JobWaiters(database);
@@ -119,7 +123,7 @@ public final class AgwpServer implements RunningServer {
     deliveries = new Deliveries(database, options.webhooks(), metrics);
     scheduledRuns = new ScheduledRuns(database, jobs.enqueue());
     health = new HealthResource(database);
-    http = HttpListener.start(options.host(), options.port(), options.limits(), options.calls(), options.tls(), contract, metrics, List.of(
+    List<Object> resources = new ArrayList<>(List.of(
         authentication,
         new JobResource(jobs, jobWaiters),
         new QueueResource(readQueues, new UpdateQueue(database, signals, limitedQueues)),
@@ -137,6 +141,8 @@ public final class AgwpServer implements RunningServer {
         new DocsResource(contract),
         new DashboardResource(),
         new RootResource(contract)));
+    resources.addAll(telemetry.filters());
+    http = HttpListener.start(options.host(), options.port(), options.limits(), options.calls(), options.tls(), contract, metrics, resources);
     uri = URI.create((options.tls() == null ? "http://" : "https://") + bracketed(options.host()) + ":" + http.port());
     startWork();
   }
@@ -189,9 +195,14 @@ public final class AgwpServer implements RunningServer {
   static AgwpServer start(ServerOptions options, CompletableFuture<Contract> contract) throws IOException {
     Archive archive = options.retention().archive() == null ? null : Archive.in(options.retention().archive());
     Database database = AgwpDatabase.open(options.db());
+    Telemetry telemetry = null;
     try {
-      return new AgwpServer(options, contract.join(), archive, database);
+      telemetry = new Telemetry(options.otlpEndpoint(), contract.join());
+      return new AgwpServer(options, contract.join(), archive, database, telemetry);
     } catch (IOException | RuntimeException failed) {
+      if (telemetry != null) {
+        telemetry.close();
+      }
       database.close();
       throw failed;
     }
@@ -262,6 +273,7 @@ public final class AgwpServer implements RunningServer {
       replicas.close();
     }
     database.close();
+    telemetry.close();
   }
 
   private static String bracketed(String host) {

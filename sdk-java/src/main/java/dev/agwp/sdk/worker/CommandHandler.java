@@ -102,6 +102,10 @@ final class CommandHandler implements JobHandler {
     if (job.job().getSubjectDigest() != null) {
       environment.put("AGWP_SUBJECT_DIGEST", job.job().getSubjectDigest());
     }
+    if (job.job().getTraceparent() != null) {
+      // By this name OpenTelemetry hands a trace to a child process.
+      environment.put("TRACEPARENT", job.job().getTraceparent());
+    }
     if (payload.length <= VARIABLE_BYTES_MAX) {
       environment.put("AGWP_PAYLOAD", new String(payload, StandardCharsets.UTF_8));
       job.payload().forEach((name, value) -> putScalar(environment, name, value));

@@ -125,6 +125,16 @@ final class AgWorkerTest {
   }
 
   @Test
+  void the_command_goes_on_with_the_trace_of_its_job() throws IOException {
+    String traceparent = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
+    String jobId = enqueue(new EnqueueJobRequest().traceparent(traceparent));
+
+    once("--", "printenv", "TRACEPARENT");
+
+    assertThat(client.getJob(jobId).getSummary()).isEqualToIgnoringNewLines(traceparent);
+  }
+
+  @Test
   void an_argument_of_the_jobs_command_that_begins_with_an_at_sign_is_left_as_it_is() throws IOException {
     Path file = Files.writeString(folder.resolve("words"), "one two");
     String jobId = enqueue(new EnqueueJobRequest());

@@ -2,6 +2,7 @@ package dev.agwp.server.caller;
 
 import static dev.agwp.server.problem.ErrorCode.PERMISSION_DENIED;
 
+import dev.agwp.server.http.TraceContext;
 import dev.agwp.server.http.connection.ClientConnection;
 import dev.agwp.server.http.message.RequestId;
 import dev.agwp.server.problem.ApiException;

@@ -1,6 +1,5 @@
 package dev.agwp.server.cli;
 
-import ch.qos.logback.classic.Level;
 import dev.agwp.server.access.AccessOptions;
 import dev.agwp.server.access.BadAccessOptions;
 import dev.agwp.server.caller.NamePatterns;
@@ -14,6 +13,7 @@ import dev.agwp.server.storage.CannotOpenDatabase;
 import dev.agwp.server.webhook.Destinations;
 import dev.agwp.server.webhook.Network;
 import dev.agwp.spec.audit.CheckpointKey;
+import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -26,7 +26,6 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -53,8 +52,6 @@ public final class ServeCommand implements Callable<Integer> {
   private static final int CONNECTIONS_MAX_MAX = 1_000_000;
   private static final Duration CALL_TIMEOUT_MAX = Duration.ofMinutes(5);
   private static final Duration TLS_FILES_LOOKED_AT_EVERY = Duration.ofSeconds(5);
-
-  enum LogLevel { error, warn, info, debug }
 
   @Option(names = "--host", paramLabel = "ADDRESS", defaultValue = "127.0.0.1",
       description = "Address to listen on (default: ${DEFAULT-VALUE}). Other than a loopback address only with --tls-cert or "
@@ -195,10 +192,8 @@ public final class ServeCommand implements Callable<Integer> {
           + "connections are closed, such as 10s (default: stop at once).")
   private Duration drain;
 
-  @Option(names = "--log-level", paramLabel = "LEVEL", defaultValue = "info",
-      description = "error, warn, info, or debug, which logs a line for each request to standard error "
-          + "(default: ${DEFAULT-VALUE}).")
-  private LogLevel logLevel;
+  @Mixin
+  private TelemetryOptions telemetry;
 
   @Spec
   private CommandSpec command;
@@ -216,16 +211,18 @@ public final class ServeCommand implements Callable<Integer> {
     AuditOptions audit = new AuditOptions(
         auditKey == null ? null : TextFile.read(command, "--audit-key", auditKey, CheckpointKey::ofPrivate), auditCheckpoints);
     useOneLog();
-    ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger("agwp")).setLevel(Level.valueOf(logLevel.name()));
-    ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger("dev.agwp")).setLevel(Level.valueOf(logLevel.name()));
+    telemetry.setUpLog();
     RunningServer server;
     try {
       server = wiring.start(new ServerOptions(host, port, db.url(), requireFencing, access(), limits(),
           CallLimits.ofTime(callTimeout), tls(), audit,
           new Retention(retainSucceeded, retainDead, retainCancelled, retainAttestations, retainLeases, retainIntegrations, retainAudit, archive),
-          webhooks, compress));
+          webhooks, compress, telemetry.otlpEndpoint(command.commandLine())));
     } catch (CannotOpenDatabase | BadAccessOptions | IOException refused) {
       command.commandLine().getErr().println("Could not start: " + refused.getMessage());
+      return COULD_NOT_START;
+    } catch (ConfigurationException refused) {
+      command.commandLine().getErr().println("Could not start: a variable OTEL_* cannot be used: " + refused.getMessage());
       return COULD_NOT_START;
     }
     CountDownLatch stopped = new CountDownLatch(1);

@@ -6,6 +6,7 @@ import dev.agwp.server.http.connection.Limits;
 import dev.agwp.server.http.connection.TlsFiles;
 import dev.agwp.server.retention.Retention;
 import dev.agwp.server.webhook.Destinations;
+import java.net.URI;
 
 /**
  * What a server is started with.
@@ -22,7 +23,8 @@ import dev.agwp.server.webhook.Destinations;
  * @param retention how long ended jobs are kept
  * @param webhooks where they may be sent
  * @param compress whether attestations and sealed events are stored compressed, which no server before 1.7.0 reads
+ * @param otlpEndpoint where traces and metrics are sent; null for nowhere
  */
 public record ServerOptions(
     String host, int port, String db, boolean requireFencing, AccessOptions access, Limits limits, CallLimits calls,
-    TlsFiles.Options tls, AuditOptions audit, Retention retention, Destinations webhooks, boolean compress) {}
+    TlsFiles.Options tls, AuditOptions audit, Retention retention, Destinations webhooks, boolean compress, URI otlpEndpoint) {}

@@ -67,7 +67,7 @@ final class Admission implements RequestExecutorProvider {
 
   @Override
   public Executor getExecutor(Request request) {
-    request.setAttribute(RequestLog.STARTED_NANOS, System.nanoTime());
+    request.setAttribute(Call.STARTED_NANOS, System.nanoTime());
     String uri = request.getRequest().getRequestURIRef().getOriginalRequestURIBC().toString();
     if (HEALTH.contains(uri)) {
       return health;
@@ -114,7 +114,7 @@ final class Admission implements RequestExecutorProvider {
       if (waiting.decrementAndGet() == 0) {
         noneWaitedNanos = now;
       }
-      boolean late = now - (long) request.getAttribute(RequestLog.STARTED_NANOS) > WAIT_IN_A_CROWD_NANOS;
+      boolean late = now - (long) request.getAttribute(Call.STARTED_NANOS) > WAIT_IN_A_CROWD_NANOS;
       if (late && !ofHolder && now - noneWaitedNanos > CROWD_NANOS) {
         refuse(request);
       }

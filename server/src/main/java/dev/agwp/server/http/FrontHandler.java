@@ -99,7 +99,7 @@ final class FrontHandler extends HttpHandler {
     }
     ApiException refusal = refusal(request);
     if (refusal == null) {
-      Deadline deadline = deadlines.begin((long) request.getAttribute(RequestLog.STARTED_NANOS));
+      Deadline deadline = deadlines.begin((long) request.getAttribute(Call.STARTED_NANOS));
       try {
         jersey.service(request, response);
       } finally {

@@ -46,7 +46,7 @@ public final class ProblemMapper implements ExceptionMapper<Throwable> {
   public Response toResponse(Throwable thrown) {
     ApiException refusal = refusal(thrown);
     Format format = Format.of(request.get());
-    RequestLog.outcome(request.get(), refusal.code());
+    new Call(request.get()).isRefused(refusal.code());
     Response.ResponseBuilder answer = Response.status(refusal.code().status())
         .type(format.problemType())
         .entity(problems.body(refusal, format));
@@ -94,7 +94,7 @@ public final class ProblemMapper implements ExceptionMapper<Throwable> {
   }
 
   private ApiException internal(Throwable thrown) {
-    LOG.error("request {} failed", RequestId.of(request.get()), thrown);
+    new Call(request.get()).withIds(LOG.atError()).setCause(thrown).log("request {} failed", RequestId.of(request.get()));
     return new ApiException(INTERNAL, "the server failed; its log has this request's X-Request-Id");
   }
 

@@ -1,7 +1,6 @@
 package dev.agwp.server.http;
 
 import dev.agwp.server.http.message.RequestId;
-import dev.agwp.server.problem.ErrorCode;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import jakarta.annotation.Priority;
@@ -14,8 +13,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.glassfish.jersey.server.ExtendedUriInfo;
-import org.glassfish.jersey.server.model.ResourceMethod;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,11 +21,8 @@ import org.slf4j.LoggerFactory;
 final class RequestLog implements ContainerResponseFilter {
   /** Filters of answers run from the highest priority down: this one sees the status that another has set. */
   static final int LAST = 0;
-  /** The property of a request with {@link System#nanoTime} at its begin. */
-  static final String STARTED_NANOS = "agwp.startedNanos";
 
   private static final Logger LOG = LoggerFactory.getLogger("agwp.requests");
-  private static final String OUTCOME = "agwp.outcome";
 
   private static final Duration[] BUCKETS = IntStream.of(1, 2, 5, 10, 25, 50, 100, 250, 500, 1_000, 2_500, 10_000, 60_000)
       .mapToObj(Duration::ofMillis)
@@ -43,23 +37,17 @@ final class RequestLog implements ContainerResponseFilter {
     this.operationIds = operationIds;
   }
 
-  static void outcome(ContainerRequestContext request, ErrorCode code) {
-    request.setProperty(OUTCOME, code.word());
-  }
-
   @Override
   public void filter(ContainerRequestContext request, ContainerResponseContext response) {
-    long nanos = System.nanoTime() - (long) request.getProperty(STARTED_NANOS);
-    Object outcome = request.getProperty(OUTCOME);
-    // Not an injected ResourceInfo: that is looked up in Jersey's container each time.
-    ResourceMethod method = ((ExtendedUriInfo) request.getUriInfo()).getMatchedResourceMethod();
-    String operation = method == null ? "none" : method.getInvocable().getDefinitionMethod().getName();
+    Call call = new Call(request);
+    long nanos = call.nanos();
+    String operation = call.operation();
     if (operationIds.contains(operation)) {
-      timers.computeIfAbsent(new Answered(operation, outcome == null ? "ok" : outcome.toString()), this::timer)
-          .record(nanos, TimeUnit.NANOSECONDS);
+      timers.computeIfAbsent(new Answered(operation, call.outcome()), this::timer).record(nanos, TimeUnit.NANOSECONDS);
     }
     if (LOG.isDebugEnabled()) {
-      debug(request, response, nanos, outcome);
+      call.withIds(LOG.atDebug()).log("{} {} {} {} {} ms {}", RequestId.of(request), request.getMethod(), request.getUriInfo().getPath(false),
+          response.getStatus(), TimeUnit.NANOSECONDS.toMillis(nanos), call.outcome());
     }
   }
 
@@ -71,10 +59,5 @@ final class RequestLog implements ContainerResponseFilter {
         .tags("operation", answered.operation(), "outcome", answered.outcome())
         .serviceLevelObjectives(BUCKETS)
         .register(metrics);
-  }
-
-  private static void debug(ContainerRequestContext request, ContainerResponseContext response, long nanos, Object outcome) {
-    LOG.debug("{} {} {} {} {} ms {}", RequestId.of(request), request.getMethod(), request.getUriInfo().getPath(false),
-        response.getStatus(), TimeUnit.NANOSECONDS.toMillis(nanos), outcome == null ? "ok" : outcome);
   }
 }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** {@code agwp-server restored}: the drill of docs/operating.md (ADR-0032). */
+/** {@code agwp-server restored}: the drill of docs/recovery.md (ADR-0032). */
 @Execution(ExecutionMode.CONCURRENT)
 final class RestoredCommandTest {
   @TempDir

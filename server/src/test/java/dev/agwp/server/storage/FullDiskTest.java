@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** "When the disk is full" of docs/operating.md, on a disk that is. */
+/** "When the disk is full" of docs/recovery.md, on a disk that is. */
 @Thorough
 final class FullDiskTest {
   private final List<String> acknowledged = new ArrayList<>();

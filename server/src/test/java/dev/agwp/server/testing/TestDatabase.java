@@ -192,19 +192,19 @@ public final class TestDatabase implements AutoCloseable {
   /** As {@link #serve}, with other limits for calls. */
   public Api serve(CallLimits calls) {
     return start(new ServerOptions("127.0.0.1", 0, url, false, AccessOptions.DEFAULTS, ANY_NUMBER, calls, null, AuditOptions.NONE,
-        Retention.FOR_EVER, Destinations.NONE, false));
+        Retention.FOR_EVER, Destinations.NONE, false, null));
   }
 
   /** As {@link #serve}, with {@code --webhook-host} and {@code --webhook-network}. */
   public Api serve(Destinations webhooks) {
     return start(new ServerOptions("127.0.0.1", 0, url, false, AccessOptions.DEFAULTS, ANY_NUMBER, CallLimits.DEFAULT, null, AuditOptions.NONE,
-        Retention.FOR_EVER, webhooks, false));
+        Retention.FOR_EVER, webhooks, false, null));
   }
 
   /** As {@link #serve}, with {@code --compress}. */
   public Api serveCompressing() {
     return start(new ServerOptions("127.0.0.1", 0, url, false, AccessOptions.DEFAULTS, ANY_NUMBER, CallLimits.DEFAULT, null, AuditOptions.NONE,
-        Retention.FOR_EVER, Destinations.NONE, true));
+        Retention.FOR_EVER, Destinations.NONE, true, null));
   }
 
   /** As {@link #serve}, over HTTPS. */
@@ -220,7 +220,7 @@ public final class TestDatabase implements AutoCloseable {
   private Api serve(boolean requireFencing, AccessOptions access, Limits limits, TlsFiles.Options tls, AuditOptions audit,
       Retention retention) {
     return start(new ServerOptions("127.0.0.1", 0, url, requireFencing, access, limits, CallLimits.DEFAULT, tls, audit, retention,
-        Destinations.NONE, false));
+        Destinations.NONE, false, null));
   }
 
   private Api start(ServerOptions options) {

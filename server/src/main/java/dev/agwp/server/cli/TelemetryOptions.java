@@ -1,0 +1,66 @@
+package dev.agwp.server.cli;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.OutputStreamAppender;
+import java.net.URI;
+import java.util.List;
+import net.logstash.logback.encoder.LogstashEncoder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/** The options of {@code serve} that say what it tells of its work, how and to whom. */
+final class TelemetryOptions {
+  private static final int PORT_MAX = 65_535;
+
+  enum LogLevel { error, warn, info, debug }
+
+  enum LogFormat { text, json }
+
+  @Option(names = "--log-level", paramLabel = "LEVEL", defaultValue = "info",
+      description = "error, warn, info, or debug, which logs a line for each request and each step of a job to standard error "
+          + "(default: ${DEFAULT-VALUE}).")
+  private LogLevel logLevel;
+
+  @Option(names = "--log-format", paramLabel = "FORMAT", defaultValue = "text",
+      description = "text, or json: an object a line, with request_id, job_id and trace_id as members (default: ${DEFAULT-VALUE}).")
+  private LogFormat logFormat;
+
+  @Option(names = "--otlp-endpoint", paramLabel = "URL",
+      description = "Send traces and metrics to this collector of OpenTelemetry, by OTLP over HTTP, such as http://collector:4318. The variables "
+          + "OTEL_* say the rest, as headers and sampling (default: nothing is sent).")
+  private URI otlpEndpoint;
+
+  /** Null for none. */
+  URI otlpEndpoint(CommandLine command) {
+    if (otlpEndpoint != null && !isOfACollector(otlpEndpoint)) {
+      // Not quoted: it may hold a password.
+      throw new ParameterException(command, "--otlp-endpoint must be an address such as http://collector:4318, without /v1/traces, a query "
+          + "or a user; credentials go into the variable OTEL_EXPORTER_OTLP_HEADERS");
+    }
+    return otlpEndpoint;
+  }
+
+  private static boolean isOfACollector(URI url) {
+    return ("http".equals(url.getScheme()) || "https".equals(url.getScheme())) && url.getHost() != null && url.getPort() <= PORT_MAX
+        && url.getUserInfo() == null && url.getQuery() == null && url.getFragment() == null && !url.getPath().matches(".*/v1/(traces|metrics)/?");
+  }
+
+  void setUpLog() {
+    LoggerContext log = (LoggerContext) LoggerFactory.getILoggerFactory();
+    List.of("agwp", "dev.agwp").forEach(name -> log.getLogger(name).setLevel(Level.valueOf(logLevel.name())));
+    if (logFormat == LogFormat.json) {
+      LogstashEncoder json = new LogstashEncoder();
+      json.setContext(log);
+      json.setTimeZone("UTC");
+      // It would look for modules of Jackson, and a line has nothing but text and numbers.
+      json.setFindAndRegisterJacksonModules(false);
+      json.start();
+      ((OutputStreamAppender<ILoggingEvent>) log.getLogger(Logger.ROOT_LOGGER_NAME).getAppender("stderr")).setEncoder(json);
+    }
+  }
+}

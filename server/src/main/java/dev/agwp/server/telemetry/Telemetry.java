@@ -1,0 +1,41 @@
+package dev.agwp.server.telemetry;
+
+import dev.agwp.spec.Contract;
+import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What a server tells of calls and jobs when it is asked to: spans and metrics by OTLP, and lines of the debug log (ADR-0053). */
+public final class Telemetry implements AutoCloseable {
+  /** Null for none. */
+  private final OtlpExport export;
+
+  /**
+   * @param otlpEndpoint where a collector takes OTLP over HTTP; null to send nothing
+   * @throws ConfigurationException when one of the variables {@code OTEL_*} cannot be used
+   */
+  public Telemetry(URI otlpEndpoint, Contract contract) {
+    export = otlpEndpoint == null ? null : new OtlpExport(otlpEndpoint, contract);
+  }
+
+  /** For Jersey; none where nothing is asked for, since every request would pay for them. */
+  public List<Object> filters() {
+    List<Object> filters = new ArrayList<>();
+    if (export != null) {
+      filters.add(export.filter());
+    }
+    if (JobLog.isWanted()) {
+      filters.add(new JobLog());
+    }
+    return filters;
+  }
+
+  /** Sends what is left. */
+  @Override
+  public void close() {
+    if (export != null) {
+      export.close();
+    }
+  }
+}

@@ -1,0 +1,30 @@
+package dev.agwp.server.telemetry;
+
+import dev.agwp.server.http.TraceContext;
+import io.opentelemetry.api.trace.Span;
+import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
+import io.opentelemetry.context.Context;
+import io.opentelemetry.context.propagation.TextMapGetter;
+import java.util.List;
+
+/** Reads a {@code traceparent} that stands by itself, as a job keeps it. */
+final class Traceparents implements TextMapGetter<String> {
+  private static final Traceparents ALONE = new Traceparents();
+
+  private Traceparents() {}
+
+  /** The span that it names; {@code otherwise} for null, and for one that names none. */
+  static Context parent(String traceparent, Span otherwise) {
+    return W3CTraceContextPropagator.getInstance().extract(Context.root().with(otherwise), traceparent, ALONE);
+  }
+
+  @Override
+  public Iterable<String> keys(String traceparent) {
+    return List.of(TraceContext.HEADER);
+  }
+
+  @Override
+  public String get(String traceparent, String key) {
+    return key.equals(TraceContext.HEADER) ? traceparent : null;
+  }
+}
