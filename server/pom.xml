@@ -418,6 +418,61 @@
               </transformers>
             </configuration>
           </execution>
+          <execution>
+            <!-- The commands that call a server, on their own (ADR-0043). CommandJarTest tells of a class that they need and this lacks. -->
+            <id>command-jar</id>
+            <phase>package</phase>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <outputFile>${project.build.directory}/agwp.jar</outputFile>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet>
+                <includes>
+                  <include>dev.agwp:agwp-spec</include>
+                  <include>com.fasterxml.jackson.core:*</include>
+                  <include>info.picocli:picocli</include>
+                </includes>
+              </artifactSet>
+              <filters>
+                <filter>
+                  <artifact>dev.agwp:*</artifact>
+                  <includes>
+                    <include>dev/agwp/server/remote/*.class</include>
+                    <include>dev/agwp/server/remote/call/*.class</include>
+                    <include>dev/agwp/server/cli/DurationOption.class</include>
+                    <include>dev/agwp/server/cli/OwnServer.class</include>
+                    <include>dev/agwp/server/cli/ProgressLine.class</include>
+                    <include>dev/agwp/server/cli/Table.class</include>
+                    <include>dev/agwp/server/cli/Version.class</include>
+                    <include>dev/agwp/server/http/connection/PemFiles.class</include>
+                    <include>dev/agwp/spec/Contract*.class</include>
+                    <include>dev/agwp/spec/Trees*.class</include>
+                    <include>dev/agwp/spec/openapi.*</include>
+                  </includes>
+                  <excludes>
+                    <exclude>**/TrainCommand.class</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>*:*</artifact>
+                  <excludes>
+                    <exclude>META-INF/**</exclude>
+                    <exclude>module-info.class</exclude>
+                  </excludes>
+                </filter>
+              </filters>
+              <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
+                  <mainClass>dev.agwp.server.remote.Agwp</mainClass>
+                  <manifestEntries>
+                    <Implementation-Version>${project.version}</Implementation-Version>
+                  </manifestEntries>
+                </transformer>
+              </transformers>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>

@@ -2,6 +2,7 @@ package dev.agwp.server;
 
 import dev.agwp.server.access.Authentication;
 import dev.agwp.server.access.BadAccessOptions;
+import dev.agwp.server.access.OneCaller;
 import dev.agwp.server.archive.Archive;
 import dev.agwp.server.audit.AuditResource;
 import dev.agwp.server.audit.CheckpointFiles;
@@ -55,6 +56,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import jakarta.ws.rs.container.ContainerRequestFilter;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -90,11 +92,12 @@ public final class AgwpServer implements RunningServer {
   private final Telemetry telemetry;
   private final URI uri;
 
-  private AgwpServer(ServerOptions options, Contract contract, Archive archive, Database database, Telemetry telemetry) throws IOException {
+  private AgwpServer(ServerOptions options, Contract contract, Archive archive, Database database, Telemetry telemetry, OneCaller only)
+      throws IOException {
     PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     this.database = database;
     this.telemetry = telemetry;
-    Authentication authentication = new Authentication(options.access(), contract, database, metrics);
+    ContainerRequestFilter authentication = only != null ? only : new Authentication(options.access(), contract, database, metrics);
     waiters = new ClaimWaiters(database);
     jobWaiters = new JobWaiters(database);
     leaseWaiters = new LeaseWaiters(database);
@@ -144,7 +147,7 @@ public final class AgwpServer implements RunningServer {
     resources.addAll(telemetry.filters());
     http = HttpListener.start(options.host(), options.port(), options.limits(), options.calls(), options.tls(), contract, metrics, resources);
     uri = URI.create((options.tls() == null ? "http://" : "https://") + bracketed(options.host()) + ":" + http.port());
-    startWork();
+    startWork(only);
   }
 
   private void gauges(PrometheusMeterRegistry metrics, ReadAudit readAudit) {
@@ -159,13 +162,16 @@ public final class AgwpServer implements RunningServer {
         .register(metrics);
   }
 
-  private void startWork() {
+  private void startWork(OneCaller only) {
     if (replicas != null) {
       replicas.start();
     }
     limitedQueues.start();
-    dueJobs.start();
     sequencer.start();
+    if (only != null) {
+      return;
+    }
+    dueJobs.start();
     endedJobs.start();
     oldRecords.start();
     cutLog.start();
@@ -193,12 +199,17 @@ public final class AgwpServer implements RunningServer {
 
   /** As {@link #start(ServerOptions)}, for a contract that marks more than that of this release. */
   static AgwpServer start(ServerOptions options, CompletableFuture<Contract> contract) throws IOException {
+    return start(options, contract, null);
+  }
+
+  /** @param only null for a server; else it answers this caller alone, and by itself does no more than seal the audit log */
+  static AgwpServer start(ServerOptions options, CompletableFuture<Contract> contract, OneCaller only) throws IOException {
     Archive archive = options.retention().archive() == null ? null : Archive.in(options.retention().archive());
     Database database = AgwpDatabase.open(options.db());
     Telemetry telemetry = null;
     try {
       telemetry = new Telemetry(options.otlpEndpoint(), contract.join());
-      return new AgwpServer(options, contract.join(), archive, database, telemetry);
+      return new AgwpServer(options, contract.join(), archive, database, telemetry, only);
     } catch (IOException | RuntimeException failed) {
       if (telemetry != null) {
         telemetry.close();
@@ -239,6 +250,10 @@ public final class AgwpServer implements RunningServer {
   @Override
   public URI uri() {
     return uri;
+  }
+
+  void carryOut(String jobChangeId) {
+    jobChanges.startOnly(jobChangeId);
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.agwp.server.cli.AttestationCommand;
 import dev.agwp.server.cli.AuditCommand;
 import dev.agwp.server.cli.DatabaseOption;
 import dev.agwp.server.cli.KeyCommand;
+import dev.agwp.server.cli.OwnServer;
 import dev.agwp.server.cli.ServeCommand;
 import dev.agwp.server.cli.ServerOptions;
 import dev.agwp.server.cli.TokenCommand;
@@ -13,9 +14,9 @@ import dev.agwp.server.cli.Wiring.RunningServer;
 import dev.agwp.server.cli.upkeep.ArchiveCommand;
 import dev.agwp.server.cli.upkeep.IndexCommand;
 import dev.agwp.server.cli.upkeep.RestoredCommand;
+import dev.agwp.server.remote.Agwp;
 import dev.agwp.server.remote.AuditList;
 import dev.agwp.server.remote.CompletionCommand;
-import dev.agwp.server.remote.DoctorCommand;
 import dev.agwp.server.remote.JobsCommand;
 import dev.agwp.server.remote.LeasesCommand;
 import dev.agwp.server.remote.QueuesCommand;
@@ -23,6 +24,8 @@ import dev.agwp.server.remote.SchedulesCommand;
 import dev.agwp.server.remote.TrainCommand;
 import dev.agwp.server.remote.WebhooksCommand;
 import dev.agwp.server.remote.WorkersCommand;
+import dev.agwp.server.remote.direct.DatabaseDoctor;
+import dev.agwp.server.remote.direct.DirectOption;
 import dev.agwp.server.storage.Database;
 import java.io.IOException;
 import java.util.List;
@@ -40,23 +43,19 @@ import picocli.CommandLine.Spec;
 public final class Main implements Runnable {
   private static final List<Class<?>> COMMANDS = List.of(ServeCommand.class, TokenCommand.class, KeyCommand.class, AttestationCommand.class,
       AuditCommand.class, RestoredCommand.class, ArchiveCommand.class, IndexCommand.class, JobsCommand.class, QueuesCommand.class,
-      SchedulesCommand.class, WebhooksCommand.class, LeasesCommand.class, WorkersCommand.class, DoctorCommand.class, TrainCommand.class,
+      SchedulesCommand.class, WebhooksCommand.class, LeasesCommand.class, WorkersCommand.class, DatabaseDoctor.class, TrainCommand.class,
       CompletionCommand.class);
 
   @Spec
   private CommandSpec command;
 
   public static void main(String[] args) {
-    CommandLine commandLine = commandLine(args);
-    int status = commandLine.execute(args);
-    // Only println flushes by itself.
-    commandLine.getOut().flush();
-    System.exit(status);
+    Agwp.runAndExit(commandLine(args), args);
   }
 
   /** @param args what it will run: of all commands only the one that is named is made, as the options of the others take long to read */
   public static CommandLine commandLine(String... args) {
-    CommandLine.IFactory factory = new Commands();
+    Commands factory = new Commands();
     CommandLine all = new CommandLine(new Main(), factory);
     List<Class<?>> named = COMMANDS.stream().filter(command -> args.length > 0 && name(command).equals(args[0])).toList();
     boolean isOne = !named.isEmpty() && !named.contains(CompletionCommand.class);
@@ -65,7 +64,8 @@ public final class Main implements Runnable {
     if (audit != null) {
       audit.addSubcommand(new CommandLine(AuditList.class, factory));
     }
-    return all.setParameterExceptionHandler(Main::wrongUsage);
+    DirectOption.addTo(all, factory);
+    return all.setParameterExceptionHandler(Agwp::wrongUsage);
   }
 
   private static String name(Class<?> command) {
@@ -75,13 +75,6 @@ public final class Main implements Runnable {
   @Override
   public void run() {
     throw new CommandLine.ParameterException(command.commandLine(), "Say what to do, for example: agwp-server serve");
-  }
-
-  // The whole help text would push the one line that matters off the screen.
-  private static int wrongUsage(CommandLine.ParameterException wrong, String[] args) {
-    wrong.getCommandLine().getErr().println(wrong.getMessage());
-    wrong.getCommandLine().getErr().println("See " + wrong.getCommandLine().getCommandSpec().qualifiedName() + " --help.");
-    return CommandLine.ExitCode.USAGE;
   }
 
   /** Makes commands and options, and hands those that need it what they work on. */
@@ -112,6 +105,11 @@ public final class Main implements Runnable {
     @Override
     public RunningServer start(ServerOptions options) throws IOException {
       return AgwpServer.start(options);
+    }
+
+    @Override
+    public OwnServer startOwn(String url) throws IOException {
+      return new CommandServer(url);
     }
   }
 }

@@ -2,11 +2,11 @@ package dev.agwp.server.cli;
 
 import picocli.CommandLine.IVersionProvider;
 
-/** What {@code agwp-server --version} prints. */
+/** What {@code --version} prints. */
 public final class Version implements IVersionProvider {
   @Override
   public String[] getVersion() {
-    return new String[] {"agwp-server " + text()};
+    return new String[] {"${ROOT-COMMAND-NAME} " + text()};
   }
 
   static String text() {

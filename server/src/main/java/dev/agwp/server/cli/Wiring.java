@@ -41,4 +41,12 @@ public interface Wiring {
    * @throws IOException when the address cannot be bound, or a file of TLS cannot be used
    */
   RunningServer start(ServerOptions options) throws IOException;
+
+  /**
+   * Starts a server for one command.
+   *
+   * @throws CannotOpenDatabase when there is none at the URL, or its schema is not that of this release
+   * @throws IOException when no port of 127.0.0.1 can be bound
+   */
+  OwnServer startOwn(String url) throws IOException;
 }

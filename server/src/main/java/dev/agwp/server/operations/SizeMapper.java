@@ -9,4 +9,7 @@ public interface SizeMapper {
 
   /** Null on SQLite, where nobody keeps what was deleted from being used again for long. */
   Double oldestTransactionAgeSeconds();
+
+  /** How many more connections the database takes; null on SQLite, which has no limit. */
+  Integer freeConnections();
 }

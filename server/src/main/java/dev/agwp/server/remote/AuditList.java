@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code agwp-server audit list}. */
+/** {@code agwp audit list}. */
 @Command(name = "list", description = {
     "Shows the latest events of the audit log, the newest last.",
     "It looks at the last " + AuditLog.LOOKED_AT_MAX + "; the credential must be for all queues."})

@@ -9,17 +9,17 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code agwp-server completion}. */
+/** {@code agwp completion}. */
 @Command(
     name = CompletionCommand.NAME,
     mixinStandardHelpOptions = true,
     usageHelpAutoWidth = true,
-    description = "Prints a script by which a shell completes the commands and options of agwp-server.",
+    description = "Prints a script by which a shell completes the commands and options of ${ROOT-COMMAND-NAME}.",
     footer = {
         "",
-        "bash: in ~/.bashrc    source <(agwp-server completion bash)",
-        "zsh:  in ~/.zshrc     source <(agwp-server completion zsh)",
-        "fish: once            agwp-server completion fish > ~/.config/fish/completions/agwp-server.fish"})
+        "bash: in ~/.bashrc    source <(${ROOT-COMMAND-NAME} completion bash)",
+        "zsh:  in ~/.zshrc     source <(${ROOT-COMMAND-NAME} completion zsh)",
+        "fish: once            ${ROOT-COMMAND-NAME} completion fish > ~/.config/fish/completions/${ROOT-COMMAND-NAME}.fish"})
 public final class CompletionCommand implements Callable<Integer> {
   public static final String NAME = "completion";
 
@@ -35,18 +35,19 @@ public final class CompletionCommand implements Callable<Integer> {
   public Integer call() {
     CommandLine all = command.root().commandLine();
     if (shell == Shell.fish) {
-      all.getOut().println("complete -c agwp-server -f");
+      all.getOut().println("complete -c " + all.getCommandName() + " -f");
       printFish(all.getCommandSpec(), "");
     } else {
       // Its first lines make zsh understand the rest.
-      all.getOut().print(AutoComplete.bash("agwp-server", all));
+      all.getOut().print(AutoComplete.bash(all.getCommandName(), all));
     }
     return CommandLine.ExitCode.OK;
   }
 
   /** @param before the condition that the words before the cursor name this command, and "; and " */
   private void printFish(CommandSpec at, String before) {
-    String here = "complete -c agwp-server -n '" + before + "not __fish_seen_subcommand_from " + String.join(" ", at.subcommands().keySet()) + "' ";
+    String here = "complete -c " + at.root().name() + " -n '" + before + "not __fish_seen_subcommand_from "
+        + String.join(" ", at.subcommands().keySet()) + "' ";
     at.subcommands().forEach((name, below) -> {
       command.commandLine().getOut().println(here + "-a " + name + " -d " + quoted(below.getCommandSpec().usageMessage().description()));
       printFish(below.getCommandSpec(), before + "__fish_seen_subcommand_from " + name + "; and ");

@@ -1,34 +1,24 @@
 package dev.agwp.server.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.agwp.server.cli.DatabaseOption;
 import dev.agwp.server.cli.Table;
 import dev.agwp.server.remote.call.Listing;
 import dev.agwp.server.remote.call.Server;
-import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
-/** {@code agwp-server doctor}. */
+/** {@code agwp doctor}. */
 @Command(
     name = "doctor",
-    description = {
-        "Looks for what is wrong with a server, and says what to do: queues that nobody works on, workers that send no fencing token or doubtful "
-            + "evidence, clock, certificate, audit log, and what is kept for ever or for too long.",
-        "With --db or AGWP_DB it looks at the database itself too. It changes nothing."},
+    description = {DoctorCommand.LOOKS, "It changes nothing. agwp-server doctor --db URL looks at the database too."},
     footer = {"", "Exit status: 0 no fault, though there may be warnings, 1 a fault, 2 wrong usage."})
-public final class DoctorCommand extends Listing {
-  @Mixin
-  private DatabaseOption database;
+public class DoctorCommand extends Listing {
+  public static final String LOOKS = "Looks for what is wrong with a server, and says what to do: queues that nobody works on, workers that send "
+      + "no fencing token or doubtful evidence, clock, certificate, audit log, and what is kept for ever or for too long.";
 
   @Override
   protected List<JsonNode> items(Server server) {
-    List<JsonNode> findings = new ArrayList<>(new ServerChecks(server).run());
-    if (System.getenv("AGWP_DB") != null || command().commandLine().getParseResult().hasMatchedOption("--db")) {
-      findings.addAll(DatabaseChecks.run(database));
-    }
-    return findings;
+    return new ServerChecks(server).run();
   }
 
   @Override

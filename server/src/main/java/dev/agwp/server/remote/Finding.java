@@ -4,20 +4,20 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.remote.call.Server;
 
 /** What {@code doctor} found at one place: {@code ok}, a {@code warning}, or a {@code fault} where something does not work. */
-final class Finding {
+public final class Finding {
   private Finding() {}
 
-  static JsonNode ok(String check, String found) {
+  public static JsonNode ok(String check, String found) {
     return of("ok", check, found);
   }
 
   /** @param found what is so, and what to do */
-  static JsonNode warning(String check, String found) {
+  public static JsonNode warning(String check, String found) {
     return of("warning", check, found);
   }
 
   /** @param found as of a warning */
-  static JsonNode fault(String check, String found) {
+  public static JsonNode fault(String check, String found) {
     return of("fault", check, found);
   }
 

@@ -54,13 +54,15 @@ abstract class JobsChange extends RemoteCommand {
       return found == 0 ? DONE : NOT_DONE;
     }
     JsonNode begun = server.post(CHANGES, request.put("dry_run", false));
-    err().println("The server goes on by itself; to end it: agwp-server jobs stop " + begun.path("job_change_id").asText());
+    err().println((hasOwnServer() ? "After Ctrl-C the next server goes on with it" : "The server goes on by itself") + "; to end it: "
+        + server.program() + " jobs stop " + begun.path("job_change_id").asText());
     JsonNode change = untilEnded(server, begun, found);
     out().println(told(change));
     return change.path("state").asText().equals("done") && change.path("refused").asLong() == 0 ? DONE : NOT_DONE;
   }
 
   private JsonNode untilEnded(Server server, JsonNode begun, long expected) {
+    carryOut(begun.path("job_change_id").asText());
     JsonNode change = begun;
     try (ProgressLine progress = ProgressLine.on(err(), "jobs")) {
       while (!change.has("finished_at") && Server.pause(1)) {
@@ -158,7 +160,7 @@ abstract class JobsChange extends RemoteCommand {
 
   @Command(name = "stop", description = "Ends a cancel, retry, release or move of many jobs. Those that were changed stay so.")
   static final class Stop extends RemoteCommand {
-    @Parameters(paramLabel = "CHANGE", description = "The id that it printed; agwp-server audit list jobs_changed has it too.")
+    @Parameters(paramLabel = "CHANGE", description = "The id that it printed; ${ROOT-COMMAND-NAME} audit list jobs_changed has it too.")
     private String id;
 
     @Override

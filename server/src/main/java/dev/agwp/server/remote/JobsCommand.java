@@ -20,7 +20,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code agwp-server jobs}. */
+/** {@code agwp jobs}. */
 @Command(
     name = "jobs",
     mixinStandardHelpOptions = true,
@@ -33,7 +33,7 @@ public final class JobsCommand implements Runnable {
 
   @Override
   public void run() {
-    throw new ParameterException(command.commandLine(), "Say what to do: agwp-server jobs list, show, cancel, retry or another");
+    throw new ParameterException(command.commandLine(), "Say what to do: " + command.qualifiedName() + " list, show, cancel, retry or another");
   }
 
   @Command(name = "list", description = "Lists jobs, newest first.")
@@ -83,7 +83,7 @@ public final class JobsCommand implements Runnable {
     }
   }
 
-  @Command(name = "show", description = "Shows all that is known of a job. What happened to it: agwp-server audit list JOB.")
+  @Command(name = "show", description = "Shows all that is known of a job. What happened to it: ${ROOT-COMMAND-NAME} audit list JOB.")
   static final class One extends Listing {
     @Parameters(paramLabel = "JOB", description = "Its id, as jobs list shows it.")
     private String id;

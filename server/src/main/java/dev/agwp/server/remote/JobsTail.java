@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code agwp-server jobs tail}. */
+/** {@code agwp jobs tail}. */
 @Command(name = "tail", description = {
     "Follows what happens to jobs from now on, a line for each change, until Ctrl-C.",
     "It is a second or two behind, and tells of the queues of the credential."})

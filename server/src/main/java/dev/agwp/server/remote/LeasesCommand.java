@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code agwp-server leases}. */
+/** {@code agwp leases}. */
 @Command(name = "leases", description = "Lists the file leases of a repo that are held, newest first.")
 public final class LeasesCommand extends Listing {
   @Parameters(paramLabel = "REPO", description = "The repo, as its holders name it.")

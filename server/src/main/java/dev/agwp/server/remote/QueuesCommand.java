@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code agwp-server queues}. */
+/** {@code agwp queues}. */
 @Command(
     name = "queues",
     description = "Lists queues by name, with how many jobs are in each state and how long the oldest has waited.",

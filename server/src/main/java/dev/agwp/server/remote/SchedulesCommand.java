@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code agwp-server schedules}. */
+/** {@code agwp schedules}. */
 @Command(
     name = "schedules",
     description = "Lists schedules by name, with when they enqueue jobs, and which was the last.",

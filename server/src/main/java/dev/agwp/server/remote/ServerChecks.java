@@ -62,9 +62,9 @@ final class ServerChecks {
 
   private void queues(List<JsonNode> queues) {
     Predicate<JsonNode> isPaused = queue -> queue.path("paused").asBoolean();
-    check("paused", names(queues, isPaused), "no queue is", "nobody gets jobs of ", "agwp-server queues resume QUEUE ends that.");
+    check("paused", names(queues, isPaused), "no queue is", "nobody gets jobs of ", server.program() + " queues resume QUEUE ends that.");
     check("waiting", names(queues, isPaused.negate().and(queue -> queue.path("oldest_claimable_age_seconds").asLong() > WAITING_SECONDS_MAX)),
-        "no job does for long", "for more than 5 minutes jobs of ", "Start workers for them; agwp-server workers shows who works.");
+        "no job does for long", "for more than 5 minutes jobs of ", "Start workers for them; " + server.program() + " workers shows who works.");
     check("fencing", callers(queues, "unfenced_calls"), "every worker sends its token", "calls without a token in the last 30 days by ",
         "Raise their SDKs to 1.1.0 or later.");
     check("evidence", callers(queues, "attestation_faults"), "none was doubtful", "a queue that requires attestations would refuse that of ",

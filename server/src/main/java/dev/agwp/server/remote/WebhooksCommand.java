@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code agwp-server webhooks}. */
+/** {@code agwp webhooks}. */
 @Command(
     name = "webhooks",
     description = "Lists webhooks by name, with how far each has come and why it fails.",

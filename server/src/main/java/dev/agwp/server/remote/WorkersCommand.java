@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
 
-/** {@code agwp-server workers}. */
+/** {@code agwp workers}. */
 @Command(name = "workers", description = "Lists who holds jobs now, and who called without a fencing token in the last 30 days.")
 public final class WorkersCommand extends Listing {
   @Override

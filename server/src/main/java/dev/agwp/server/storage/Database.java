@@ -116,6 +116,11 @@ public final class Database implements AutoCloseable {
     return Migrations.isCurrent(readPool);
   }
 
+  /** How many connections its pool takes. */
+  public int connectionsMax() {
+    return writePool.getMaximumPoolSize();
+  }
+
   /** Whether other servers may work on the same database. */
   public boolean hasReplicas() {
     return kind == DatabaseKind.POSTGRESQL;

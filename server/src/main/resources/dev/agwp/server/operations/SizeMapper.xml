@@ -26,4 +26,17 @@
     select null
   </select>
 
+  <select id="freeConnections" resultType="java.lang.Integer" databaseId="postgresql">
+    select cast(least(
+             cast(current_setting('max_connections') as integer) - cast(current_setting('superuser_reserved_connections') as integer)
+               - (select sum(numbackends) from pg_stat_database),
+             nullif(datconnlimit, -1) - pg_stat_get_db_numbackends(oid)) as integer)
+      from pg_database
+     where datname = current_database()
+  </select>
+
+  <select id="freeConnections" resultType="java.lang.Integer" databaseId="sqlite">
+    select null
+  </select>
+
 </mapper>

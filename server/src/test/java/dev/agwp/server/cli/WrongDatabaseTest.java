@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Commands that have no database to make, with a mistyped {@code --db}. */
 final class WrongDatabaseTest {
   @ParameterizedTest
-  @ValueSource(strings = {"index", "audit verify"})
+  @ValueSource(strings = {"index", "audit verify", "queues pause q"})
   void the_file_of_another_program_is_left_as_it_is(String command, @TempDir Path folder) throws IOException, SQLException {
     Path file = folder.resolve("other.db");
     try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file); Statement statement = connection.createStatement()) {

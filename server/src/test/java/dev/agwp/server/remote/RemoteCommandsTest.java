@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The commands that call a server, against one that runs. */
 final class RemoteCommandsTest {
-  private static final Pattern TASK = Pattern.compile("(?m)^\\| .+ \\| `agwp-server (.+)` \\|$");
+  private static final Pattern TASK = Pattern.compile("(?m)^\\| .+ \\| `agwp(?:-server)? (.+)` \\|$");
 
   private static TestDatabase database;
   private static Api api;
@@ -181,6 +181,7 @@ final class RemoteCommandsTest {
     assertThat(here("queues", "--server", "http://127.0.0.1:" + another.getAddress().getPort()).err()).contains("not as an AGWP server does");
     another.stop(0);
     assertThat(call("queues", "pause", "typo").err()).contains("typo. See agwp-server");
+    assertThat(call("queues", "--server", "http://127.0.0.1:1", "pause", "typo").err()).startsWith("Give --server after pause");
     assertThat(api.get("/v1/queues/typo").status()).isEqualTo(404);
     Path token = Files.writeString(folder.resolve("token"), "agwp_wrong_one");
     assertThat(call("queues", "--token-file", token.toString()).err()).contains("Give a valid token with --token-file or AGWP_TOKEN");
@@ -208,6 +209,22 @@ final class RemoteCommandsTest {
     } finally {
       tail.interrupt();
       tail.join();
+    }
+  }
+
+  @Test
+  void watch_shows_a_list_again_and_again() throws InterruptedException {
+    StringWriter out = new StringWriter();
+    String[] command = {"jobs", "list", "--queue", "watched", "--watch", "--server", api.base().toString()};
+    Thread watch = new Thread(() -> Main.commandLine(command).setOut(new PrintWriter(out, true)).execute(command));
+    watch.start();
+    try {
+      await().until(() -> out.toString().contains("STATE"));
+      String later = aJob("watched");
+      await().until(() -> out.toString().contains(later));
+    } finally {
+      watch.interrupt();
+      watch.join();
     }
   }
 

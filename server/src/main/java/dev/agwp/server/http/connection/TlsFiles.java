@@ -1,10 +1,7 @@
 package dev.agwp.server.http.connection;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -12,7 +9,6 @@ import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
@@ -28,8 +24,6 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import org.glassfish.grizzly.ssl.SSLEngineConfigurator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -77,21 +71,6 @@ public final class TlsFiles extends SSLEngineConfigurator implements AutoCloseab
     return new TlsFiles(options);
   }
 
-  /**
-   * What a client needs that trusts these authorities alone.
-   *
-   * @throws IOException as {@link #open}
-   */
-  public static SSLContext trusting(Path authorities) throws IOException {
-    try {
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, trustManagers(authorities, read(authorities)), null);
-      return context;
-    } catch (GeneralSecurityException unusable) {
-      throw new IOException(authorities + ": " + unusable.getMessage(), unusable);
-    }
-  }
-
   @Override
   public SSLEngine createSSLEngine() {
     SSLEngine engine = current.createSSLEngine();
@@ -134,23 +113,17 @@ public final class TlsFiles extends SSLEngineConfigurator implements AutoCloseab
   }
 
   private List<byte[]> contents() throws IOException {
-    return List.of(read(options.certificate()), read(options.key()), options.clientCa() == null ? new byte[0] : read(options.clientCa()));
-  }
-
-  private static byte[] read(Path file) throws IOException {
-    try {
-      return Files.readAllBytes(file);
-    } catch (NoSuchFileException missing) {
-      throw new IOException("there is no file " + file, missing);
-    }
+    return List.of(PemFiles.read(options.certificate()), PemFiles.read(options.key()),
+        options.clientCa() == null ? new byte[0] : PemFiles.read(options.clientCa()));
   }
 
   private SSLContext context(List<byte[]> contents) throws IOException {
-    Certificate[] chain = certificates(options.certificate(), contents.get(0));
+    Certificate[] chain = PemFiles.certificates(options.certificate(), contents.get(0));
     PrivateKey key = key(contents.get(1), chain[0]);
     try {
       SSLContext context = SSLContext.getInstance("TLS");
-      context.init(keyManagers(key, chain), options.clientCa() == null ? null : trustManagers(options.clientCa(), contents.get(2)), null);
+      context.init(keyManagers(key, chain),
+          options.clientCa() == null ? null : PemFiles.trustManagers(options.clientCa(), contents.get(2)), null);
       return context;
     } catch (GeneralSecurityException unusable) {
       throw new IOException("TLS with " + options.certificate() + ": " + unusable.getMessage(), unusable);
@@ -158,40 +131,11 @@ public final class TlsFiles extends SSLEngineConfigurator implements AutoCloseab
   }
 
   private static KeyManager[] keyManagers(PrivateKey key, Certificate[] chain) throws GeneralSecurityException, IOException {
-    KeyStore store = emptyStore();
+    KeyStore store = PemFiles.emptyStore();
     store.setKeyEntry("server", key, NO_PASSWORD, chain);
     KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     keys.init(store, NO_PASSWORD);
     return keys.getKeyManagers();
-  }
-
-  private static TrustManager[] trustManagers(Path authorities, byte[] pem) throws GeneralSecurityException, IOException {
-    KeyStore store = emptyStore();
-    for (Certificate authority : certificates(authorities, pem)) {
-      store.setCertificateEntry("client-ca-" + store.size(), authority);
-    }
-    TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-    trust.init(store);
-    return trust.getTrustManagers();
-  }
-
-  private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
-    KeyStore store = KeyStore.getInstance("PKCS12");
-    store.load(null, null);
-    return store;
-  }
-
-  private static Certificate[] certificates(Path file, byte[] pem) throws IOException {
-    try {
-      Certificate[] all = CertificateFactory.getInstance("X.509")
-          .generateCertificates(new ByteArrayInputStream(pem)).toArray(Certificate[]::new);
-      if (all.length == 0) {
-        throw new IOException(file + " holds no certificate; it must hold PEM, BEGIN CERTIFICATE");
-      }
-      return all;
-    } catch (GeneralSecurityException malformed) {
-      throw new IOException(file + " does not hold certificates as PEM: " + malformed.getMessage(), malformed);
-    }
   }
 
   private PrivateKey key(byte[] pem, Certificate certificate) throws IOException {

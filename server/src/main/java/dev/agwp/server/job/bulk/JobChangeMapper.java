@@ -17,8 +17,12 @@ public interface JobChangeMapper {
 
   JobChangeRow findByRequest(@Param("principal") String principal, @Param("requestId") String requestId);
 
-  /** Of those that are running and that no other server is at, the one that has done least; null when there is none. */
-  JobChangeRow next();
+  /**
+   * Of those that are running and that no other server is at, the one that has done least; null when there is none.
+   *
+   * @param onlyId null for any
+   */
+  JobChangeRow next(@Param("onlyId") String onlyId);
 
   int update(@Param("row") JobChangeRow row);
 

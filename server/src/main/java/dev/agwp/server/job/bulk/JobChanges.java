@@ -36,6 +36,8 @@ public final class JobChanges implements AutoCloseable {
   private final Database database;
   private final JobWrites writes;
   private final RepeatedWork repeated = new RepeatedWork("agwp-job-changes", LOOK_EVERY_MS, this::run);
+  /** Null for all changes. */
+  private volatile String onlyId;
 
   public JobChanges(Database database, JobWrites writes) {
     this.database = database;
@@ -44,6 +46,15 @@ public final class JobChanges implements AutoCloseable {
 
   public void start() {
     repeated.start();
+  }
+
+  /** In place of {@link #start}, and as often as one likes: from now on it goes on with this change and no other. */
+  public synchronized void startOnly(String jobChangeId) {
+    boolean isStarted = onlyId != null;
+    onlyId = jobChangeId;
+    if (!isStarted) {
+      start();
+    }
   }
 
   /** In which a job can be changed so. */
@@ -69,7 +80,7 @@ public final class JobChanges implements AutoCloseable {
 
   /** Changes the next jobs of one change; false when there was nothing to do. */
   private boolean goOn(Transaction tx) {
-    JobChangeRow change = JobChangeMapper.of(tx).next();
+    JobChangeRow change = JobChangeMapper.of(tx).next(onlyId);
     if (change == null) {
       return false;
     }

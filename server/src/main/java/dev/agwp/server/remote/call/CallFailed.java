@@ -12,6 +12,11 @@ public final class CallFailed extends RuntimeException {
     this.status = status;
   }
 
+  /** Of a call that nobody is there to answer. */
+  public static CallFailed withoutAnswer(String message) {
+    return new CallFailed(0, message);
+  }
+
   public boolean isWithoutAnswer() {
     return status == 0;
   }

@@ -3,11 +3,14 @@ package dev.agwp.server.remote.call;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agwp.server.cli.OwnServer;
 import dev.agwp.spec.Contract;
 import java.io.PrintWriter;
+import java.net.http.HttpClient;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -32,16 +35,45 @@ public abstract class RemoteCommand implements Callable<Integer> {
   @Spec
   private CommandSpec command;
 
+  private Supplier<OwnServer> ownServers = () -> null;
+  private OwnServer own;
+
   /** @return the exit status */
   protected abstract int run(Server server);
 
   @Override
   public final Integer call() {
-    try {
-      return run(option.connect());
+    // Else "queues --server URL pause q" would pause the queue of another server.
+    command.parent().commandLine().getParseResult().matchedOptions().stream().findFirst().ifPresent(early -> {
+      throw wrong("Give " + early.longestName() + " after " + command.name());
+    });
+    try (OwnServer started = ownServers.get()) {
+      own = started;
+      return run(own == null ? option.connect() : connectToOwn());
     } catch (CallFailed failed) {
       err().println(failed.getMessage());
       return failed.isWithoutAnswer() ? NO_ANSWER : NOT_DONE;
+    }
+  }
+
+  private Server connectToOwn() {
+    HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).proxy(HttpClient.Builder.NO_PROXY).build();
+    return new Server(own.uri(), own.token(), http, command.root().name());
+  }
+
+  /** @param starts is asked as the command runs; it answers null where that of {@code --server} is to be called */
+  public final void mayHaveOwnServer(Supplier<OwnServer> starts) {
+    ownServers = starts;
+  }
+
+  protected final boolean hasOwnServer() {
+    return own != null;
+  }
+
+  /** Sees to it that a change of many jobs is made: any other server does that unasked. */
+  protected final void carryOut(String jobChangeId) {
+    if (own != null) {
+      own.carryOut(jobChangeId);
     }
   }
 

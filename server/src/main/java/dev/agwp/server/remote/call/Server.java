@@ -40,13 +40,20 @@ public final class Server {
   private final URI base;
   private final String token;
   private final HttpClient http;
+  private final String program;
   private HttpResponse<byte[]> latest;
 
   /** @param token null for none */
-  Server(URI base, String token, HttpClient http) {
+  Server(URI base, String token, HttpClient http, String program) {
     this.base = base;
     this.token = token;
     this.http = http;
+    this.program = program;
+  }
+
+  /** What the program that calls it is named, for advice on what to run next. */
+  public String program() {
+    return program;
   }
 
   public URI base() {
@@ -175,11 +182,11 @@ public final class Server {
         : "Start the server, or name another with --server or AGWP_SERVER; where it has TLS, say https.");
   }
 
-  private static String nextStep(String code) {
+  private String nextStep(String code) {
     return switch (code) {
       case "unauthenticated" -> "Give a valid token with --token-file or AGWP_TOKEN; agwp-server token list shows those there are.";
       case "permission_denied" -> "Use a token that may; agwp-server token create makes one.";
-      case "not_found" -> "See agwp-server jobs list, queues, schedules or webhooks for what there is.";
+      case "not_found" -> "See " + program + " jobs list, queues, schedules or webhooks for what there is.";
       case "unavailable" -> "Look at the server's log, and at its database: agwp-server doctor --db URL.";
       case "internal" -> "The server's log has the cause.";
       default -> "";

@@ -1,6 +1,6 @@
 package dev.agwp.server.remote.call;
 
-import dev.agwp.server.http.connection.TlsFiles;
+import dev.agwp.server.http.connection.PemFiles;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -48,9 +48,9 @@ final class ServerOption {
     try {
       String token = tokenFile == null ? System.getenv("AGWP_TOKEN") : Files.readString(tokenFile);
       if (caFile != null) {
-        http.sslContext(TlsFiles.trusting(caFile));
+        http.sslContext(PemFiles.trusting(caFile));
       }
-      return new Server(server, token == null || token.isBlank() ? null : checked(token.strip()), http.build());
+      return new Server(server, token == null || token.isBlank() ? null : checked(token.strip()), http.build(), command.root().name());
     } catch (IOException unreadable) {
       throw wrong("--token-file or --ca-file cannot be used: " + unreadable.getMessage());
     }

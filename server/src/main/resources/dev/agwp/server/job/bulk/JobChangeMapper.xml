@@ -29,6 +29,9 @@
     select <include refid="columns"/>
       from job_change
      where state = 'running'
+    <if test="onlyId != null">
+       and job_change_id = #{onlyId}
+    </if>
      order by found, created_at
      limit 1
     <include refid="dialect.skip_locked"/>

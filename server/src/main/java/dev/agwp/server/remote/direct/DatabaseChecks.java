@@ -1,4 +1,4 @@
-package dev.agwp.server.remote;
+package dev.agwp.server.remote.direct;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.cli.DatabaseOption;
@@ -6,6 +6,7 @@ import dev.agwp.server.cli.Table;
 import dev.agwp.server.operations.SizeMapper;
 import dev.agwp.server.operations.SizeRow;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.remote.Finding;
 import dev.agwp.server.storage.CannotOpenDatabase;
 import dev.agwp.server.storage.Database;
 import java.time.Duration;
@@ -25,7 +26,8 @@ final class DatabaseChecks {
     try (Database database = option.openToRead()) {
       List<SizeRow> tables = database.read(tx -> tx.mapper(SizeMapper.class).sizes());
       Double oldest = database.read(tx -> tx.mapper(SizeMapper.class).oldestTransactionAgeSeconds());
-      return List.of(schema(database), room(database, tables), deadRows(tables), transactions(oldest));
+      Integer free = database.read(tx -> tx.mapper(SizeMapper.class).freeConnections());
+      return List.of(schema(database), room(database, tables), deadRows(tables), transactions(oldest), pool(free, database.connectionsMax()));
     } catch (CannotOpenDatabase | ApiException | PersistenceException unreadable) {
       return List.of(Finding.fault("database", DatabaseOption.why(unreadable) + ". Is it started, and --db or AGWP_DB its URL?"));
     }
@@ -51,6 +53,13 @@ final class DatabaseChecks {
         .map(table -> table.name() + " " + table.deadRows()).collect(Collectors.joining(", "));
     return many.isEmpty() ? Finding.ok("dead rows", "are few")
         : Finding.warning("dead rows", "autovacuum does not keep up: " + many + ". Run vacuum analyze on these tables.");
+  }
+
+  /** @param free null where connections are not limited */
+  private static JsonNode pool(Integer free, int ofAServer) {
+    return free == null || free >= ofAServer ? Finding.ok("pool", "there are connections for one more server")
+        : Finding.warning("pool", Math.max(free, 0) + " connections are free beside those of this command, and a server takes " + ofAServer
+            + ". Raise max_connections or the connection limit of the database, or end what pg_stat_activity shows idle.");
   }
 
   /** @param oldestSeconds null where there is none */

@@ -1,0 +1,40 @@
+package dev.agwp.server.remote;
+
+import dev.agwp.server.cli.Version;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ParameterException;
+
+/** The command {@code agwp}: of all commands those that need no more than a server to call (ADR-0043). */
+@Command(
+    name = "agwp",
+    mixinStandardHelpOptions = true,
+    versionProvider = Version.class,
+    description = "Shows what an AGWP server does, and steers it.",
+    subcommands = {JobsCommand.class, QueuesCommand.class, SchedulesCommand.class, WebhooksCommand.class, LeasesCommand.class, WorkersCommand.class,
+        Agwp.Audit.class, DoctorCommand.class, CompletionCommand.class},
+    footer = {"", "What needs the database is in agwp-server: --db, token, key, audit verify."})
+public final class Agwp {
+  private Agwp() {}
+
+  public static void main(String[] args) {
+    runAndExit(new CommandLine(new Agwp()).setParameterExceptionHandler(Agwp::wrongUsage), args);
+  }
+
+  public static void runAndExit(CommandLine commandLine, String[] args) {
+    int status = commandLine.execute(args);
+    // Only println flushes by itself.
+    commandLine.getOut().flush();
+    System.exit(status);
+  }
+
+  /** The whole help text would push the one line that matters off the screen. */
+  public static int wrongUsage(ParameterException wrong, String[] args) {
+    wrong.getCommandLine().getErr().println(wrong.getMessage());
+    wrong.getCommandLine().getErr().println("See " + wrong.getCommandLine().getCommandSpec().qualifiedName() + " --help.");
+    return CommandLine.ExitCode.USAGE;
+  }
+
+  @Command(name = "audit", mixinStandardHelpOptions = true, description = "Reads the audit log.", subcommands = AuditList.class)
+  static final class Audit {}
+}

@@ -1,0 +1,50 @@
+package dev.agwp.server.remote.direct;
+
+import dev.agwp.server.cli.DatabaseOption;
+import dev.agwp.server.cli.OwnServer;
+import dev.agwp.server.cli.Wiring;
+import dev.agwp.server.remote.call.CallFailed;
+import dev.agwp.server.remote.call.RemoteCommand;
+import dev.agwp.server.storage.CannotOpenDatabase;
+import java.io.IOException;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+
+/** {@code --db} of the commands that call a server. It has no default: a variable that is set for a server must not lead them round it. */
+public final class DirectOption {
+  private static final String NAME = "--db";
+
+  private DirectOption() {}
+
+  /** Gives it to this command and to all below it, where they call a server and have none of their own. */
+  public static void addTo(CommandLine command, Wiring wiring) {
+    CommandSpec spec = command.getCommandSpec();
+    if (spec.userObject() instanceof RemoteCommand remote && spec.findOption(NAME) == null) {
+      spec.addOption(OptionSpec.builder(NAME).paramLabel("URL").type(String.class)
+          .description("Work on this database in place of a server, for when none answers: jdbc:sqlite:FILE or jdbc:postgresql://HOST/NAME?user=… "
+              + "(default: call the server, whatever AGWP_DB says).")
+          .build());
+      remote.mayHaveOwnServer(() -> start(command, wiring));
+    }
+    command.getSubcommands().values().forEach(below -> addTo(below, wiring));
+  }
+
+  private static OwnServer start(CommandLine command, Wiring wiring) {
+    String url = command.getParseResult().matchedOptionValue(NAME, null);
+    if (url == null) {
+      return null;
+    }
+    if (command.getParseResult().hasMatchedOption("--server")) {
+      throw new ParameterException(command, "Give either --server or --db");
+    }
+    try {
+      return wiring.startOwn(url);
+    } catch (CannotOpenDatabase failed) {
+      throw CallFailed.withoutAnswer("Nothing was done: " + DatabaseOption.why(failed) + ". See agwp-server doctor --db URL.");
+    } catch (IOException failed) {
+      throw CallFailed.withoutAnswer("Nothing was done, since --db takes a port of 127.0.0.1: " + failed.getMessage());
+    }
+  }
+}
