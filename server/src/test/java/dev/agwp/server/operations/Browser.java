@@ -1,5 +1,6 @@
 package dev.agwp.server.operations;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.agwp.testing.Command;
@@ -13,8 +14,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.logging.Level;
 import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.NoSuchElementException;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
@@ -22,6 +26,7 @@ import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
@@ -29,6 +34,9 @@ import org.openqa.selenium.logging.LoggingPreferences;
 /** The dashboard of a server in Chromium, as somebody sees and uses it. */
 final class Browser implements AutoCloseable {
   private static final Path SCREENSHOTS = Path.of("target/screenshots");
+  private static final Duration PAGE_MAX = Duration.ofSeconds(30);
+  private static final Predicate<Throwable> NOT_YET =
+      failed -> failed instanceof StaleElementReferenceException || failed instanceof NoSuchElementException;
 
   private final ChromeDriver chromium;
 
@@ -89,6 +97,37 @@ final class Browser implements AutoCloseable {
     });
   }
 
+  /** Presses Tab until it is at the link or button with these words, and then Enter. */
+  void tabTo(String words) {
+    await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(1)).atMost(PAGE_MAX).until(() -> {
+      press(Keys.TAB);
+      return words.equals(chromium.executeScript("return document.activeElement.textContent"));
+    });
+    press(Keys.ENTER);
+    awaitPage();
+  }
+
+  void press(Keys key) {
+    new Actions(chromium).sendKeys(key).perform();
+  }
+
+  /** How many pixels of the page are beside the window. */
+  private long overflow() {
+    return (Long) chromium.executeScript(
+        "return Math.max(...[...document.querySelectorAll('html, main, dialog')].map((box) => box.scrollWidth - box.clientWidth))");
+  }
+
+  /** Has no barriers and fits, on a phone in the dark and on a desk in the light; leaves a screenshot of each. */
+  void checkLooks(String name) throws IOException {
+    look(390, 800, "dark");
+    assertThat(barriers()).as("%s, dark, on a phone", name).isEmpty();
+    screenshot(name + "-dark");
+    assertThat(overflow()).as("%s, pixels beside a phone", name).isZero();
+    look(1280, 900, "light");
+    assertThat(barriers()).as("%s, light, on a desk", name).isEmpty();
+    screenshot(name + "-light");
+  }
+
   void inAnotherTab(Runnable steps) {
     String first = chromium.getWindowHandle();
     chromium.switchTo().newWindow(WindowType.TAB);
@@ -108,7 +147,7 @@ final class Browser implements AutoCloseable {
   }
 
   String asked() {
-    await().until(() -> count("dialog[open]") == 1);
+    await().atMost(PAGE_MAX).until(() -> count("dialog[open]") == 1);
     return chromium.findElement(By.cssSelector("dialog[open]")).getText();
   }
 
@@ -117,13 +156,20 @@ final class Browser implements AutoCloseable {
     chromium.findElement(By.xpath("//dialog[@open]//button[. = '" + button + "']")).click();
   }
 
+  /** Presses a button, once the page has it, agrees, and answers what was asked and then what was done. */
+  String agree(String button) {
+    String asked = ask(button);
+    answer(button);
+    return asked + "\n" + told();
+  }
+
   /** What was done, once it is. */
   String told() {
-    return await().until(() -> chromium.findElement(By.id("note")).getText(), note -> note.endsWith("."));
+    return await().atMost(PAGE_MAX).until(() -> chromium.findElement(By.id("note")).getText(), note -> note.endsWith("."));
   }
 
   /** What a desk or a phone has, and who likes it light or dark. */
-  void look(int width, int height, String theme) {
+  private void look(int width, int height, String theme) {
     chromium.executeCdpCommand("Emulation.setDeviceMetricsOverride",
         Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
     chromium.executeCdpCommand("Emulation.setEmulatedMedia",
@@ -131,7 +177,7 @@ final class Browser implements AutoCloseable {
   }
 
   /** What keeps people out, by the rules of axe. */
-  List<?> barriers() {
+  private List<?> barriers() {
     return (List<?>) chromium.executeAsyncScript(Axe.SCRIPT + """
         ; const done = arguments[arguments.length - 1];
         axe.run().then((found) => done(found.violations.flatMap((rule) => rule.nodes.map((node) => node.html + node.failureSummary))));
@@ -139,7 +185,7 @@ final class Browser implements AutoCloseable {
   }
 
   /** For people to look at. */
-  void screenshot(String name) throws IOException {
+  private void screenshot(String name) throws IOException {
     Files.createDirectories(SCREENSHOTS);
     Files.write(SCREENSHOTS.resolve(name.replaceAll("\\W+", "-") + ".png"), chromium.getScreenshotAs(OutputType.BYTES));
   }
@@ -156,12 +202,12 @@ final class Browser implements AutoCloseable {
 
   /** The page may be shown anew between finding an element and using it. */
   private void use(By element, Consumer<WebElement> how) {
-    await().pollDelay(Duration.ZERO).ignoreException(StaleElementReferenceException.class)
+    await().pollDelay(Duration.ZERO).ignoreExceptionsMatching(NOT_YET)
         .untilAsserted(() -> how.accept(chromium.findElement(element)));
   }
 
   private void awaitPage() {
-    await().until(() -> count("main:not([aria-busy]) h1") == 1);
+    await().atMost(PAGE_MAX).until(() -> count("main:not([aria-busy]) h1") == 1);
   }
 
   private static final class Axe {

@@ -5,16 +5,23 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.caller.Scope;
+import dev.agwp.server.cli.AuditOptions;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;
+import dev.agwp.server.testing.Signer;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Webhooks;
+import dev.agwp.spec.audit.CheckpointKey;
 import java.io.IOException;
 import java.net.URI;
+import java.security.GeneralSecurityException;
+import java.security.KeyPairGenerator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
 
 /** The dashboard, in a real browser and on a real server. */
 final class DashboardTest {
@@ -34,7 +41,7 @@ final class DashboardTest {
     failed = api.aClaimedJob("w1", "\"payload\": {\"path\": \"" + MARKUP + "\", \"size\": 12345678901234567890}", "\"max_attempts\": 1");
     api.call("fail", failed, "w1", "\"fencing_token\": 1", "\"reason\": \"" + MARKUP + "\"", "\"message\": \"" + MARKUP + "\"").ok();
     claimed = api.aClaimedJob("w2");
-    api.call("heartbeat", claimed, "w2", "\"status_message\": \"" + MARKUP + "\"").ok();
+    api.call("heartbeat", claimed, "w2", "\"lease_seconds\": 3600", "\"status_message\": \"" + MARKUP + "\"").ok();
     api.call("complete", claimed, "w2", "\"fencing_token\": 7").refused(409, "failed_precondition");
     api.post("/v1/leases", "{\"repo\": \"acme/site\", \"paths\": [\"docs/\"], \"holder\": \"alice\"}").ok();
     AuditRows.awaitSealed(database);
@@ -92,7 +99,7 @@ final class DashboardTest {
     assertThat(steered().path("require_fencing").asBoolean()).isTrue();
 
     browser.ask("Require attestations");
-    lightAndDark("asked");
+    browser.checkLooks("asked");
     browser.answer("Leave it");
 
     assertThat(browser.ask("Retry all dead")).contains("Puts back 1 job of steered");
@@ -123,6 +130,84 @@ final class DashboardTest {
   }
 
   @Test
+  void what_a_queue_requires_is_set_and_taken_back() {
+    api.patch("/v1/queues/strict", "{\"paused\": true, \"require_fencing\": true}").ok();
+    browser.open(api.base().resolve("/ui#/queues/strict"));
+
+    assertThat(browser.agree("Resume")).endsWith("strict is open.");
+    assertThat(browser.agree("Require no fencing tokens")).endsWith("strict requires no fencing tokens.");
+    assertThat(browser.agree("Require attestations")).contains("Nobody.").endsWith("an in-toto Statement.");
+    browser.ask("Set retries");
+    browser.enter("max_attempts", "7");
+    browser.told();
+
+    JsonNode queue = api.get("/v1/queues/strict").ok();
+    assertThat(Stream.of("paused", "require_fencing", "attestation", "max_attempts").map(field -> queue.path(field).asText()))
+        .containsExactly("false", "false", "required", "7");
+  }
+
+  @Test
+  void jobs_are_released_cancelled_and_retried() {
+    String job = api.post("/v1/jobs", "{\"queue\": \"taken\"}").ok().path("job_id").asText();
+    api.post("/v1/jobs/claim", "{\"queues\": [\"taken\"], \"worker\": \"gone\"}").ok();
+
+    browser.open(api.base().resolve("/ui#/jobs?queue=taken&state=claimed"));
+    assertThat(browser.agree("Release all found")).contains("Takes 1 job of taken").endsWith("Done: 1 of 1.");
+    browser.page("jobs?queue=taken&state=queued");
+    assertThat(browser.agree("Cancel all found")).endsWith("Done: 1 of 1.");
+    assertThat(api.job(job).path("state").asText()).isEqualTo("cancelled");
+    browser.page("jobs/" + job);
+    assertThat(browser.agree("Retry")).endsWith("The job is queued again.");
+    assertThat(api.job(job).path("state").asText()).isEqualTo("queued");
+  }
+
+  @Test
+  void evidence_integrations_and_checkpoints_are_shown_and_who_worked_lately() throws IOException, GeneralSecurityException {
+    try (TestDatabase signed = TestDatabase.sqlite()) {
+      String key = Signer.pem("PRIVATE KEY", KeyPairGenerator.getInstance("Ed25519").generateKeyPair().getPrivate().getEncoded());
+      Signer signer = Signer.ed25519().addedFor("local", signed);
+      Api server = signed.serve(new AuditOptions(CheckpointKey.ofPrivate(key), null));
+      String subject = "9f".repeat(32);
+      String job = server.aClaimedJob("tidy", "\"subject_digest\": \"sha256:" + subject + "\"");
+      server.call("complete", job, "tidy", "\"fencing_token\": 1", "\"result\": {\"checks\": 41}",
+          Signer.enveloped(signer.signed(Signer.statement(subject, job, 1)))).ok();
+      server.call("complete", server.aClaimedJob("sloppy"), "sloppy", "\"fencing_token\": 1", Signer.bare("{}")).ok();
+      String lease = "{\"repo\": \"acme/site\", \"paths\": [\"a.md\"], \"holder\": \"alice\"";
+      server.post("/v1/leases", lease + "}").ok();
+      server.post("/v1/integrations", lease + ", \"fencing_tokens\": [1], \"change_digest\": \"sha256:" + subject + "\"}").ok();
+      AuditRows.awaitSealed(signed);
+
+      browser.open(server.base().resolve("/ui#/jobs/" + job));
+
+      assertThat(browser.text()).contains("\"checks\": 41", "verified by the server as it came", "are those that the job names", "predicateType");
+      browser.checkLooks("attested");
+      assertThat(browser.page("workers")).containsPattern("(?m)local\\|tidy 0 .* sent$").containsPattern("local\\|sloppy 0 .* sent \\w");
+      assertThat(browser.page("leases?repo=acme/site")).contains("accepted", "sha256:9f9f");
+      browser.checkLooks("integrated");
+      assertThat(browser.page("audit")).contains("Signed checkpoint", "Oldest not sealed",
+          server.get("/v1/audit/head").ok().path("chain_hash").asText());
+    }
+  }
+
+  @Test
+  void a_queue_is_paused_by_keyboard_alone() {
+    api.post("/v1/jobs", "{\"queue\": \"keys\"}").ok();
+    browser.open(api.base().resolve("/ui"));
+
+    browser.tabTo("keys");
+    browser.tabTo("Pause");
+    browser.asked();
+    browser.press(Keys.ESCAPE);
+    await().until(() -> browser.count("dialog") == 0);
+    browser.tabTo("Pause");
+    browser.asked();
+    browser.tabTo("Pause");
+
+    assertThat(browser.told()).isEqualTo("keys is paused.");
+    assertThat(api.get("/v1/queues/keys").ok().path("paused").asBoolean()).isTrue();
+  }
+
+  @Test
   void the_gate_of_a_release_is_one_picture_that_follows_its_jobs() throws IOException {
     List<String> ids = api.post("/v1/jobs/batch", """
         {"jobs": [{"queue": "gate", "name": "build"}, {"queue": "gate", "name": "lint"}, {"queue": "gate", "name": "test", "after": ["build"]},
@@ -134,7 +219,7 @@ final class DashboardTest {
     api.cancel(ids.get(0)).ok();
 
     await().until(() -> browser.count(".graph a.warning") == 3);
-    lightAndDark("gate");
+    browser.checkLooks("gate");
   }
 
   @Test
@@ -156,12 +241,21 @@ final class DashboardTest {
 
     for (List<String> step : List.of(List.of("schedules", "Pause", "true"), List.of("webhooks", "Resume", "false"))) {
       browser.page(step.get(0));
-      lightAndDark(step.get(0));
+      browser.checkLooks(step.get(0));
       browser.ask(step.get(1));
       browser.answer(step.get(1));
       browser.told();
       assertThat(api.get("/v1/" + step.get(0)).ok().findValuesAsText("paused")).containsExactly(step.get(2));
     }
+    assertThat(browser.agree("Replay")).endsWith("ci goes on.");
+    assertThat(browser.agree("Pause")).endsWith("ci is paused.");
+    assertThat(api.get("/v1/webhooks").ok().findValuesAsText("paused")).containsExactly("true");
+    AuditRows.awaitSealed(database);
+    assertThat(browser.page("audit?text=yearly")).contains("q yearly").doesNotContain("ci is paused.");
+    browser.page("schedules");
+    assertThat(browser.agree("Resume")).endsWith("yearly goes on.");
+    assertThat(browser.agree("Remove")).endsWith("yearly is removed.");
+    assertThat(api.get("/v1/schedules/yearly").status()).isEqualTo(404);
   }
 
   @Test
@@ -173,7 +267,7 @@ final class DashboardTest {
     browser.fill("cron", "once a year");
     browser.answer("Add a schedule");
     assertThat(browser.asked()).contains("cron");
-    lightAndDark("schedule-refused");
+    browser.checkLooks("schedule-refused");
     browser.fill("cron", "0 0 1 1 *");
     browser.answer("Add a schedule");
     assertThat(browser.told()).isEqualTo("annual is set, but its job is without prio.");
@@ -202,6 +296,7 @@ final class DashboardTest {
       assertThat(browser.count("main img")).as(page).isZero();
     }
     assertThat(browser.complaints()).isEmpty();
+    assertThat(api.get("/ui").header("Content-Security-Policy")).contains("default-src", "require-trusted-types-for").doesNotContain("unsafe", "*");
   }
 
   @Test
@@ -240,17 +335,8 @@ final class DashboardTest {
     browser.open(api.base().resolve("/ui"));
     for (String page : new String[] {"queues", "queues/q", "jobs", "jobs/" + failed, "workers", "leases?repo=acme/site", "audit"}) {
       browser.page(page);
-      lightAndDark(page);
+      browser.checkLooks(page);
     }
-  }
-
-  private static void lightAndDark(String page) throws IOException {
-    browser.look(390, 800, "dark");
-    assertThat(browser.barriers()).as("%s, dark, on a phone", page).isEmpty();
-    browser.screenshot(page + "-dark");
-    browser.look(1280, 900, "light");
-    assertThat(browser.barriers()).as("%s, light, on a desk", page).isEmpty();
-    browser.screenshot(page + "-light");
   }
 
   private static JsonNode steered() {

@@ -8,8 +8,14 @@ const HEIGHT = 150;
 const BARS_MAX = 60;
 const STEPS_SECONDS = [1, 5, 10, 30, 60, 300, 600, 1_800, 3_600, 21_600, 86_400];
 const LINES = [["completed", "--good", ["job_completed"]], ["failed, or lease ran out", "--bad", ["job_failed", "job_lease_expired"]]];
+/** Steps of the axis of jobs, of which there are no halves. */
+const WHOLE = [1, 10, 100, 1_000].flatMap((power) => [power, 2 * power, 5 * power]);
 
 let events = [];
+let latestChart;
+
+// A plot has the colours that it was drawn with.
+matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => latestChart?.redraw(false));
 
 /** The latest events of the audit log, the oldest first. Each is asked for once. */
 export async function latestEvents() {
@@ -52,11 +58,12 @@ function plot(data, step) {
   const clock = new Intl.DateTimeFormat([], step < 3_600 ? ofADay : { month: "short", day: "numeric", hour: "numeric" });
   const time = (seconds) => seconds === null ? "" : clock.format(seconds * 1000);
   const axis = { stroke: colour("--quiet"), grid: { stroke: colour("--line"), width: 1 }, ticks: { show: false } };
-  const axes = [{ ...axis, values: (_, ticks) => ticks.map(time), space: 90 }, { ...axis, size: 44 }];
+  const axes = [{ ...axis, values: (_, ticks) => ticks.map(time), space: 90 }, { ...axis, size: 44, incrs: WHOLE }];
   const scales = { y: { range: (_, low, high) => [0, Math.max(high, 1)] } };
   const paths = uPlot.paths.stepped({ align: 1 });
-  const series = [{ value: (_, at) => time(at) }, ...LINES.map(([label, name]) =>
-    ({ label: `${label} in ${length(step)}`, stroke: colour(name), width: 2, points: { show: false }, paths }))];
+  // The second is dashed: where both are the same, it would hide the first.
+  const series = [{ value: (_, at) => time(at) }, ...LINES.map(([label, name], i) =>
+    ({ label: `${label} in ${length(step)}`, stroke: colour(name), width: 2, dash: i ? [6, 4] : [], points: { show: false }, paths }))];
   let chart;
   new ResizeObserver(([{ contentRect }]) => {
     const size = { width: Math.floor(contentRect.width), height: HEIGHT };
@@ -64,6 +71,7 @@ function plot(data, step) {
       chart.setSize(size);
     } else {
       chart = new uPlot({ ...size, scales, series, axes, cursor: { drag: { x: false } } }, data, box);
+      latestChart = chart;
     }
   }).observe(box);
   return box;

@@ -7,6 +7,9 @@ export function tell(...words) {
   note.replaceChildren(...words.filter(Boolean));
 }
 
+// What was done on one page says nothing of the next. What still goes on stays, with its button.
+addEventListener("hashchange", () => note.childElementCount || tell());
+
 /** A button for what takes a while, and may be refused. */
 export function button(label, run) {
   const click = async ({ currentTarget }) => {

@@ -20,7 +20,8 @@ export async function audit(_, { text = "" }) {
   };
 }
 
-const where = (event) => [event.queue, event.job_id && [" ", link(event.job_id, "jobs", event.job_id)], event.subject].flat().filter(Boolean);
+const where = (event) => [event.queue, event.job_id && link(event.job_id, "jobs", event.job_id), event.subject].filter(Boolean)
+  .map((part, i) => [i > 0 && " ", part]);
 
 const more = (event) => [event.outcome, event.reason, event.detail].filter(Boolean).join(", ");
 

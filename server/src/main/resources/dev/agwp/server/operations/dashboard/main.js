@@ -129,9 +129,5 @@ document.querySelector(".skip").addEventListener("click", (event) => {
   content.focus();
 });
 addEventListener("hashchange", () => show(true));
-// A plot has the colours that it was drawn with.
-matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => {
-  staleAt = 0;
-});
 addEventListener("agwp-changed", () => show(false));
 show(false);

@@ -52,7 +52,10 @@ function condition(one) {
   if (one.paused) {
     return badge("paused", "warning");
   }
-  return one.oldest_claimable_age_seconds > WAITING_SECONDS_MAX ? badge("nobody claims", "bad") : badge("open", "good");
+  if (one.oldest_claimable_age_seconds > WAITING_SECONDS_MAX) {
+    return one.depth.claimed ? badge("behind", "warning") : badge("nobody claims", "bad");
+  }
+  return badge("open", "good");
 }
 
 function depth(one) {

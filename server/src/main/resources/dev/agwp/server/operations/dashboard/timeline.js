@@ -53,7 +53,7 @@ function rows(events) {
     }
   }
   return table("Each change, the first on top", COLUMNS, told.map(({ event, times }) => [when(event.at), what(event, times), who(event),
-    event.attempts === undefined ? "" : `${event.attempts}`, [event.outcome, event.reason, event.detail].filter(Boolean).join(", ")]),
+    event.attempts ? `${event.attempts}` : "", [event.outcome, event.reason, event.detail].filter(Boolean).join(", ")]),
     "The audit log has nothing of it yet, or no longer.");
 }
 

@@ -1,7 +1,10 @@
-import { get, list } from "/ui/api.js";
+import { latestEvents } from "/ui/activity.js";
+import { get, ifAllowed, list } from "/ui/api.js";
 import { badge, h, link, table, when, who } from "/ui/elements.js";
 
-/** Who holds jobs now, and of whom a queue that asked for more would refuse calls. */
+const OF_WORKERS = ["job_claimed", "job_completed", "job_failed"];
+
+/** Who holds jobs now or lately did, and of whom a queue that asked for more would refuse calls. */
 export async function workers() {
   const all = new Map();
   const worker = (name) => all.get(name) ?? all.set(name, { jobs: [], unfenced: 0, faults: new Set(), at: "" }).get(name);
@@ -20,13 +23,17 @@ export async function workers() {
       }
     }
   }
+  const { events = [] } = await ifAllowed(latestEvents()) ?? {};
+  for (const event of events.filter(({ kind }) => OF_WORKERS.includes(kind))) {
+    heard(worker(who(event)), event.at);
+  }
   const rows = [...all].sort(([a], [b]) => a < b ? -1 : 1).map(([name, { jobs, unfenced, faults, at }]) => [name, claims(name, jobs), when(at),
     unfenced ? badge(`${unfenced.toLocaleString()} without`, "warning") : badge("sent", "good"),
     faults.size ? badge([...faults].join(", ").replaceAll("_", " "), "warning") : ""]);
   return {
     title: "Workers",
-    content: [h("p", {}, "Who holds jobs now, and who in the last 30 days called without a fencing token or sent doubtful evidence."),
-      table("By name", ["Worker", "Claims", "Heard", "Fencing token", "Evidence"], rows, "Nobody holds a job.")],
+    content: [h("p", {}, "Who holds jobs now or lately did, and who in the last 30 days called without a fencing token or sent doubtful evidence."),
+      table("By name", ["Worker", "Claims", "Heard", "Fencing token", "Evidence"], rows, "Nobody was heard lately.")],
   };
 }
 
