@@ -152,7 +152,8 @@ final class LeaseWaitTest {
       waiting.add(leases.acquireLater("w" + i, List.of("a/f" + i), WAIT));
     }
     awaitTickets(database, 300);
-    assertThat(leases.api().get("/metrics").http().body()).asString(StandardCharsets.UTF_8).contains("agwp_leases_waiting 300.0");
+    // The last ticket is in the database a moment before its call waits.
+    await().until(() -> leases.api().get("/metrics").text().contains("agwp_leases_waiting 300.0"));
 
     leases.release(held).ok();
 
