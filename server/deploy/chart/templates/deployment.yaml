@@ -1,0 +1,89 @@
+{{- if eq (empty .Values.tlsSecretName) (empty .Values.insecureBehindProxy) }}
+{{- fail "Say one of --set tlsSecretName=SECRET, to serve HTTPS, and --set insecureBehindProxy=true, where the network of the cluster may see tokens" }}
+{{- end }}
+{{- $scheme := include "agwp.scheme" . }}
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: {{ include "agwp.name" . }}
+  labels: {{- include "agwp.servers" . | nindent 4 }}
+spec:
+  replicas: {{ .Values.replicas }}
+  strategy:
+    rollingUpdate:
+      maxSurge: 1
+      maxUnavailable: 0
+  selector:
+    matchLabels: {{- include "agwp.servers" . | nindent 6 }}
+  template:
+    metadata:
+      labels: {{- include "agwp.servers" . | nindent 8 }}
+      annotations: {{ toJson .Values.podAnnotations }}
+    spec:
+      {{- include "agwp.pod" . | nindent 6 }}
+      # After the drain requests in flight get 10 seconds, and then the database is let go.
+      terminationGracePeriodSeconds: {{ add .Values.drainSeconds 20 }}
+      topologySpreadConstraints:
+        - topologyKey: kubernetes.io/hostname
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels: {{- include "agwp.servers" . | nindent 14 }}
+      containers:
+        - name: agwp
+          {{- include "agwp.container" . | nindent 10 }}
+          args:
+            - serve
+            - --host=0.0.0.0
+            - --drain={{ .Values.drainSeconds }}s
+            {{- if .Values.tlsSecretName }}
+            - --tls-cert=/tls/tls.crt
+            - --tls-key=/tls/tls.key
+            {{- else }}
+            - --insecure-behind-proxy
+            {{- end }}
+            {{- range .Values.extraArgs }}
+            - {{ quote . }}
+            {{- end }}
+          ports:
+            - name: api
+              containerPort: 8080
+          # Ten minutes: a server listens once the schema is up to date, which on a large database takes a while.
+          startupProbe:
+            httpGet: {path: /healthz, port: api, scheme: {{ upper $scheme }}}
+            periodSeconds: 2
+            timeoutSeconds: 2
+            failureThreshold: 300
+          # Not /readyz: a restart does not bring back a database.
+          livenessProbe:
+            httpGet: {path: /healthz, port: api, scheme: {{ upper $scheme }}}
+            periodSeconds: 10
+            timeoutSeconds: 3
+            failureThreshold: 3
+          readinessProbe:
+            httpGet: {path: /readyz, port: api, scheme: {{ upper $scheme }}}
+            periodSeconds: 2
+            timeoutSeconds: 2
+            failureThreshold: 3
+          {{- if or .Values.tlsSecretName .Values.extraVolumeMounts }}
+          volumeMounts:
+            {{- if .Values.tlsSecretName }}
+            - {name: tls, mountPath: /tls, readOnly: true}
+            {{- end }}
+            {{- range .Values.extraVolumeMounts }}
+            - {{ toJson . }}
+            {{- end }}
+          {{- end }}
+      {{- if or .Values.tlsSecretName .Values.extraVolumes }}
+      volumes:
+        {{- if .Values.tlsSecretName }}
+        - name: tls
+          secret:
+            secretName: {{ quote .Values.tlsSecretName }}
+            # 0440: for the group of fsGroup.
+            defaultMode: 288
+        {{- end }}
+        {{- range .Values.extraVolumes }}
+        - {{ toJson . }}
+        {{- end }}
+      {{- end }}

@@ -1,0 +1,40 @@
+# Required: the image that you built of server/deploy/Dockerfile, with its tag or digest.
+image: ""
+# Names of the Secrets with which it is pulled.
+imagePullSecrets: []
+
+# A Secret of yours with jdbc:postgresql://HOST/NAME?user=…&password=… under this key. Each replica takes about 10 connections.
+database:
+  secretName: agwp-db
+  secretKey: AGWP_DB
+
+# One of these two is required.
+# A Secret with tls.crt and tls.key, the key as PKCS#8 (cert-manager: privateKey.encoding). A renewed one is used without a restart.
+tlsSecretName: ""
+# Plain HTTP in the cluster: whoever can listen on its network can read tokens.
+insecureBehindProxy: false
+
+replicas: 3
+# For so long after it is told to stop a replica still answers, while calls are led to the others. The grace period follows it.
+drainSeconds: 10
+# More options of serve, such as [--require-fencing, --retain-succeeded=30d].
+extraArgs: []
+# For options that name a file or folder: nothing else in the container can be written.
+extraVolumes: []
+extraVolumeMounts: []
+
+service:
+  type: ClusterIP
+  port: 8080
+
+# Half of the memory limit is the heap.
+resources:
+  requests:
+    cpu: 500m
+    memory: 1Gi
+  limits:
+    memory: 1Gi
+
+podAnnotations: {}
+nodeSelector: {}
+tolerations: []
