@@ -19,7 +19,7 @@ public final class Tool {
 
   private Tool() {}
 
-  /** Says in the log of the build which tests {@link #ofNode}, {@link #python} and {@link Command#ofChromium} skip. */
+  /** Says in the log of the build which tests {@link #ofNode}, {@link #python}, {@link Command#ofChromium} and {@link Command#ofDeployment} skip. */
   public static void main(String[] args) {
     if (!nodeIsInstalled() && !Command.inCi()) {
       System.out.println(SKIPPED);
@@ -29,6 +29,10 @@ public final class Tool {
     }
     if (!Command.hasChromium() && !Command.inCi()) {
       System.out.println(Command.CHROMIUM_SKIPPED);
+    }
+    List<String> missing = Command.OF_DEPLOYMENT.stream().filter(program -> !Command.isInstalled(program)).toList();
+    if (!missing.isEmpty() && !Command.inCi()) {
+      System.out.println(Command.deploymentSkipped(missing));
     }
   }
 

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Assumptions;
 /** Programs that tests of all modules run. */
 public final class Command {
   public static final String CHROMIUM_SKIPPED = "The tests of the dashboard are skipped: chromium and chromedriver are not on the PATH.";
+  /** What reads the files of server/deploy in tests. */
+  public static final List<String> OF_DEPLOYMENT = List.of("dockerfile-check", "docker-compose", "helm", "kubernetes-validate", "systemd-analyze");
 
   private Command() {}
 
@@ -80,6 +82,19 @@ public final class Command {
     }
     Assumptions.assumeTrue(isInstalled(program), () -> "skipped: " + program + " is not on the PATH; the package " + debian + " has it");
     return program;
+  }
+
+  /** One of {@link #OF_DEPLOYMENT}. Without it the test is skipped; in CI it fails. */
+  public static String ofDeployment(String program) {
+    if (!isInstalled(program) && inCi()) {
+      throw new AssertionError(program + " is missing, and in CI every check runs: .ci/run installs it");
+    }
+    Assumptions.assumeTrue(isInstalled(program), () -> deploymentSkipped(List.of(program)));
+    return program;
+  }
+
+  public static String deploymentSkipped(List<String> missing) {
+    return "Tests of server/deploy are skipped: not on the PATH is " + String.join(", ", missing) + ". See .ci/linters.";
   }
 
   private static Optional<File> find(String program) {
