@@ -19,6 +19,8 @@ replicas: 3
 drainSeconds: 10
 # More options of serve, such as [--require-fencing, --retain-succeeded=30d].
 extraArgs: []
+# More variables, as a container has them, such as the OTEL_* of --otlp-endpoint.
+extraEnv: []
 # For options that name a file or folder: nothing else in the container can be written.
 extraVolumes: []
 extraVolumeMounts: []

@@ -52,6 +52,9 @@ env:
       secretKeyRef:
         name: {{ quote .Values.database.secretName }}
         key: {{ quote .Values.database.secretKey }}
+  {{- range .Values.extraEnv }}
+  - {{ toJson . }}
+  {{- end }}
 resources: {{ toJson .Values.resources }}
 securityContext:
   allowPrivilegeEscalation: false

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class LintedFilesTest {
   private static final String ALL_ELSE = ",imagePullSecrets={pull},extraArgs={--archive=/archive},extraVolumes[0].name=archive,"
       + "extraVolumes[0].persistentVolumeClaim.claimName=archive,extraVolumeMounts[0].name=archive,extraVolumeMounts[0].mountPath=/archive,"
-      + "podAnnotations.a=b,nodeSelector.a=b,tolerations[0].operator=Exists";
+      + "extraEnv[0].name=OTEL_SERVICE_NAME,extraEnv[0].value=jobs,podAnnotations.a=b,nodeSelector.a=b,tolerations[0].operator=Exists";
 
   @TempDir
   private Path folder;
@@ -49,6 +49,14 @@ final class LintedFilesTest {
     assertThat(budget.get("maxUnavailable").asInt()).isEqualTo(1);
     assertThat(servers.at("/template/metadata/labels")).isEqualTo(budget.at("/selector/matchLabels"))
         .isEqualTo(Deploy.resource(manifests, "Service").at("/spec/selector"));
+  }
+
+  @Test
+  void replicas_have_the_variables_that_the_values_add() throws IOException {
+    JsonNode servers = Deploy.resource(Deploy.chart(Deploy.PLAIN + ALL_ELSE).orThrow(), "Deployment");
+
+    assertThat(servers.at("/spec/template/spec/containers/0/env")).extracting(variable -> variable.get("name").asText())
+        .containsExactly("AGWP_DB", "OTEL_SERVICE_NAME");
   }
 
   @ParameterizedTest
