@@ -5,6 +5,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.OutputStreamAppender;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.List;
 import net.logstash.logback.encoder.LogstashEncoder;
 import org.slf4j.Logger;
@@ -16,6 +17,9 @@ import picocli.CommandLine.ParameterException;
 /** The options of {@code serve} that say what it tells of its work, how and to whom. */
 final class TelemetryOptions {
   private static final int PORT_MAX = 65_535;
+  /** Without the value, which may hold a password. */
+  private static final String NO_ENDPOINT = "--otlp-endpoint must be an address such as http://collector:4318, without /v1/traces, a query or a "
+      + "user; credentials go into the variable OTEL_EXPORTER_OTLP_HEADERS";
 
   enum LogLevel { error, warn, info, debug }
 
@@ -33,16 +37,19 @@ final class TelemetryOptions {
   @Option(names = "--otlp-endpoint", paramLabel = "URL",
       description = "Send traces and metrics to this collector of OpenTelemetry, by OTLP over HTTP, such as http://collector:4318. The variables "
           + "OTEL_* say the rest, as headers and sampling (default: nothing is sent).")
-  private URI otlpEndpoint;
+  private String otlpEndpoint;
 
   /** Null for none. */
   URI otlpEndpoint(CommandLine command) {
-    if (otlpEndpoint != null && !isOfACollector(otlpEndpoint)) {
-      // Not quoted: it may hold a password.
-      throw new ParameterException(command, "--otlp-endpoint must be an address such as http://collector:4318, without /v1/traces, a query "
-          + "or a user; credentials go into the variable OTEL_EXPORTER_OTLP_HEADERS");
+    try {
+      URI url = otlpEndpoint == null ? null : new URI(otlpEndpoint);
+      if (url == null || isOfACollector(url)) {
+        return url;
+      }
+      throw new ParameterException(command, NO_ENDPOINT);
+    } catch (URISyntaxException malformed) {
+      throw new ParameterException(command, NO_ENDPOINT);
     }
-    return otlpEndpoint;
   }
 
   private static boolean isOfACollector(URI url) {

@@ -61,17 +61,17 @@ final class CallSpans implements ContainerRequestFilter, ContainerResponseFilter
     if (route == null) {
       return;
     }
-    String traceparent = TraceContext.of(request);
+    Context parent = Traceparents.parent(TraceContext.of(request), Span.getInvalid());
     Span span = tracer.spanBuilder(request.getMethod() + " " + route)
         .setSpanKind(SpanKind.SERVER)
-        .setParent(Traceparents.parent(traceparent, Span.getInvalid()))
+        .setParent(parent)
         .setAttribute(URL_PATH, request.getUriInfo().getRequestUri().getRawPath())
         .setAttribute("agwp.operation", call.operation())
         .setAttribute("agwp.request.id", RequestId.of(request))
         .setAttribute(JobSpans.JOB_ID, call.jobId())
         .startSpan();
     request.setProperty(SPAN, span);
-    if (traceparent == null) {
+    if (!Span.fromContext(parent).getSpanContext().isValid()) {
       // As if the caller had named it: so its jobs, and the lines of the log, have this trace.
       W3CTraceContextPropagator.getInstance().inject(Context.root().with(span), request.getHeaders(), MultivaluedMap::putSingle);
     }

@@ -8,13 +8,14 @@ import io.opentelemetry.semconv.ServiceAttributes;
 import java.net.URI;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** OpenTelemetry's SDK, which sends to a collector. A class of its own: a server that sends nothing loads none of it. */
 final class OtlpExport {
   private static final String SCOPE = "dev.agwp.server";
   /** A collector that does not answer holds up the end of a server no longer. */
-  private static final long STOP_SECONDS_MAX = 3;
+  private static final long STOP_SECONDS_MAX = 5;
 
   private final OpenTelemetrySdk sdk;
   private final Contract contract;
@@ -38,6 +39,8 @@ final class OtlpExport {
   }
 
   void close() {
-    sdk.shutdown().join(STOP_SECONDS_MAX, TimeUnit.SECONDS);
+    // On another thread: its shutdown has waits of its own, which add up to 10 s.
+    CompletableFuture.runAsync(() -> sdk.shutdown().join(STOP_SECONDS_MAX, TimeUnit.SECONDS))
+        .completeOnTimeout(null, STOP_SECONDS_MAX, TimeUnit.SECONDS).join();
   }
 }

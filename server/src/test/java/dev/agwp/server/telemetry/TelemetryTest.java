@@ -87,9 +87,11 @@ final class TelemetryTest {
         .containsExactly("POST /v1/jobs/{job_id}/complete");
   }
 
-  @Test
-  void a_job_of_a_producer_that_traces_nothing_has_the_trace_of_its_call() {
-    String jobId = api.aClaimedJob("w");
+  @ParameterizedTest
+  @ValueSource(strings = {"", "00-00000000000000000000000000000000-00f067aa0ba902b7-01"})
+  void a_job_of_a_producer_that_names_no_trace_has_that_of_its_call(String header) {
+    String jobId = header.isEmpty() ? api.aQueuedJob() : enqueueWithHeader(header);
+    api.claim("w");
     String[] given = api.call("complete", jobId, "w").ok().get("traceparent").asText().split("-");
 
     List<Span> spans = collector.awaitTrace(given[1], 3);
@@ -183,7 +185,8 @@ final class TelemetryTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"collector:4318", "grpc://collector", "http://me:secret@collector", "http://collector/v1/traces", "http://collector:99999"})
+  @ValueSource(strings = {"collector:4318", "grpc://collector", "http://me:secret@collector", "http://me:secret@collector/a b",
+      "http://collector/v1/traces", "http://collector:99999"})
   void an_endpoint_that_is_no_collectors_is_refused_with_one_that_is(String endpoint) {
     Ran refused = here("serve", "--db", "jdbc:sqlite:" + folder.resolve("agwp.db"), "--otlp-endpoint", endpoint);
 
