@@ -55,6 +55,24 @@ final class CommandServerTest {
   }
 
   @Test
+  void with_db_ctrl_c_ends_a_change_of_many_jobs_and_leaves_none_of_it_to_the_next_server(@TempDir Path folder)
+      throws IOException, InterruptedException {
+    try (TestDatabase database = TestDatabase.sqlite()) {
+      database.change("insert into queue (name, created_at) values ('q', 1)");
+      database.change("with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < 30000) "
+          + "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, payload) "
+          + "select 'j' || n, 'q', 'queued', true, 0, n, 5, n, n, '{}' from numbers");
+      Process cancel = new AgwpCommand(folder).command("jobs", "cancel", "--queue", "q", "--yes", "--db", database.url()).start();
+      assertThat(cancel.errorReader().lines().anyMatch(line -> line.startsWith("Ctrl-C ends it"))).isTrue();
+
+      cancel.toHandle().destroy();
+      cancel.waitFor();
+
+      assertThat(database.rows("select state from job_change")).containsExactlyInAnyOrder("done", "stopped");
+    }
+  }
+
+  @Test
   void the_server_of_a_command_answers_nobody_else() throws IOException {
     try (TestDatabase database = TestDatabase.sqlite(); CommandServer server = new CommandServer(database.url())) {
       Api anybody = Api.at(server.uri());

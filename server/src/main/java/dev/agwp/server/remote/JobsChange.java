@@ -54,8 +54,13 @@ abstract class JobsChange extends RemoteCommand {
       return found == 0 ? DONE : NOT_DONE;
     }
     JsonNode begun = server.post(CHANGES, request.put("dry_run", false));
-    err().println((hasOwnServer() ? "After Ctrl-C the next server goes on with it" : "The server goes on by itself") + "; to end it: "
-        + server.program() + " jobs stop " + begun.path("job_change_id").asText());
+    String id = begun.path("job_change_id").asText();
+    if (hasOwnServer()) {
+      stopOnCtrlC(id);
+      err().println("Ctrl-C ends it, and jobs that were changed stay so. Its id is " + id);
+    } else {
+      err().println("The server goes on by itself; to end it: " + server.program() + " jobs stop " + id);
+    }
     JsonNode change = untilEnded(server, begun, found);
     out().println(told(change));
     return change.path("state").asText().equals("done") && change.path("refused").asLong() == 0 ? DONE : NOT_DONE;

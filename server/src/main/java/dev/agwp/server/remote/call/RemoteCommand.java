@@ -36,7 +36,8 @@ public abstract class RemoteCommand implements Callable<Integer> {
   private CommandSpec command;
 
   private Supplier<OwnServer> ownServers = () -> null;
-  private OwnServer own;
+  /** Null for none, and once the command is over. */
+  private volatile OwnServer own;
 
   /** @return the exit status */
   protected abstract int run(Server server);
@@ -53,6 +54,8 @@ public abstract class RemoteCommand implements Callable<Integer> {
     } catch (CallFailed failed) {
       err().println(failed.getMessage());
       return failed.isWithoutAnswer() ? NO_ANSWER : NOT_DONE;
+    } finally {
+      own = null;
     }
   }
 
@@ -75,6 +78,19 @@ public abstract class RemoteCommand implements Callable<Integer> {
     if (own != null) {
       own.carryOut(jobChangeId);
     }
+  }
+
+  /** Has Ctrl-C end a change of its own server: else the next server would go on with it, perhaps days later and after it was taken back. */
+  protected final void stopOnCtrlC(String jobChangeId) {
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+      try {
+        if (own != null) {
+          connectToOwn().post("/v1/job-changes/" + jobChangeId + "/stop", null);
+        }
+      } catch (CallFailed failed) {
+        err().println("The next server goes on with it; to end it: " + command.root().name() + " jobs stop " + jobChangeId + " --db URL");
+      }
+    }, "agwp-stop"));
   }
 
   protected final CommandSpec command() {

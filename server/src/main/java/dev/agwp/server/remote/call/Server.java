@@ -13,6 +13,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
+import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -173,7 +174,9 @@ public final class Server {
     while (cause.getCause() != null) {
       cause = cause.getCause();
     }
-    String why = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
+    // The JDK has no words for a connection that is refused.
+    String unsaid = cause instanceof ClosedChannelException ? "nothing listens there" : cause.getClass().getSimpleName();
+    String why = cause.getMessage() == null ? unsaid : cause.getMessage();
     if (failed instanceof HttpTimeoutException) {
       return base + " does not answer in time. Look at its log, and at its database: agwp-server doctor --db URL.";
     }
