@@ -59,3 +59,10 @@
   was: "500"
   is: "200"
   justification: Audit events could not be had in Protobuf, a fault that these releases had (ADR-0026).
+
+- releases: [1.6.0]
+  exchanges: json\.beside\.unknown-paths/07-the root
+  place: body\.version
+  was: '"1.6.0"'
+  is: '"1.7.0"'
+  justification: It tells the version of the server.
