@@ -13,7 +13,9 @@ import java.util.stream.Stream;
 /** The files of this repository, for tests about the repository itself. */
 final class Repository {
   static final Path ROOT = Path.of("").toAbsolutePath().getParent();
-  private static final Set<String> NOT_OURS = Set.of("target", ".git", "node_modules", ".idea", ".vscode");
+  private static final Set<String> NOT_OURS = Set.of("target", ".git", "node_modules", ".idea", ".vscode", ".env");
+  /** What the README's first command leaves where it is run. */
+  private static final Pattern DATABASE = Pattern.compile(".*\\.db(-shm|-wal|\\.migrating)?");
 
   private Repository() {}
 
@@ -26,6 +28,7 @@ final class Repository {
     try (Stream<Path> entries = Files.list(folder)) {
       return entries.sorted()
           .filter(entry -> !NOT_OURS.contains(entry.getFileName().toString()))
+          .filter(entry -> !DATABASE.matcher(entry.getFileName().toString()).matches())
           .flatMap(entry -> Files.isDirectory(entry) ? files(entry).stream() : Stream.of(ROOT.relativize(entry)))
           .toList();
     } catch (IOException unreadable) {
