@@ -1,9 +1,6 @@
 package dev.agwp.server.operations;
 
 import dev.agwp.server.attestation.FaultRow;
-import dev.agwp.server.caller.NamePatterns;
-import dev.agwp.server.message.Queue;
-import dev.agwp.server.message.QueueDepth;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.queue.ReadQueues;
 import dev.agwp.server.queue.UnfencedRow;
@@ -18,10 +15,9 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.ToLongFunction;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** /metrics in the Prometheus text format. Queues are read when somebody scrapes. */
@@ -31,50 +27,42 @@ public final class MetricsResource {
   /** One series for each queue and state: more queues than this would swamp the scraper. */
   private static final int QUEUES_MAX = 1000;
   private static final double MS_PER_SECOND = 1000;
-  /** Made once and in order: to check and to sort labels is much of a scrape. */
-  private static final Map<Labels, ToLongFunction<QueueDepth>> DEPTHS = new TreeMap<>(Map.of(
-      Labels.of("state", "queued"), QueueDepth::getQueued,
-      Labels.of("state", "claimed"), QueueDepth::getClaimed,
-      Labels.of("state", "succeeded"), QueueDepth::getSucceeded,
-      Labels.of("state", "dead"), QueueDepth::getDead,
-      Labels.of("state", "cancelled"), QueueDepth::getCancelled));
 
   private final PrometheusMeterRegistry metrics;
   private final ReadQueues queues;
+  private final Database database;
 
   public MetricsResource(PrometheusMeterRegistry metrics, ReadQueues queues, Database database) {
     this.metrics = metrics;
     this.queues = queues;
-    // Thousands of series that are never the same: as meters of the registry each would be made, named and looked up for every scrape.
-    metrics.getPrometheusRegistry().register(fromDatabase(database, this::ofQueues));
-    metrics.getPrometheusRegistry().register(fromDatabase(database, new DatabaseMetrics(database)));
+    this.database = database;
+    // Series that are never the same: as meters of the registry each would be made, named and looked up for every scrape.
+    for (MultiCollector series : List.<MultiCollector>of(this::ofCallers, new DatabaseMetrics(database))) {
+      metrics.getPrometheusRegistry().register((MultiCollector) () -> fromDatabase(series::collect, MetricSnapshots.of()));
+    }
   }
 
   @GET
   @Produces(PROMETHEUS_TEXT)
-  public String scrape() {
-    return metrics.scrape();
+  public byte[] scrape() {
+    StringBuilder text = new StringBuilder(metrics.scrape());
+    QueueSeries.write(fromDatabase(() -> queues.loads(QUEUES_MAX), List.of()), text);
+    return text.toString().getBytes(StandardCharsets.UTF_8);
   }
 
   /** None while the database is away: the others are worth most just then. */
-  private static MultiCollector fromDatabase(Database database, MultiCollector series) {
-    return () -> {
-      try {
-        return database.isConnected() ? series.collect() : MetricSnapshots.of();
-      } catch (ApiException away) {
-        return MetricSnapshots.of();
-      }
-    };
+  private <T> T fromDatabase(Supplier<T> series, T none) {
+    try {
+      return database.isConnected() ? series.get() : none;
+    } catch (ApiException away) {
+      return none;
+    }
   }
 
-  private MetricSnapshots ofQueues() {
-    List<Queue> page = queues.page(NamePatterns.ALL, QUEUES_MAX, null).getQueues();
+  private MetricSnapshots ofCallers() {
     List<UnfencedRow> unfenced = queues.unfenced();
     List<FaultRow> faults = queues.attestationFaults();
     return MetricSnapshots.of(
-        gauge("agwp_queue_depth", "Jobs of a queue by state", page.stream().flatMap(MetricsResource::depths)),
-        gauge("agwp_queue_oldest_claimable_age_seconds", "Since when the oldest claimable job of a queue could have been claimed",
-            page.stream().map(MetricsResource::age)),
         gauge("agwp_unfenced_calls", "Calls of holders without a fencing token, by whom",
             unfenced.stream().map(row -> point(row.calls(), who(row)))),
         gauge("agwp_unfenced_last_call_timestamp_seconds", "When the latest call without a fencing token was, in seconds since 1970",
@@ -91,17 +79,6 @@ public final class MetricsResource {
 
   private static GaugeDataPointSnapshot point(double value, Labels labels) {
     return new GaugeDataPointSnapshot(value, labels, null);
-  }
-
-  private static Stream<GaugeDataPointSnapshot> depths(Queue queue) {
-    Labels name = Labels.of("queue", queue.getQueue());
-    return DEPTHS.entrySet().stream().map(state -> point(state.getValue().applyAsLong(queue.getDepth()), name.merge(state.getKey())));
-  }
-
-  /** A queue with nothing to claim keeps nobody waiting; a gap in the series would hide that from an alert. */
-  private static GaugeDataPointSnapshot age(Queue queue) {
-    Long age = queue.getOldestClaimableAgeSeconds();
-    return point(age == null ? 0 : age, Labels.of("queue", queue.getQueue()));
   }
 
   private static Labels who(UnfencedRow row) {

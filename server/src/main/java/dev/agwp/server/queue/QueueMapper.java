@@ -35,7 +35,10 @@ public interface QueueMapper {
   List<QueueRow> list(
       @Param("patterns") List<String> patterns, @Param("afterName") String afterName, @Param("queuesMax") int queuesMax);
 
-  List<DepthRow> depths(@Param("names") String[] names);
+  List<String> names(@Param("queuesMax") int queuesMax);
+
+  /** None for a queue that never had a job. */
+  List<DepthRow> depths(@Param("first") String firstName, @Param("last") String lastName);
 
   int addEnded(@Param("changesMax") int changesMax);
 

@@ -1,5 +1,9 @@
 package dev.agwp.server.queue;
 
+import dev.agwp.server.message.Queue;
+import dev.agwp.server.storage.values.Columns;
+import java.sql.SQLException;
+
 /**
  * A row of the queue table.
  *
@@ -18,4 +22,34 @@ public record QueueRow(
     String name, boolean paused, boolean requireFencing, String attestation, Integer retainSucceeded, Integer retainDead,
     Integer retainCancelled, Integer retainAttestations, Integer concurrencyLimit, Integer concurrencyLimitPerKey, Integer rateLimit,
     Integer rateLimitPeriodSeconds, Integer retryDelay, Integer retryDelayMax, String nonRetryableReasons, Long maxAttempts,
-    String deadLetterQueue, Integer retryJitterPercent) {}
+    String deadLetterQueue, Integer retryJitterPercent) {
+  /** @param row the {@code columns} of QueueMapper.xml, which are in the order of this record */
+  public QueueRow(Columns row) throws SQLException {
+    this(row.text(), row.bool(), row.bool(), row.text(), row.int32(), row.int32(), row.int32(), row.int32(), row.int32(), row.int32(), row.int32(),
+        row.int32(), row.int32(), row.int32(), row.text(), row.int64(), row.text(), row.int32());
+  }
+
+  Queue toMessage(QueueLoad load) {
+    return new Queue()
+        .queue(name)
+        .paused(paused)
+        .requireFencing(requireFencing)
+        .attestation(attestation)
+        .retainSucceededSeconds(retainSucceeded)
+        .retainDeadSeconds(retainDead)
+        .retainCancelledSeconds(retainCancelled)
+        .retainAttestationsSeconds(retainAttestations)
+        .concurrencyLimit(concurrencyLimit)
+        .concurrencyLimitPerKey(concurrencyLimitPerKey)
+        .rateLimit(rateLimit)
+        .rateLimitPeriodSeconds(rateLimit == null ? null : rateLimitPeriodSeconds)
+        .retryDelaySeconds(retryDelay)
+        .retryDelayMaxSeconds(retryDelayMax)
+        .retryJitterPercent(retryJitterPercent)
+        .nonRetryableReasons(nonRetryableReasons)
+        .maxAttempts(maxAttempts)
+        .deadLetterQueue(deadLetterQueue)
+        .depth(load.depth().toMessage())
+        .oldestClaimableAgeSeconds(load.oldestClaimableAgeSeconds());
+  }
+}

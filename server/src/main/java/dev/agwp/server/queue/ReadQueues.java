@@ -10,17 +10,13 @@ import dev.agwp.server.http.message.PageToken;
 import dev.agwp.server.message.AttestationFaults;
 import dev.agwp.server.message.ListQueuesResponse;
 import dev.agwp.server.message.Queue;
-import dev.agwp.server.message.QueueDepth;
 import dev.agwp.server.message.UnfencedCalls;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
 /** getQueue and listQueues. */
 public final class ReadQueues {
@@ -28,7 +24,6 @@ public final class ReadQueues {
   public static final long CALLERS_MS_KEPT = Duration.ofDays(30).toMillis();
   private static final int CALLERS_MAX = 1000;
   private static final int PAGE_SIZE_DEFAULT = 1000;
-  private static final long MS_PER_SECOND = 1000;
 
   private final Database database;
 
@@ -74,6 +69,11 @@ public final class ReadQueues {
     });
   }
 
+  /** Of the first queues, in the order of their names. */
+  public List<QueueLoad> loads(int queuesMax) {
+    return database.read(tx -> QueueLoad.of(tx, QueueMapper.of(tx).names(queuesMax)));
+  }
+
   /** Who called without a fencing token, of all queues, latest first. */
   public List<UnfencedRow> unfenced() {
     return database.read(tx -> QueueMapper.of(tx).unfenced(null, CALLERS_MS_KEPT, CALLERS_MAX));
@@ -85,52 +85,7 @@ public final class ReadQueues {
   }
 
   private static List<Queue> messages(Transaction tx, List<QueueRow> rows) {
-    if (rows.isEmpty()) {
-      return List.of();
-    }
-    String[] names = rows.stream().map(QueueRow::name).toArray(String[]::new);
-    Map<String, Map<String, Long>> depths = QueueMapper.of(tx).depths(names).stream()
-        .collect(Collectors.groupingBy(DepthRow::queue, Collectors.toMap(DepthRow::state, DepthRow::jobs)));
-    // In most of a thousand queues nothing waits.
-    String[] alive = Stream.of(names).filter(name -> isAlive(depths.getOrDefault(name, Map.of()))).toArray(String[]::new);
-    Map<String, AgeRow> ages = alive.length == 0 ? Map.of()
-        : QueueMapper.of(tx).oldestClaimable(alive).stream().collect(Collectors.toMap(AgeRow::queue, Function.identity()));
-    return rows.stream().map(row -> {
-      AgeRow age = ages.get(row.name());
-      return new Queue()
-          .queue(row.name())
-          .paused(row.paused())
-          .requireFencing(row.requireFencing())
-          .attestation(row.attestation())
-          .retainSucceededSeconds(row.retainSucceeded())
-          .retainDeadSeconds(row.retainDead())
-          .retainCancelledSeconds(row.retainCancelled())
-          .retainAttestationsSeconds(row.retainAttestations())
-          .concurrencyLimit(row.concurrencyLimit())
-          .concurrencyLimitPerKey(row.concurrencyLimitPerKey())
-          .rateLimit(row.rateLimit())
-          .rateLimitPeriodSeconds(row.rateLimit() == null ? null : row.rateLimitPeriodSeconds())
-          .retryDelaySeconds(row.retryDelay())
-          .retryDelayMaxSeconds(row.retryDelayMax())
-          .retryJitterPercent(row.retryJitterPercent())
-          .nonRetryableReasons(row.nonRetryableReasons())
-          .maxAttempts(row.maxAttempts())
-          .deadLetterQueue(row.deadLetterQueue())
-          .depth(depth(depths.getOrDefault(row.name(), Map.of())))
-          .oldestClaimableAgeSeconds(age == null ? null : Math.max(0, age.ageMs()) / MS_PER_SECOND);
-    }).toList();
-  }
-
-  private static boolean isAlive(Map<String, Long> jobs) {
-    return jobs.containsKey("queued") || jobs.containsKey("claimed");
-  }
-
-  private static QueueDepth depth(Map<String, Long> jobs) {
-    return new QueueDepth()
-        .queued(jobs.getOrDefault("queued", 0L))
-        .claimed(jobs.getOrDefault("claimed", 0L))
-        .succeeded(jobs.getOrDefault("succeeded", 0L))
-        .dead(jobs.getOrDefault("dead", 0L))
-        .cancelled(jobs.getOrDefault("cancelled", 0L));
+    List<QueueLoad> loads = QueueLoad.of(tx, rows.stream().map(QueueRow::name).toList());
+    return IntStream.range(0, rows.size()).mapToObj(i -> rows.get(i).toMessage(loads.get(i))).toList();
   }
 }

@@ -1,5 +1,6 @@
 package dev.agwp.server.storage;
 
+import dev.agwp.server.storage.values.JsonRows;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -2,27 +2,10 @@
 <!DOCTYPE mapper PUBLIC "-//mybatis.org//DTD Mapper 3.0//EN" "https://mybatis.org/dtd/mybatis-3-mapper.dtd">
 <mapper namespace="dev.agwp.server.queue.QueueMapper">
 
-  <!-- Said and not found out by name, for each row anew: dashboards ask for a thousand queues at once. -->
-  <resultMap id="queueRow" type="dev.agwp.server.queue.QueueRow">
+  <!-- Rows read their columns themselves, in order: MyBatis would look each up by its name, and dashboards ask for a thousand queues at once. -->
+  <resultMap id="queueRow" type="dev.agwp.server.queue.QueueRow" autoMapping="false">
     <constructor>
-      <arg column="name" javaType="string"/>
-      <arg column="paused" javaType="_boolean"/>
-      <arg column="require_fencing" javaType="_boolean"/>
-      <arg column="attestation" javaType="string"/>
-      <arg column="retain_succeeded" javaType="int"/>
-      <arg column="retain_dead" javaType="int"/>
-      <arg column="retain_cancelled" javaType="int"/>
-      <arg column="retain_attestations" javaType="int"/>
-      <arg column="concurrency_limit" javaType="int"/>
-      <arg column="concurrency_limit_per_key" javaType="int"/>
-      <arg column="rate_limit" javaType="int"/>
-      <arg column="rate_limit_period_seconds" javaType="int"/>
-      <arg column="retry_delay" javaType="int"/>
-      <arg column="retry_delay_max" javaType="int"/>
-      <arg column="non_retryable_reasons" javaType="string"/>
-      <arg column="max_attempts" javaType="long"/>
-      <arg column="dead_letter_queue" javaType="string"/>
-      <arg column="retry_jitter_percent" javaType="int"/>
+      <arg column="name" javaType="dev.agwp.server.storage.values.Columns" typeHandler="dev.agwp.server.storage.values.Columns$Handler"/>
     </constructor>
   </resultMap>
 
@@ -32,11 +15,9 @@
     retry_delay, retry_delay_max, non_retryable_reasons, max_attempts, dead_letter_queue, retry_jitter_percent
   </sql>
 
-  <resultMap id="depthRow" type="dev.agwp.server.queue.DepthRow">
+  <resultMap id="depthRow" type="dev.agwp.server.queue.DepthRow" autoMapping="false">
     <constructor>
-      <arg column="queue" javaType="string"/>
-      <arg column="state" javaType="string"/>
-      <arg column="jobs" javaType="_long"/>
+      <arg column="queue" javaType="dev.agwp.server.storage.values.Columns" typeHandler="dev.agwp.server.storage.values.Columns$Handler"/>
     </constructor>
   </resultMap>
 
@@ -122,29 +103,30 @@
      limit #{queuesMax}
   </select>
 
+  <select id="names" resultType="string">
+    select name from queue order by name limit #{queuesMax}
+  </select>
+
   <!--
-    Jobs that have ended are counted as they end, and may be many; the others job_by_state counts. State by state: for a list of states PostgreSQL
-    before 17 reads all jobs of the queue. The names come in the database's order, and queues between them may be told too: what is not added up
-    yet has no index, and each of its rows would be held against each name.
+    Of the queues from the first to the last name, as of one moment. Triggers count all jobs and those that have ended; only where others are
+    left does job_by_state count those that are claimed. A range, since what is not added up yet has no index: each of its rows would be held
+    against each name.
   -->
   <select id="depths" resultMap="depthRow">
-    <bind name="first" value="names[0]"/>
-    <bind name="last" value="names[names.length - 1]"/>
-    select queue, state, cast(sum(jobs) as bigint) as jobs
+    select queue, jobs,
+           case when jobs = succeeded + dead + cancelled then 0
+                else (select count(*) from job where job.queue = counted.queue and state = 'claimed') end as claimed,
+           succeeded, dead, cancelled
       from (
-      <foreach collection="{'queued', 'claimed'}" item="state">
-        select queue, state, count(seq) as jobs
-          from job
-         where queue <include refid="dialect.is_among_names"/>
-           and state = #{state}
-         group by queue, state
-         union all
-      </foreach>
-        select queue, state, jobs
+        select queue,
+               coalesce(cast(sum(jobs) filter (where state = 'all') as bigint), 0) as jobs,
+               coalesce(cast(sum(jobs) filter (where state = 'succeeded') as bigint), 0) as succeeded,
+               coalesce(cast(sum(jobs) filter (where state = 'dead') as bigint), 0) as dead,
+               coalesce(cast(sum(jobs) filter (where state = 'cancelled') as bigint), 0) as cancelled
           from job_ended_now
          where queue between #{first} and #{last}
+         group by queue
       ) as counted
-     group by queue, state
   </select>
 
   <!-- Adds up what has ended since; how many changes that were. Others may be at it: each takes what is free, and adds in one order. -->

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 final class EndedCountsTest {
   private static final int CALLERS = 8;
   private static final int STEPS = 60;
-  private static final String COUNTED =
-      "select queue, state, count(*) from job where state in ('succeeded', 'dead', 'cancelled') group by queue, state";
+  private static final String COUNTED = "select queue, state, count(*) from job where state in ('succeeded', 'dead', 'cancelled') "
+      + "group by queue, state union all select queue, 'all', count(*) from job group by queue";
   private static final String TOLD = "select queue, state, sum(jobs) from job_ended_now group by queue, state having sum(jobs) <> 0";
 
   @EveryDatabase
@@ -52,10 +52,14 @@ final class EndedCountsTest {
     }
 
     assertThat(database.rows(TOLD)).containsExactlyInAnyOrderElementsOf(database.rows(COUNTED)).hasSizeGreaterThan(3);
-    for (JsonNode queue : servers.get(0).get("/v1/queues").ok().get("queues")) {
+    assertDepthsAreCounts(database, servers.get(0));
+  }
+
+  private static void assertDepthsAreCounts(TestDatabase database, Api api) {
+    for (JsonNode queue : api.get("/v1/queues").ok().get("queues")) {
+      String count = "select count(*) from job where queue = '" + queue.get("queue").asText() + "' and state = ";
       queue.get("depth").properties().forEach(state -> assertThat(state.getValue().asLong()).as(queue + " " + state.getKey())
-          .isEqualTo(
-              database.number("select count(*) from job where queue = '" + queue.get("queue").asText() + "' and state = '" + state.getKey() + "'")));
+          .isEqualTo(database.number(count + "'" + state.getKey() + "'")));
     }
   }
 
@@ -101,7 +105,7 @@ final class EndedCountsTest {
 
     await().until(() -> database.number("select count(*) from job_ended_change") == 0);
 
-    assertThat(database.rows("select state, jobs from job_ended order by state")).containsExactly("cancelled|1", "succeeded|3");
+    assertThat(database.rows("select state, jobs from job_ended order by state")).containsExactly("all|4", "cancelled|1", "succeeded|3");
     assertThat(api.get("/v1/queues/q").ok().at("/depth/succeeded").asLong()).isEqualTo(3);
   }
 
@@ -116,6 +120,34 @@ final class EndedCountsTest {
     database.change(database.isPostgresql() ? "truncate job" : "delete from job");
 
     assertThat(api.get("/v1/queues/q").ok().at("/depth/cancelled").asLong()).isZero();
+  }
+
+  @EveryDatabase
+  void jobs_that_an_operator_puts_on_another_queue_are_counted_there(TestDatabase database) {
+    Api api = database.serve();
+    api.call("complete", api.aClaimedJob("w"), "w").ok();
+    api.aClaimedJob("w");
+    String revived = api.aQueuedJob();
+    api.cancel(revived).ok();
+    String ended = api.aQueuedJob();
+    api.aQueuedJob();
+    api.post("/v1/jobs", "{\"queue\": \"other\"}").ok();
+
+    database.change("update job set queue = 'other', state = case job_id when '" + revived + "' then 'queued' when '" + ended
+        + "' then 'dead' else state end");
+
+    assertDepthsAreCounts(database, api);
+    assertThat(api.get("/v1/queues/other").ok().get("depth").toString())
+        .isEqualTo("{\"queued\":3,\"claimed\":1,\"succeeded\":1,\"dead\":1,\"cancelled\":0}");
+  }
+
+  @EveryDatabase
+  void a_queue_of_any_name_is_a_series_that_prometheus_can_read(TestDatabase database) {
+    Api api = database.serve();
+
+    database.change("insert into queue (name, created_at) values ('a\"b\\c\nd', 1)");
+
+    assertThat(api.get("/metrics").text().lines()).contains("agwp_queue_depth{queue=\"a\\\"b\\\\c\\nd\",state=\"queued\"} 0.0");
   }
 
   @EveryDatabase
@@ -134,11 +166,35 @@ final class EndedCountsTest {
       database.change("delete from job_ended");
     }
 
-    String kind = database.isPostgresql() ? "postgresql" : "sqlite";
-    String fill = Files.readString(Path.of("src/main/resources/dev/agwp/server/storage/migrations", kind, "0013_counts_fill.sql"));
-    Stream.of(fill.split(";\\s*")).forEach(database::change);
+    migrate(database, "0013_counts_fill.sql");
+    migrate(database, "0029_all_jobs_fill.sql");
 
     assertThat(database.serve().get("/v1/queues/q").ok().get("depth").toString())
         .isEqualTo("{\"queued\":0,\"claimed\":0,\"succeeded\":1,\"dead\":0,\"cancelled\":1}");
+  }
+
+  @EveryDatabase
+  void jobs_that_waited_before_an_upgrade_are_counted_by_it_and_those_that_come_and_go_meanwhile_once(TestDatabase database) throws IOException {
+    Api api = database.serve();
+    api.aClaimedJob("w");
+    String removed = api.aQueuedJob();
+    api.aQueuedJob();
+    await().until(() -> database.number("select count(*) from job_ended_change") == 0);
+    // As it is after the first half of the upgrade.
+    database.change("delete from job_ended where state = 'all'");
+    api.aQueuedJob();
+    api.aQueuedJob();
+    database.change("delete from job where job_id = '" + removed + "'");
+
+    migrate(database, "0029_all_jobs_fill.sql");
+
+    assertThat(api.get("/v1/queues/q").ok().get("depth").toString())
+        .isEqualTo("{\"queued\":3,\"claimed\":1,\"succeeded\":0,\"dead\":0,\"cancelled\":0}");
+  }
+
+  private static void migrate(TestDatabase database, String file) throws IOException {
+    String kind = database.isPostgresql() ? "postgresql" : "sqlite";
+    String statements = Files.readString(Path.of("src/main/resources/dev/agwp/server/storage/migrations", kind, file));
+    Stream.of(statements.split(";\\s*")).forEach(database::change);
   }
 }

@@ -39,6 +39,15 @@ record HotStatement(String url, String id, Map<String, Object> parameters, List<
 
   /** By PostgreSQL, of which an index alone may have told. */
   long rowsRead() throws SQLException {
+    return counted("seq_tup_read", "pg_stat_get_xact_tuples_returned");
+  }
+
+  /** How often PostgreSQL began to read a table or one of its indexes, if only to find nothing. */
+  long scans() throws SQLException {
+    return counted("seq_scan", "pg_stat_get_xact_numscans");
+  }
+
+  private long counted(String ofTable, String ofIndex) throws SQLException {
     try (Database database = AgwpDatabase.open(url); SqlSession session = database.openSession();
         Statement statement = session.getConnection().createStatement()) {
       session.getConnection().setAutoCommit(false);
@@ -48,8 +57,8 @@ record HotStatement(String url, String id, Map<String, Object> parameters, List<
         session.update(id, parameters);
       }
       String names = "'" + String.join("', '", tables) + "'";
-      try (ResultSet read = statement.executeQuery("select (select sum(seq_tup_read) from pg_stat_xact_user_tables where relname in (" + names
-          + ")) + (select sum(pg_stat_get_xact_tuples_returned(indexrelid)) from pg_stat_user_indexes where relname in (" + names + "))")) {
+      try (ResultSet read = statement.executeQuery("select (select sum(" + ofTable + ") from pg_stat_xact_user_tables where relname in (" + names
+          + ")) + (select sum(" + ofIndex + "(indexrelid)) from pg_stat_user_indexes where relname in (" + names + "))")) {
         read.next();
         return read.getLong(1);
       } finally {

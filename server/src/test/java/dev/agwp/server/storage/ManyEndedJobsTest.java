@@ -26,8 +26,9 @@ import org.junit.jupiter.api.Test;
 final class ManyEndedJobsTest {
   private static final int JOBS = Integer.getInteger("ended.jobs", Thorough.ASKED ? 1_000_000 : 20_000);
   private static final int QUEUES = 1_000;
-  /** Where the time is wanted, enough for the JVM to warm up. */
-  private static final int TRIES = System.getProperty("ended.jobs") == null ? 20 : 1_000;
+  private static final boolean TIMED = System.getProperty("ended.jobs") != null;
+  /** Enough for the JVM to warm up. */
+  private static final int TRIES = 1_000;
   private static final String ROWS = "with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < " + JOBS + ") "
       + "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, payload) "
       + "select 'j' || n, 'q' || (n % " + QUEUES + "), 'succeeded', 1 = 0, 0, n, 5, n, n, '{}' from numbers";
@@ -38,27 +39,54 @@ final class ManyEndedJobsTest {
     database.change(ROWS);
     database.change("insert into queue (name, created_at) select distinct queue, 1 from job");
     String waits = api.post("/v1/jobs", "{\"queue\": \"q7\"}").ok().get("job_id").asText();
-    if (database.isPostgresql()) {
-      // All ended in one instant here; a server at work has those of a second to add up.
-      await().atMost(Duration.ofMinutes(10)).until(() -> database.rows("select queue from job_ended_change limit 1").isEmpty());
-    }
-    database.change(database.isPostgresql() ? "vacuum analyze" : "analyze job");
+    settle(database);
 
-    for (String statement : List.of("depths", "oldestClaimable")) {
-      HotStatement hot = new HotStatement(database.url(), "dev.agwp.server.queue.QueueMapper." + statement,
-          Map.of("names", IntStream.range(0, QUEUES).mapToObj(i -> "q" + i).toArray(String[]::new)), List.of("job"));
+    HotStatement depths = ofQueues(database, "depths", Map.of("first", "q0", "last", "q999"));
+    HotStatement ages =
+        ofQueues(database, "oldestClaimable", Map.of("names", IntStream.range(0, QUEUES).mapToObj(i -> "q" + i).toArray(String[]::new)));
+    for (HotStatement hot : List.of(depths, ages)) {
       if (database.isPostgresql()) {
-        assertThat(hot.rowsRead()).as(statement).isLessThanOrEqualTo(2);
+        assertThat(hot.rowsRead()).as(hot.id()).isLessThanOrEqualTo(2);
       } else {
-        assertThat(hot.explained("explain query plan ")).as(statement)
+        assertThat(hot.explained("explain query plan ")).as(hot.id())
             .anyMatch(step -> step.matches("SEARCH job USING .*INDEX job_by_state \\(queue=\\? AND state=\\?\\)"));
       }
+    }
+    if (database.isPostgresql()) {
+      assertThat(depths.scans()).as("only the queue in which a job waits is looked at").isEqualTo(1);
     }
     assertThat(api.get("/v1/queues/q7").ok().get("depth").toString())
         .isEqualTo("{\"queued\":1,\"claimed\":0,\"succeeded\":" + JOBS / QUEUES + ",\"dead\":0,\"cancelled\":0}");
     assertThat(api.job(waits).get("state").asText()).isEqualTo("queued");
+    assertThat(api.get("/v1/queues").ok().get("queues")).hasSize(QUEUES);
+    assertThat(api.get("/metrics").text().lines().filter(line -> line.startsWith("agwp_queue_depth{"))).hasSize(5 * QUEUES);
+    if (TIMED) {
+      time(database, api, "all succeeded");
+      addToEachQueue(database, "dead");
+      addToEachQueue(database, "cancelled");
+      time(database, api, "and a dead and a cancelled one in each queue");
+      addToEachQueue(database, "queued");
+      time(database, api, "and one that waits in each queue");
+    }
+  }
+
+  private static HotStatement ofQueues(TestDatabase database, String statement, Map<String, Object> parameters) {
+    return new HotStatement(database.url(), "dev.agwp.server.queue.QueueMapper." + statement, parameters, List.of("job"));
+  }
+
+  /** All ended in one instant here; a server at work has those of a second to add up. */
+  private static void settle(TestDatabase database) {
+    await().atMost(Duration.ofMinutes(30)).until(() -> database.rows("select queue from job_ended_change limit 1").isEmpty());
+    database.change(database.isPostgresql() ? "vacuum analyze" : "analyze job");
+  }
+
+  private static void addToEachQueue(TestDatabase database, String state) {
+    database.change(ROWS.replace("n < " + JOBS, "n < " + QUEUES).replace("'j'", "'" + state + "'").replace("'succeeded'", "'" + state + "'"));
+  }
+
+  private static void time(TestDatabase database, Api api, String what) {
     for (String path : List.of("/v1/queues/q7", "/v1/queues", "/metrics")) {
-      System.out.printf("%s, %,d ended jobs: %s in %.1f ms%n", database, JOBS, path, medianMs(api, path));
+      System.out.printf("%s, %,d ended jobs, %s: %s in %.1f ms%n", database, JOBS, what, path, medianMs(api, path));
     }
   }
 

@@ -16,7 +16,7 @@
   <!-- JobRow reads them itself, in that order: MyBatis would look each up by its name, for each row. -->
   <resultMap id="job" type="dev.agwp.server.job.store.JobRow" autoMapping="false">
     <constructor>
-      <arg column="seq" javaType="dev.agwp.server.job.store.Columns" typeHandler="dev.agwp.server.job.store.Columns$Handler"/>
+      <arg column="seq" javaType="dev.agwp.server.storage.values.Columns" typeHandler="dev.agwp.server.storage.values.Columns$Handler"/>
     </constructor>
   </resultMap>
 

@@ -1,4 +1,4 @@
-package dev.agwp.server.storage;
+package dev.agwp.server.storage.values;
 
 import static java.util.stream.Collectors.joining;
 

@@ -1,4 +1,4 @@
-package dev.agwp.server.job.store;
+package dev.agwp.server.storage.values;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -13,18 +13,23 @@ public final class Columns {
     this.row = row;
   }
 
-  String text() throws SQLException {
+  public String text() throws SQLException {
     return row.getString(++read);
   }
 
-  Long int64() throws SQLException {
+  public Long int64() throws SQLException {
     long number = row.getLong(++read);
     return row.wasNull() ? null : number;
   }
 
-  Integer int32() throws SQLException {
+  public Integer int32() throws SQLException {
     int number = row.getInt(++read);
     return row.wasNull() ? null : number;
+  }
+
+  /** Of a column that is never null. */
+  public boolean bool() throws SQLException {
+    return row.getBoolean(++read);
   }
 
   /** Hands a constructor the whole row, whichever column its result map names. */

@@ -1,4 +1,4 @@
-package dev.agwp.server.storage;
+package dev.agwp.server.storage.values;
 
 import java.sql.Array;
 import java.sql.ResultSet;

@@ -1,4 +1,4 @@
-package dev.agwp.server.storage;
+package dev.agwp.server.storage.values;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
