@@ -239,6 +239,14 @@ final class MainTest {
   }
 
   @Test
+  void wrong_usage_does_not_repeat_the_password_of_a_database() throws IOException, InterruptedException {
+    String url = "jdbc:postgresql://db/agwp?password=it's-secret";
+
+    assertThat(here("serve", "--database", url).err()).contains("'--database', 'jdbc:postgresql:...'").doesNotContain("secret");
+    assertThat(here("serve", "--database=" + url).err()).contains("'--database=jdbc:postgresql:...'").doesNotContain("secret");
+  }
+
+  @Test
   void a_port_that_is_taken_or_a_database_that_is_down_says_so() throws IOException, InterruptedException {
     try (Running server = agwp.start("serve", "--port", "0")) {
       Ran taken = here("serve", "--db", database(), "--port", String.valueOf(server.address().getPort()));

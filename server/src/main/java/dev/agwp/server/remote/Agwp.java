@@ -15,6 +15,8 @@ import picocli.CommandLine.ParameterException;
         Agwp.Audit.class, DoctorCommand.class, CompletionCommand.class},
     footer = {"", "What needs the database is in agwp-server: --db, token, key, audit verify."})
 public final class Agwp {
+  private static final String DATABASE = "jdbc:postgresql:";
+
   private Agwp() {}
 
   public static void main(String[] args) {
@@ -30,9 +32,19 @@ public final class Agwp {
 
   /** The whole help text would push the one line that matters off the screen. */
   public static int wrongUsage(ParameterException wrong, String[] args) {
-    wrong.getCommandLine().getErr().println(wrong.getMessage());
+    // What is not understood is quoted, and the URL of a database may hold its password.
+    wrong.getCommandLine().getErr().println(withoutDatabases(wrong.getMessage(), args));
     wrong.getCommandLine().getErr().println("See " + wrong.getCommandLine().getCommandSpec().qualifiedName() + " --help.");
     return CommandLine.ExitCode.USAGE;
+  }
+
+  private static String withoutDatabases(String message, String[] args) {
+    String shown = message;
+    for (String arg : args) {
+      int url = arg.indexOf(DATABASE);
+      shown = url < 0 ? shown : shown.replace(arg.substring(url), DATABASE + "...");
+    }
+    return shown;
   }
 
   @Command(name = "audit", mixinStandardHelpOptions = true, description = "Reads the audit log.", subcommands = AuditList.class)
