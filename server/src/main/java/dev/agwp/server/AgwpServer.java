@@ -145,7 +145,8 @@ public final class AgwpServer implements RunningServer {
         new DashboardResource(),
         new RootResource(contract)));
     resources.addAll(telemetry.filters());
-    http = HttpListener.start(options.host(), options.port(), options.limits(), options.calls(), options.tls(), contract, metrics, resources);
+    http = HttpListener.start(options.host(), options.port(), options.limits(), options.calls(), options.tls(), options.origins(), contract,
+        metrics, resources);
     uri = URI.create((options.tls() == null ? "http://" : "https://") + bracketed(options.host()) + ":" + http.port());
     startWork(only);
   }

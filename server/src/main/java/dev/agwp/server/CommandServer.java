@@ -6,6 +6,7 @@ import dev.agwp.server.cli.AuditOptions;
 import dev.agwp.server.cli.OwnServer;
 import dev.agwp.server.cli.ServeCommand;
 import dev.agwp.server.cli.ServerOptions;
+import dev.agwp.server.http.AllowedOrigins;
 import dev.agwp.server.http.CallLimits;
 import dev.agwp.server.http.connection.Limits;
 import dev.agwp.server.retention.Retention;
@@ -31,7 +32,7 @@ final class CommandServer implements OwnServer {
     checkSchema(url);
     server = AgwpServer.start(new ServerOptions("127.0.0.1", 0, url, false, AccessOptions.DEFAULTS,
         Limits.of(Limits.CONNECTIONS_MAX_DEFAULT, Limits.CONNECTIONS_MAX_DEFAULT), CallLimits.DEFAULT, null, AuditOptions.NONE, Retention.FOR_EVER,
-        Destinations.NONE, false, null), contract, caller);
+        Destinations.NONE, false, null, AllowedOrigins.NONE), contract, caller);
   }
 
   /** A server makes a database that is not there, and brings an older one up to date. */

@@ -9,6 +9,7 @@ import dev.agwp.server.access.AccessOptions;
 import dev.agwp.server.caller.Scope;
 import dev.agwp.server.cli.AuditOptions;
 import dev.agwp.server.cli.ServerOptions;
+import dev.agwp.server.http.AllowedOrigins;
 import dev.agwp.server.http.CallLimits;
 import dev.agwp.server.http.connection.Limits;
 import dev.agwp.server.retention.Retention;
@@ -155,7 +156,7 @@ final class DeprecatedOperationsTest {
     change.accept(document);
     return AgwpServer.start(new ServerOptions("127.0.0.1", 0, database.url(), false, AccessOptions.DEFAULTS,
         Limits.of(Limits.CONNECTIONS_MAX_DEFAULT, Limits.CONNECTIONS_MAX_DEFAULT), CallLimits.DEFAULT, null, AuditOptions.NONE, Retention.FOR_EVER,
-        Destinations.NONE, false, null),
+        Destinations.NONE, false, null, AllowedOrigins.NONE),
         CompletableFuture.completedFuture(Contract.parse(document.toString())));
   }
 }

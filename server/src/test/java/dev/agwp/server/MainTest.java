@@ -11,6 +11,8 @@ import dev.agwp.server.testing.Certificates;
 import dev.agwp.server.testing.RawHttp;
 import dev.agwp.server.testing.Signer;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.Command;
+import dev.agwp.testing.Command.Finished;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -230,6 +232,7 @@ final class MainTest {
     assertThat(here("serve", "--tls-cert", "cert.pem").err()).contains("--tls-cert and --tls-key go together");
     assertThat(here("serve", "--tls-client-ca", "ca.pem").err()).contains("--tls-client-ca needs both");
     assertThat(here("serve", "--connections-max", "0").err()).contains("--connections-max must be 1..1000000, got 0");
+    assertThat(here("serve", "--allow-origin", "https://a.example,*").err()).contains("--allow-origin", "such as https://app.example", "got '*'");
     Ran noFile = here("serve", "--db", database(), "--tls-cert", "cert.pem", "--tls-key", "key.pem");
     assertThat(noFile.status()).isEqualTo(1);
     assertThat(noFile.output()).contains("Could not start: there is no file cert.pem").doesNotContain("\tat ");
@@ -276,6 +279,7 @@ final class MainTest {
     assertThat(help.out()).contains("--host", "127.0.0.1", "--port", "8080", "--db", "jdbc:sqlite:agwp.db",
         "--require-fencing", "--tls-cert", "--tls-key", "--tls-client-ca", "--tls-client-scopes", "--connections-max", "10000",
         "--connections-per-address-max", "--allow-anonymous", "--jwt-issuer", "--insecure-behind-proxy", "--rate-limit", "--retain-succeeded",
+        "--allow-origin", "AGWP_ALLOW_ORIGIN",
         "--bad-credentials-max", "--log-level", "--log-format", "--otlp-endpoint", "/metrics", "Exit status");
     assertThat(here("--version").status()).isZero();
   }
@@ -290,6 +294,17 @@ final class MainTest {
 
     await().until(() -> Files.readString(shared.log()).contains("v1/queues/long-token"));
     assertThat(Files.readString(shared.log())).doesNotContain("secret");
+  }
+
+  @Test
+  void allowed_origins_are_taken_from_the_environment() {
+    ProcessBuilder command = agwp.command("serve", "--port", "0");
+    command.environment().put("AGWP_ALLOW_ORIGIN", "https://a.example,https://b.example/");
+
+    Finished refused = Command.run(command);
+
+    assertThat(refused.status()).isEqualTo(2);
+    assertThat(refused.output()).contains("AGWP_ALLOW_ORIGIN", "got 'https://b.example/'");
   }
 
   @Test

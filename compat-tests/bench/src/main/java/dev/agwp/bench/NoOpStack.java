@@ -1,6 +1,7 @@
 package dev.agwp.bench;
 
 import dev.agwp.server.api.JobsApi;
+import dev.agwp.server.http.AllowedOrigins;
 import dev.agwp.server.http.CallLimits;
 import dev.agwp.server.http.HttpListener;
 import dev.agwp.server.http.connection.Limits;
@@ -26,7 +27,7 @@ final class NoOpStack {
 
   public static void main(String[] args) throws IOException, InterruptedException {
     Limits limits = Limits.of(Limits.CONNECTIONS_MAX_DEFAULT, Limits.CONNECTIONS_MAX_DEFAULT);
-    HttpListener listener = HttpListener.start("127.0.0.1", 0, limits, CallLimits.DEFAULT, null, Contract.load(),
+    HttpListener listener = HttpListener.start("127.0.0.1", 0, limits, CallLimits.DEFAULT, null, AllowedOrigins.NONE, Contract.load(),
         new PrometheusMeterRegistry(PrometheusConfig.DEFAULT), List.of(resource()));
     System.out.println("agwp-server's HTTP stack serves http://127.0.0.1:" + listener.port());
     // Its threads are daemons.

@@ -5,6 +5,7 @@ import dev.agwp.server.access.AccessOptions;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.cli.AuditOptions;
 import dev.agwp.server.cli.ServerOptions;
+import dev.agwp.server.http.AllowedOrigins;
 import dev.agwp.server.http.CallLimits;
 import dev.agwp.server.http.connection.Limits;
 import dev.agwp.server.retention.Retention;
@@ -49,7 +50,8 @@ public final class ServerHost {
       try {
         AgwpServer server = AgwpServer.start(new ServerOptions("127.0.0.1", 0, url, false, AccessOptions.DEFAULTS,
             Limits.of(Limits.CONNECTIONS_MAX_DEFAULT, Limits.CONNECTIONS_MAX_DEFAULT), CallLimits.DEFAULT, null,
-            AuditOptions.NONE, Retention.FOR_EVER, new Destinations(new NamePatterns(List.of(HostedServer.WEBHOOK_HOST)), List.of()), false, null));
+            AuditOptions.NONE, Retention.FOR_EVER, new Destinations(new NamePatterns(List.of(HostedServer.WEBHOOK_HOST)), List.of()), false, null,
+            AllowedOrigins.NONE));
         servers.put(name, server);
         told = server.uri().toString();
       } catch (IOException | RuntimeException failed) {

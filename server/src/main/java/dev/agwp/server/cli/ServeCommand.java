@@ -5,6 +5,7 @@ import dev.agwp.server.access.BadAccessOptions;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.Scope;
 import dev.agwp.server.cli.Wiring.RunningServer;
+import dev.agwp.server.http.AllowedOrigins;
 import dev.agwp.server.http.CallLimits;
 import dev.agwp.server.http.connection.Limits;
 import dev.agwp.server.http.connection.TlsFiles;
@@ -115,6 +116,11 @@ public final class ServeCommand implements Callable<Integer> {
           + "credential with the scope read at /metrics. What passes between the proxy and this server can be read on the way.")
   private boolean behindProxy;
 
+  @Option(names = "--allow-origin", paramLabel = "ORIGIN", split = ",", defaultValue = "${env:AGWP_ALLOW_ORIGIN:-}",
+      description = "Pages of these origins, such as https://app.example, may call the API from a browser (CORS), with a credential as anybody; "
+          + "those of others can change nothing. Default: the environment variable AGWP_ALLOW_ORIGIN, else none.")
+  private List<String> allowedOrigins = List.of();
+
   @Option(names = "--rate-limit", paramLabel = "NUMBER", defaultValue = "0",
       description = "Requests a second that each principal may make of this server, 1..100000, and as many at once after a second of rest; 0 "
           + "for no limit (default: ${DEFAULT-VALUE}).")
@@ -217,7 +223,7 @@ public final class ServeCommand implements Callable<Integer> {
       server = wiring.start(new ServerOptions(host, port, db.url(), requireFencing, access(), limits(),
           CallLimits.ofTime(callTimeout), tls(), audit,
           new Retention(retainSucceeded, retainDead, retainCancelled, retainAttestations, retainLeases, retainIntegrations, retainAudit, archive),
-          webhooks, compress, telemetry.otlpEndpoint(command.commandLine())));
+          webhooks, compress, telemetry.otlpEndpoint(command.commandLine()), origins()));
     } catch (CannotOpenDatabase | BadAccessOptions | IOException refused) {
       command.commandLine().getErr().println("Could not start: " + refused.getMessage());
       return COULD_NOT_START;
@@ -302,6 +308,14 @@ public final class ServeCommand implements Callable<Integer> {
           webhookNetworks.stream().map(Network::parse).toList());
     } catch (IllegalArgumentException noNetwork) {
       throw new ParameterException(command.commandLine(), "--webhook-network " + noNetwork.getMessage());
+    }
+  }
+
+  private AllowedOrigins origins() {
+    try {
+      return AllowedOrigins.of(allowedOrigins.stream().filter(each -> !each.isEmpty()).toList());
+    } catch (IllegalArgumentException noOrigin) {
+      throw new ParameterException(command.commandLine(), "--allow-origin (or AGWP_ALLOW_ORIGIN) " + noOrigin.getMessage());
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.agwp.server.cli;
 
 import dev.agwp.server.access.AccessOptions;
+import dev.agwp.server.http.AllowedOrigins;
 import dev.agwp.server.http.CallLimits;
 import dev.agwp.server.http.connection.Limits;
 import dev.agwp.server.http.connection.TlsFiles;
@@ -24,7 +25,9 @@ import java.net.URI;
  * @param webhooks where they may be sent
  * @param compress whether attestations and sealed events are stored compressed, which no server before 1.7.0 reads
  * @param otlpEndpoint where traces and metrics are sent; null for nowhere
+ * @param origins whose pages may call it
  */
 public record ServerOptions(
     String host, int port, String db, boolean requireFencing, AccessOptions access, Limits limits, CallLimits calls,
-    TlsFiles.Options tls, AuditOptions audit, Retention retention, Destinations webhooks, boolean compress, URI otlpEndpoint) {}
+    TlsFiles.Options tls, AuditOptions audit, Retention retention, Destinations webhooks, boolean compress, URI otlpEndpoint,
+    AllowedOrigins origins) {}

@@ -42,9 +42,10 @@ final class FrontHandler extends HttpHandler {
   private final ServedPaths paths;
   private final BodyMemory memory;
   private final DeprecatedOperations deprecated;
+  private final AllowedOrigins origins;
 
   FrontHandler(HttpHandler jersey, Problems problems, ServedPaths paths, BodyMemory memory, DeprecatedOperations deprecated,
-      Admission admission, Deadlines deadlines) {
+      AllowedOrigins origins, Admission admission, Deadlines deadlines) {
     super("agwp");
     this.admission = admission;
     this.deadlines = deadlines;
@@ -53,6 +54,7 @@ final class FrontHandler extends HttpHandler {
     this.paths = paths;
     this.memory = memory;
     this.deprecated = deprecated;
+    this.origins = origins;
     setAllowCustomStatusMessage(false);
   }
 
@@ -79,12 +81,11 @@ final class FrontHandler extends HttpHandler {
   public void service(Request request, Response response) throws Exception {
     String id = RequestId.of(request.getHeader(RequestId.HEADER));
     request.getRequest().getHeaders().setValue(RequestId.HEADER).setString(id);
-    // Nothing here asks under which name it was called, and Jersey fails at names that Java's URI has not, such as a_b.
-    request.getRequest().getHeaders().setValue(Header.Host).setString(HOST);
     request.setAttribute(ClientConnection.PROPERTY, request.getRequest().getConnection());
     response.setHeader(RequestId.HEADER, id);
     response.setHeader("X-Content-Type-Options", "nosniff");
     deprecated.tell(request, response);
+    origins.tell(request, response);
     response.setHeader(Header.Date, FastHttpDateFormat.getCurrentDate());
     if (request.getRequest().isChunked()) {
       // Whoever stands between may read the chunks otherwise, so what comes after this request is not read as another (RFC 9112, 6.1).
@@ -98,7 +99,11 @@ final class FrontHandler extends HttpHandler {
       request.setAttribute(ClientCertificate.PRINCIPAL, principal);
     }
     ApiException refusal = refusal(request);
-    if (refusal == null) {
+    if (origins.isPreflight(request) && isWhole(request)) {
+      AllowedOrigins.answerPreflight(response);
+    } else if (refusal == null) {
+      // Nothing from here on asks under which name it was called, and Jersey fails at names that Java's URI has not, such as a_b.
+      request.getRequest().getHeaders().setValue(Header.Host).setString(HOST);
       Deadline deadline = deadlines.begin((long) request.getAttribute(Call.STARTED_NANOS));
       try {
         jersey.service(request, response);
@@ -118,6 +123,7 @@ final class FrontHandler extends HttpHandler {
       ApiException refusal = ofStatus(status);
       Response response = request.getResponse();
       describe(refusal, response);
+      origins.tell(request, response);
       if (response.getHeader(RequestId.HEADER) == null) {
         response.setHeader(RequestId.HEADER, RequestId.fresh());
         response.setHeader(Header.Date, FastHttpDateFormat.getCurrentDate());
@@ -144,7 +150,13 @@ final class FrontHandler extends HttpHandler {
     }
   }
 
-  private static ApiException refusal(Request request) {
+  /** One too many is whole. Were its preflight refused, a page would not learn that it may send the call again. */
+  private static boolean isWhole(Request request) {
+    Object refusal = request.getRequest().getAttribute(WholeRequests.REFUSAL);
+    return refusal == null || refusal == Admission.TOO_MANY;
+  }
+
+  private ApiException refusal(Request request) {
     if (request.getRequest().getAttribute(WholeRequests.REFUSAL) instanceof ApiException refused) {
       return refused;
     }
@@ -152,6 +164,10 @@ final class FrontHandler extends HttpHandler {
     String query = request.getQueryString();
     if (!isSane(uri) || query != null && !isSane(query)) {
       return new ApiException(INVALID_ARGUMENT, "the path or query holds a character or percent-escape that RFC 3986 forbids");
+    }
+    ApiException ofOrigin = origins.refusal(request);
+    if (ofOrigin != null) {
+      return ofOrigin;
     }
     if (!ServedPaths.METHODS.contains(request.getMethod().getMethodString())) {
       return Problems.methodNotAllowed();

@@ -67,8 +67,8 @@ public final class HttpListener {
    * @param resources instances of the resource classes
    * @throws IOException when the address cannot be bound, or a file of TLS cannot be used
    */
-  public static HttpListener start(String host, int port, Limits limits, CallLimits calls, TlsFiles.Options tlsOptions, Contract contract,
-      MeterRegistry metrics, Collection<Object> resources) throws IOException {
+  public static HttpListener start(String host, int port, Limits limits, CallLimits calls, TlsFiles.Options tlsOptions, AllowedOrigins origins,
+      Contract contract, MeterRegistry metrics, Collection<Object> resources) throws IOException {
     DeprecatedOperations deprecated = new DeprecatedOperations(contract);
     TlsFiles tls = tlsOptions == null ? null : TlsFiles.open(tlsOptions);
     BodyMemory memory = new BodyMemory(limits.heldBytesMax());
@@ -78,7 +78,7 @@ public final class HttpListener {
     ServedPaths paths = new ServedPaths(resources);
     GrizzlyHttpContainer jersey = ContainerFactory.createContainer(
         GrizzlyHttpContainer.class, jersey(contract, metrics, rules, bodies, new ProblemMapper(problems, rules, paths), resources));
-    FrontHandler front = new FrontHandler(jersey, problems, paths, memory, deprecated,
+    FrontHandler front = new FrontHandler(jersey, problems, paths, memory, deprecated, origins,
         new Admission(calls.waitingMax(), metrics), new Deadlines(calls.time()));
 
     HttpServer server = new HttpServer();

@@ -8,6 +8,7 @@ import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.Scope;
 import dev.agwp.server.cli.AuditOptions;
 import dev.agwp.server.cli.ServerOptions;
+import dev.agwp.server.http.AllowedOrigins;
 import dev.agwp.server.http.CallLimits;
 import dev.agwp.server.http.connection.Limits;
 import dev.agwp.server.http.connection.TlsFiles;
@@ -192,19 +193,25 @@ public final class TestDatabase implements AutoCloseable {
   /** As {@link #serve}, with other limits for calls. */
   public Api serve(CallLimits calls) {
     return start(new ServerOptions("127.0.0.1", 0, url, false, AccessOptions.DEFAULTS, ANY_NUMBER, calls, null, AuditOptions.NONE,
-        Retention.FOR_EVER, Destinations.NONE, false, null));
+        Retention.FOR_EVER, Destinations.NONE, false, null, AllowedOrigins.NONE));
   }
 
   /** As {@link #serve}, with {@code --webhook-host} and {@code --webhook-network}. */
   public Api serve(Destinations webhooks) {
     return start(new ServerOptions("127.0.0.1", 0, url, false, AccessOptions.DEFAULTS, ANY_NUMBER, CallLimits.DEFAULT, null, AuditOptions.NONE,
-        Retention.FOR_EVER, webhooks, false, null));
+        Retention.FOR_EVER, webhooks, false, null, AllowedOrigins.NONE));
+  }
+
+  /** As {@link #serve}, with {@code --allow-origin}. */
+  public Api serve(AllowedOrigins origins, CallLimits calls) {
+    return start(new ServerOptions("127.0.0.1", 0, url, false, AccessOptions.DEFAULTS, ANY_NUMBER, calls, null, AuditOptions.NONE,
+        Retention.FOR_EVER, Destinations.NONE, false, null, origins));
   }
 
   /** As {@link #serve}, with {@code --compress}. */
   public Api serveCompressing() {
     return start(new ServerOptions("127.0.0.1", 0, url, false, AccessOptions.DEFAULTS, ANY_NUMBER, CallLimits.DEFAULT, null, AuditOptions.NONE,
-        Retention.FOR_EVER, Destinations.NONE, true, null));
+        Retention.FOR_EVER, Destinations.NONE, true, null, AllowedOrigins.NONE));
   }
 
   /** As {@link #serve}, over HTTPS. */
@@ -220,7 +227,7 @@ public final class TestDatabase implements AutoCloseable {
   private Api serve(boolean requireFencing, AccessOptions access, Limits limits, TlsFiles.Options tls, AuditOptions audit,
       Retention retention) {
     return start(new ServerOptions("127.0.0.1", 0, url, requireFencing, access, limits, CallLimits.DEFAULT, tls, audit, retention,
-        Destinations.NONE, false, null));
+        Destinations.NONE, false, null, AllowedOrigins.NONE));
   }
 
   private Api start(ServerOptions options) {
