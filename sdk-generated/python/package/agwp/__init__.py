@@ -51,7 +51,7 @@ _HOMES = {
 }
 
 
-def __getattr__(name: str) -> Any:
+def _named(name: str) -> Any:
     if name == "__all__":
         return sorted([*_HOMES, *_messages().__all__])
     if name in _HOMES:
@@ -64,8 +64,13 @@ def __getattr__(name: str) -> Any:
     return value
 
 
+# A type checker that saw it would take every mistyped name for one that is there.
+if not TYPE_CHECKING:
+    __getattr__ = _named
+
+
 def __dir__() -> List[str]:
-    return [*globals(), *__getattr__("__all__")]
+    return [*globals(), *_named("__all__")]
 
 
 def _messages() -> Any:

@@ -15,8 +15,10 @@ def check(job: agwp.ClaimedJob) -> agwp.Outcome:
     return agwp.Outcome.passed(f"{lines} lines") if lines else agwp.Outcome.failed("the file is empty")
 
 
-with agwp.Client(sys.argv[1]) as client:
-    with agwp.Worker(client, "checker-1", ["validate"], check, concurrency=2) as worker:
-        signal.signal(signal.SIGTERM, lambda _signal, _frame: worker.stop())
-        worker.run()
+if __name__ == "__main__":
+    with agwp.Client(sys.argv[1]) as client:
+        with agwp.Worker(client, "checker-1", ["validate"], check, concurrency=2) as worker:
+            for each in (signal.SIGTERM, signal.SIGINT):
+                signal.signal(each, lambda _signal, _frame: worker.stop())
+            worker.run()
 # end::worker

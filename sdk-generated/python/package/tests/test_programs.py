@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import os
 import queue
+import re
 import signal
 import subprocess
 import sys
@@ -28,6 +29,24 @@ class ExamplesTest(unittest.TestCase):
         self.client = agwp.Client(SERVER)
         self.addCleanup(self.client.close)
 
+    def printed(self, example: str, *arguments: str) -> str:
+        return subprocess.run([*PYTHON, str(HERE / "examples" / example), *arguments], check=True, stdout=subprocess.PIPE, text=True).stdout
+
+    def test_every_snippet_of_the_readme_is_cut_from_a_file_that_a_test_runs(self) -> None:
+        install, *snippets = re.findall(r"(?:<!-- snippet: \S+/(\w+)\.py#\S+ -->\n)?```(\w*)\n.*?```", (HERE / "README.md").read_text(), re.S)
+        self.assertEqual(("", "sh"), install, "thorough.sh runs this one")
+        run = ["quickstart", "worker", "async_worker", "producer", "retry_dead", "retries", "errors", "test_check"]
+        self.assertEqual(run, [file for file, _ in snippets])
+
+    def test_the_quickstart_prints_what_the_readme_says(self) -> None:
+        self.assertEqual("succeeded Hello, Ada\n", self.printed("quickstart.py"))
+        self.assertIn("`succeeded Hello, Ada`", (HERE / "README.md").read_text())
+
+    def test_errors_are_told_apart_and_a_call_has_tries_of_its_own(self) -> None:
+        self.assertEqual("no such job\n", self.printed("errors.py", SERVER, "none"))
+        self.assertRegex(self.printed("errors.py", "http://127.0.0.1:2", "none"), "^ask again later: .*check the URL")
+        self.assertEqual("queued\n", self.printed("retries.py", SERVER))
+
     def test_the_examples_work_together(self) -> None:
         for example in ("worker.py", "async_worker.py"):
             with self.subTest(example), tempfile.TemporaryDirectory() as folder:
@@ -49,8 +68,7 @@ class ExamplesTest(unittest.TestCase):
         dead = a_job(self.client, queue)
         self.client.claim_job(queues=[queue], worker="w1")
         self.client.fail_job(dead, worker="w1", terminal=True)
-        program = [*PYTHON, str(HERE / "examples" / "retry_dead.py"), SERVER, queue]
-        self.assertEqual(dead, subprocess.run(program, check=True, stdout=subprocess.PIPE, text=True).stdout.strip())
+        self.assertEqual(dead, self.printed("retry_dead.py", SERVER, queue).strip())
         self.assertEqual("queued", self.client.get_job(dead).state)
 
 

@@ -33,7 +33,7 @@ class SurfaceTest(unittest.TestCase):
     @unittest.skipUnless(importlib.util.find_spec("mypy"), "mypy is not installed")
     def test_a_program_is_checked_strictly_with_the_types_of_the_package(self) -> None:
         checked = subprocess.run(
-            [sys.executable, "-I", "-m", "mypy", "--strict", "--no-incremental", "--warn-unused-ignores", str(HERE / "typed.py"), "agwp"],
+            [sys.executable, "-I", "-m", "mypy", "--strict", "--no-incremental", "--warn-unused-ignores", "tests/typed.py", "examples", "agwp"],
             cwd=HERE.parent,
             stdout=subprocess.PIPE,
             text=True,

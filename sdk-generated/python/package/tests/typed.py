@@ -1,4 +1,4 @@
-"""Is never run: mypy reads it. An ignored error that is none any more is an error, too."""
+"""Is never run: mypy and pyright read it. An ignored error that is none any more is an error, too."""
 
 from __future__ import annotations
 
@@ -16,6 +16,10 @@ def keywords_and_messages(client: agwp.Client) -> List[agwp.Job]:
         client.enqueue_job(queue=3),  # type: ignore[call-overload]
         client.enqueue_job(payload={}),  # type: ignore[call-overload]
     ]
+
+
+def a_mistyped_name() -> None:
+    agwp.Clinet  # type: ignore[attr-defined]
 
 
 def pages(client: agwp.Client) -> Optional[str]:

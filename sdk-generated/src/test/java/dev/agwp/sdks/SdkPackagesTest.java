@@ -7,6 +7,7 @@ import dev.agwp.sdk.testing.HostedServer;
 import dev.agwp.sdk.testing.PrivateAuthority;
 import dev.agwp.sdk.testing.ServerProcess;
 import dev.agwp.testing.Command.Finished;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,13 +42,29 @@ final class SdkPackagesTest {
   @ParameterizedTest
   @MethodSource("sdks")
   void a_package_passes_its_own_tests_on_a_real_server(SdkFolder sdk) throws IOException {
+    assertPasses(sdk, "test");
+  }
+
+  static List<SdkFolder> sdksWithMore() {
+    return sdks().stream().filter(sdk -> sdk.toolchain().properties().containsKey("thorough")).toList();
+  }
+
+  @Thorough
+  @ParameterizedTest
+  @MethodSource("sdksWithMore")
+  void a_package_passes_them_on_every_runtime_that_it_promises(SdkFolder sdk) throws IOException {
+    assertPasses(sdk, "thorough");
+  }
+
+  private void assertPasses(SdkFolder sdk, String command) throws IOException {
     assumeTool(sdk);
     PrivateAuthority authority = PrivateAuthority.in(folder);
     Path ofTls = Files.createDirectory(folder.resolve("tls"));
     try (HostedServer server = HostedServer.start(folder);
         ServerProcess tlsServer = ServerProcess.startWith(ofTls,
             "--tls-cert", authority.certificate().toString(), "--tls-key", authority.key().toString())) {
-      Finished tests = sdk.toolchain().run("test", Map.of("AGWP_SERVER", server.uri().toString(),
+      Finished tests = sdk.toolchain().run(command, Map.of("AGWP_SERVER", server.uri().toString(),
+          "AGWP_SERVER_JAR", MODULE.resolveSibling("server/target/agwp-server.jar").toString(),
           "AGWP_TLS_SERVER", tlsServer.uri().toString(), "AGWP_TLS_CA", authority.ca().toString()));
 
       assertThat(tests.status()).as(tests.output()).isZero();

@@ -1,0 +1,13 @@
+"""Enqueues a job with patience, and reads it in haste: ``python retries.py http://127.0.0.1:8080``."""
+
+import sys
+
+import agwp
+
+server = sys.argv[1]
+# tag::retries
+with agwp.Client(server, tries_max=10) as client:
+    # With a unique_key it is repeated after a lost answer too: no second job can come of that.
+    job = client.enqueue_job(queue="reports", unique_key="report:2026-12")
+    print(client.get_job(job.job_id, timeout=5, tries_max=1).state)
+# end::retries

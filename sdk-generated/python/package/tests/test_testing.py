@@ -1,0 +1,64 @@
+"""The server for the tests of users."""
+
+from __future__ import annotations
+
+import os
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+from unittest import mock
+
+from agwp.testing import TestServer
+
+EXAMPLES = Path(__file__).resolve().parent.parent / "examples"
+JAR = os.environ.get("AGWP_SERVER_JAR", "")
+
+
+@unittest.skipUnless(JAR, "AGWP_SERVER_JAR names no server")
+class TestServerTest(unittest.TestCase):
+    def setUp(self) -> None:
+        self.home = Path(tempfile.mkdtemp())
+        self.addCleanup(shutil.rmtree, self.home)
+        self.temporary = self.home / "tmp"
+        self.temporary.mkdir()
+        (self.home / "bin").mkdir()
+
+    def a_java(self, name: str, arguments: str = "") -> None:
+        """The real one under a name of the test's, which notes its process."""
+        script = self.home / "bin" / name
+        script.write_text(f'#!/bin/sh\necho $$ > "{self.home}/pid"\nexec "{shutil.which("java")}" {arguments} "$@"\n')
+        script.chmod(0o755)
+
+    def refusal(self, *options: str, **environment: str) -> str:
+        with mock.patch.dict(os.environ, environment, clear=True), mock.patch.object(tempfile, "tempdir", str(self.temporary)):
+            with self.assertRaises(RuntimeError) as raised:
+                TestServer(*options)
+        self.assertEqual([], list(self.temporary.iterdir()))
+        return str(raised.exception)
+
+    def test_the_test_of_the_readme_passes_and_leaves_no_process_and_no_file(self) -> None:
+        self.a_java("java")
+        environment = {**os.environ, "JAVA_HOME": str(self.home), "TMPDIR": str(self.temporary)}
+        command = [sys.executable, "-B", "-W", "error", "-m", "unittest", "test_check"]
+        tested = subprocess.run(command, cwd=EXAMPLES, env=environment, capture_output=True, text=True, timeout=200)
+        self.assertRegex(tested.stderr, r"^\.\n-+\nRan 1 test in \S+\n\nOK\n$")
+        self.assertEqual([], list(self.temporary.iterdir()))
+        with self.assertRaises(ProcessLookupError):
+            os.kill(int((self.home / "pid").read_text()), 0)
+
+    def test_without_a_jar_the_program_on_the_path_is_run_and_tells_why_it_does_not_start(self) -> None:
+        self.a_java("agwp-server", f'-XX:TieredStopAtLevel=1 -jar "{JAR}"')
+        self.assertRegex(self.refusal("--wrong", PATH=str(self.home / "bin")), "did not start; it said:\nUnknown option: '--wrong'")
+
+    def test_what_is_missing_is_named(self) -> None:
+        nothing = str(self.home / "bin")
+        self.assertIn("set AGWP_SERVER_JAR to the path of agwp-server.jar, or put agwp-server on the PATH", self.refusal(PATH=nothing))
+        self.assertIn(f"there is no file {nothing}", self.refusal(PATH=nothing, AGWP_SERVER_JAR=nothing))
+        self.assertIn("needs Java 17", self.refusal(PATH=nothing, AGWP_SERVER_JAR=JAR))
+
+
+if __name__ == "__main__":
+    unittest.main()
