@@ -3,6 +3,8 @@
 // [Client] has a method for each operation of the contract; [Worker] claims jobs, runs a handler for each, heartbeats meanwhile and
 // reports how it ended. Messages are plain structs made from the contract: an optional field is a pointer, and nil is not sent ([Ptr] makes
 // one). Fields that a later release adds to an answer are ignored, and words it adds to a set are kept as they are.
+//
+// [agwp.dev/go/agwptest] starts a server for the tests of your handlers.
 package agwp
 
 // Version is the release of this SDK.

@@ -1,7 +1,8 @@
 package agwp_test
 
 import (
-	"archive/zip"
+	"context"
+	"errors"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -12,71 +13,68 @@ import (
 )
 
 func Test_the_snippets_of_the_readme_are_those_of_the_examples(t *testing.T) {
-	readme := string(must(os.ReadFile("README.md"))(t))
 	var examples string
-	for _, example := range must(filepath.Glob("examples/*/main.go"))(t) {
+	for _, example := range must(filepath.Glob("examples/*/*.go"))(t) {
 		examples += string(must(os.ReadFile(example))(t))
 	}
-	snippets := strings.Split(readme, "```go\n")[1:]
-	equal(t, "snippets", len(snippets), 4)
-	for _, snippet := range snippets {
-		code, _, _ := strings.Cut(snippet, "```")
+	equal(t, "snippets", len(snippets(t, "go")), 8)
+	equal(t, "snippets of no language", len(snippets(t, "")), len(snippets(t, "go"))+len(snippets(t, "sh")))
+	for _, code := range snippets(t, "go") {
 		if !strings.Contains(examples, code) {
 			t.Errorf("no example has this:\n%s", code)
 		}
 	}
 }
 
-// A clean module builds and runs the examples from the archive alone: through a file GOPROXY, and unpacked through a replace directive.
-func Test_the_packed_module_is_usable(t *testing.T) {
-	address := server(t)
-	dist, version := t.TempDir(), "v"+agwp.Version
+// A clean module runs the quickstart from the archive alone, installed by the lines of the README: through a file GOPROXY, and unpacked.
+func Test_the_packed_module_is_usable_as_the_readme_says(t *testing.T) {
+	server(t)
+	dist, archive := t.TempDir(), "go@v"+agwp.Version+".zip"
 	execute(t, ".", nil, "go", "run", "./internal/tools/modulezip", dist)
+	installs := snippets(t, "sh")
+	equal(t, "ways to install", len(installs), 2)
 
-	proxied := aModule(t)
-	execute(t, proxied, []string{"GOPROXY=file://" + filepath.ToSlash(dist), "GONOSUMDB=agwp.dev", "GOMODCACHE=" + t.TempDir(),
-		"GOFLAGS=-modcacherw"}, "sh", "-c", "go get agwp.dev/go@"+version+" && go run . && go vet agwp.dev/go/...")
+	equal(t, "through a proxy", execute(t, aModule(t), []string{"GOPROXY=file://" + filepath.ToSlash(dist), "GONOSUMDB=agwp.dev",
+		"GOMODCACHE=" + t.TempDir(), "GOFLAGS=-modcacherw"}, "sh", "-ec", installs[0]+"go run .; go vet agwp.dev/go/..."), "succeeded Hello, Ada\n")
 
-	unpacked := t.TempDir()
-	unzip(t, filepath.Join(dist, "agwp.dev", "go@"+version+".zip"), unpacked)
-	replaced := aModule(t)
-	execute(t, replaced, []string{"GOPROXY=off"}, "go", "mod", "edit", "-require=agwp.dev/go@"+version,
-		"-replace=agwp.dev/go="+filepath.Join(unpacked, "agwp.dev", "go@"+version))
-	equal(t, "the server's word", execute(t, replaced, []string{"GOPROXY=off", "AGWP_SERVER=" + address}, "go", "run", "."), "not_found\n")
+	if _, err := exec.LookPath("unzip"); err != nil && os.Getenv("CI") == "" {
+		t.Skip("unzip is not on the PATH")
+	}
+	unpacked := aModule(t)
+	equal(t, "linking", os.Symlink(filepath.Join(dist, "agwp.dev", archive), filepath.Join(unpacked, archive)), nil)
+	equal(t, "unpacked", execute(t, unpacked, []string{"GOPROXY=off"}, "sh", "-ec", installs[1]+"go run ."), "succeeded Hello, Ada\n")
+}
+
+func Test_the_other_examples_do_what_they_say(t *testing.T) {
+	t.Parallel()
+	client, folder := aClient(t, server(t)), t.TempDir()
+	execute(t, ".", nil, "go", "build", "-o", folder, "./examples/worker", "./examples/producer", "./examples/state", "./examples/retries")
+	worker := exec.Command(filepath.Join(folder, "worker"))
+	equal(t, "start", worker.Start(), nil)
+	defer worker.Process.Kill()
+
+	jobID, _, _ := strings.Cut(execute(t, folder, nil, "./producer", must(filepath.Abs("README.md"))(t)), " ")
+
+	job := must(client.GetJobWith(context.Background(), jobID, agwp.GetJobQuery{WaitSeconds: agwp.Ptr[int32](60)}))(t)
+	equal(t, "passed", job.Outcome != nil && *job.Outcome == "passed", true)
+	equal(t, "end at a signal", errors.Join(worker.Process.Signal(os.Interrupt), worker.Wait()), nil)
+	equal(t, "states", execute(t, folder, nil, "./state", jobID, "none"), "succeeded\nno such job\n")
+	equal(t, "no server", strings.HasPrefix(execute(t, folder, []string{"AGWP_SERVER=http://127.0.0.1:2"}, "./state", jobID), "ask again later"), true)
+	equal(t, "retries", execute(t, folder, nil, "./retries"), "queued\n")
+}
+
+func snippets(t *testing.T, language string) (codes []string) {
+	for _, snippet := range strings.Split(string(must(os.ReadFile("README.md"))(t)), "```"+language+"\n")[1:] {
+		code, _, _ := strings.Cut(snippet, "```")
+		codes = append(codes, code)
+	}
+	return codes
 }
 
 func aModule(t *testing.T) string {
 	folder := t.TempDir()
-	for name, content := range map[string]string{
-		"go.mod": "module user.example/app\n\ngo 1.23\n",
-		"main.go": `package main
-
-import (
-	"context"
-	"errors"
-	"fmt"
-	"os"
-
-	agwp "agwp.dev/go"
-)
-
-func main() {
-	client, err := agwp.NewClient(os.Getenv("AGWP_SERVER"))
-	if err != nil {
-		panic(err)
-	}
-	_, err = client.GetJob(context.Background(), "none")
-	var refused *agwp.Error
-	if errors.As(err, &refused) {
-		fmt.Println(refused.Code)
-	}
-}
-`,
-	} {
-		if err := os.WriteFile(filepath.Join(folder, name), []byte(content), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
+	execute(t, folder, nil, "go", "mod", "init", "hello")
+	equal(t, "writing", os.WriteFile(filepath.Join(folder, "main.go"), []byte(snippets(t, "go")[0]), 0o644), nil)
 	return folder
 }
 
@@ -85,19 +83,11 @@ func execute(t *testing.T, folder string, environment []string, name string, arg
 	command := exec.Command(name, arguments...)
 	command.Dir = folder
 	command.Env = append(os.Environ(), environment...)
-	var errors strings.Builder
-	command.Stderr = &errors
+	var said strings.Builder
+	command.Stderr = &said
 	out, err := command.Output()
 	if err != nil {
-		t.Fatalf("%s: %v\n%s%s", command, err, out, errors.String())
+		t.Fatalf("%s: %v\n%s%s", command, err, out, said.String())
 	}
 	return string(out)
-}
-
-func unzip(t *testing.T, archive, folder string) {
-	reader := must(zip.OpenReader(archive))(t)
-	defer reader.Close()
-	if err := os.CopyFS(folder, reader); err != nil {
-		t.Fatal(err)
-	}
 }

@@ -2,6 +2,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -12,7 +13,7 @@ import (
 )
 
 func main() {
-	client, err := agwp.NewClient(os.Getenv("AGWP_SERVER"))
+	client, err := agwp.NewClient(cmp.Or(os.Getenv("AGWP_SERVER"), "http://127.0.0.1:8080"))
 	if err != nil {
 		log.Fatal(err)
 	}

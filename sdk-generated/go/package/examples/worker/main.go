@@ -3,6 +3,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"log"
@@ -16,7 +17,7 @@ import (
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	if err := run(ctx, os.Getenv("AGWP_SERVER")); err != nil {
+	if err := run(ctx, cmp.Or(os.Getenv("AGWP_SERVER"), "http://127.0.0.1:8080")); err != nil {
 		log.Fatal(err)
 	}
 }

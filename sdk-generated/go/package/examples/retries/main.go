@@ -1,0 +1,36 @@
+// Command retries enqueues a job with more patience than its client has.
+package main
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"log"
+	"os"
+	"time"
+
+	agwp "agwp.dev/go"
+)
+
+func main() {
+	client, err := agwp.NewClient(cmp.Or(os.Getenv("AGWP_SERVER"), "http://127.0.0.1:8080"))
+	if err != nil {
+		log.Fatal(err)
+	}
+	job, err := enqueue(context.Background(), client)
+	if err != nil {
+		log.Fatal(err)
+	}
+	fmt.Println(job.State)
+}
+
+func enqueue(ctx context.Context, client *agwp.Client) (*agwp.Job, error) {
+	patient, err := client.With(agwp.WithTriesMax(10), agwp.WithRequestTimeout(5*time.Second))
+	if err != nil {
+		return nil, err
+	}
+	ctx, cancel := context.WithTimeout(ctx, time.Minute) // For all tries together.
+	defer cancel()
+	// With a UniqueKey it is repeated after a lost answer too: no second job can come of that.
+	return patient.EnqueueJob(ctx, agwp.EnqueueJobRequest{Queue: "reports", UniqueKey: agwp.Ptr("report:2026-12")})
+}

@@ -1,0 +1,41 @@
+// Command state tells the state of each job named on the command line.
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"log"
+	"os"
+
+	agwp "agwp.dev/go"
+)
+
+func main() {
+	client, err := agwp.NewClient(cmp.Or(os.Getenv("AGWP_SERVER"), "http://127.0.0.1:8080"))
+	if err != nil {
+		log.Fatal(err)
+	}
+	for _, jobID := range os.Args[1:] {
+		if err := tell(context.Background(), client, jobID); err != nil {
+			log.Fatal(err)
+		}
+	}
+}
+
+func tell(ctx context.Context, client *agwp.Client, jobID string) error {
+	job, err := client.GetJob(ctx, jobID)
+	var unknown *agwp.NoAnswerError
+	switch {
+	case errors.As(err, &unknown):
+		fmt.Println("ask again later:", unknown)
+	case errors.Is(err, &agwp.Error{Code: agwp.CodeNotFound}):
+		fmt.Println("no such job")
+	case err != nil:
+		return err
+	default:
+		fmt.Println(job.State)
+	}
+	return nil
+}
