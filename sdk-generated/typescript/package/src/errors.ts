@@ -26,6 +26,8 @@ export interface Refusal {
  * as the server sent it.
  */
 export class AgwpError extends Error {
+  /** @internal A minifier renames the class, and an error is called by it. */
+  static readonly name: string = 'AgwpError';
   /** The kind of problem, for example `invalid_argument`; the contract lists them, and later releases may add some. */
   readonly code: string;
   /**
@@ -58,13 +60,22 @@ export class AgwpError extends Error {
  * The server does not know the caller, code `unauthenticated`, or does not let it do this, `permission_denied`. Nothing was done, and a
  * repeat with the same token would be refused too.
  */
-export class AccessRefused extends AgwpError {}
+export class AccessRefused extends AgwpError {
+  /** @internal */
+  static readonly name: string = 'AccessRefused';
+}
 
 /** The caller does not hold the job (any more): stop working on it. */
-export class LostClaim extends AgwpError {}
+export class LostClaim extends AgwpError {
+  /** @internal */
+  static readonly name: string = 'LostClaim';
+}
 
 /** No answer came, so whether the server did it is not known; `code` is `unavailable` and `status` 0. */
 export class NoAnswer extends AgwpError {
+  /** @internal */
+  static readonly name: string = 'NoAnswer';
+
   constructor(detail: string, cause?: unknown) {
     super({ status: 0, code: 'unavailable', detail, fieldErrors: [] }, cause);
   }

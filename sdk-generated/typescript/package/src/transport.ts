@@ -54,8 +54,7 @@ export class Transport {
   constructor(
     readonly base: string,
     private readonly bearer: Bearer,
-    // A browser refuses a fetch that is called as the method of something else.
-    private readonly send: Fetch = fetch.bind(globalThis),
+    private readonly send: Fetch = fetchOfRuntime(),
   ) {}
 
   async json<T>(request: RequestOpts, plan: Plan, read: (json: any) => T): Promise<T> {
@@ -156,6 +155,16 @@ export class Transport {
   }
 }
 
+function fetchOfRuntime(): Fetch {
+  // A browser refuses a fetch that is called as the method of something else.
+  const send = fetch.bind(globalThis);
+  if (!('Deno' in globalThis)) {
+    return send;
+  }
+  // When a kept connection ends without an answer, Deno sends even a POST once more by itself, unless its body is a Blob.
+  return (url, sent) => send(url, sent.method === 'GET' ? sent : { ...sent, body: new Blob([sent.body ?? '']) });
+}
+
 /** Whether a reason means that the claim is gone. A missing token, or an attestation the queue does not take, is no loss: the claim is held. */
 export function isLoss(reason: string | undefined): boolean {
   return reason !== FENCING_TOKEN_REQUIRED && !reason?.startsWith('attestation_');
@@ -185,24 +194,39 @@ export function fieldErrorsIn(problem: Record<string, unknown>): FieldError[] {
   return errors.map((error) => ({ field: String(error?.['field'] ?? ''), message: String(error?.['message'] ?? '') }));
 }
 
+interface Cause {
+  code?: string;
+  syscall?: string;
+  message?: string;
+}
+
 // fetch says only "fetch failed"; what happened is the cause, or among the errors of a cause that tried several addresses.
-function causesOf(failure: unknown): { code?: string; syscall?: string; message?: string }[] {
+function causesOf(failure: unknown): Cause[] {
   const cause = failure instanceof Error && failure.cause !== undefined ? failure.cause : failure;
   return cause instanceof AggregateError ? cause.errors : [cause as object];
 }
 
+// Node.js and Bun have codes for it; Deno has words alone.
+function isUnreached({ code, syscall, message = '' }: Cause): boolean {
+  return code === 'ECONNREFUSED' || syscall === 'getaddrinfo' || /\(Connect\): (dns error|tcp connect error: Connection refused)/.test(message);
+}
+
 function neverSent(failure: unknown): boolean {
-  return causesOf(failure).every(
-    ({ code, syscall }) => syscall === 'connect' || syscall === 'getaddrinfo' || code === 'UND_ERR_CONNECT_TIMEOUT',
-  );
+  return causesOf(failure).every((cause) => isUnreached(cause) || cause.syscall === 'connect' || cause.code === 'UND_ERR_CONNECT_TIMEOUT');
 }
 
 function reasonOf(failure: unknown): string {
   const causes = causesOf(failure);
   const said = causes.map((cause) => cause.message || cause.code || String(cause)).join('; ');
-  if (causes.some(({ code, syscall }) => code === 'ECONNREFUSED' || syscall === 'getaddrinfo')) {
+  if (causes.some(isUnreached)) {
     return `${NOT_REACHED} (${said})`;
   }
-  // The codes of OpenSSL for the server's certificate; an alert is about the client's.
-  return causes.some(({ code }) => /^(?!.*ALERT).*(CERT|UNABLE_TO_VERIFY)/.test(String(code))) ? `${NOT_TRUSTED} (${said})` : said;
+  // The codes of OpenSSL for the server's certificate, and the words of Deno; an alert is about the client's.
+  if (causes.some(({ code }) => /^(?!.*ALERT).*(CERT|UNABLE_TO_VERIFY)/.test(String(code))) || said.includes('invalid peer certificate')) {
+    return `${NOT_TRUSTED} (${said})`;
+  }
+  // A browser tells a page no more than that it failed.
+  return globalThis.isSecureContext && globalThis.origin
+    ? `check the URL, and that the server runs with --allow-origin ${globalThis.origin}; the console of the browser says more (${said})`
+    : said;
 }

@@ -236,7 +236,7 @@ test('a_refused_connection_is_tried_again_for_every_operation', async (t) => {
   const error = await refused(new AgwpClient(`http://127.0.0.1:${port}`, { triesMax: 3 }).retryJob('j'));
 
   assert.ok(error instanceof NoAnswer);
-  assert.match(error.message, /ECONNREFUSED/);
+  assert.match(error.message, /the connection was refused.*that the server runs \(.*(ECONNREFUSED|Connection refused)/);
   assert.ok(performance.now() - beganMs < 5000);
   const { createServer: http } = await import('node:http');
   const late = http((_request, response) => answerJson(response, JOB));

@@ -17,7 +17,7 @@ test('a_ca_file_says_whom_to_trust', async () => {
   assert.equal((await refused(trusting.getJob('no-such-job'))).status, 404);
   const error = await refused(new AgwpClient(tlsServer, { triesMax: 1 }).getJob(jobId));
   assert.ok(error instanceof NoAnswer);
-  assert.match(error.message, /certificate/);
+  assert.match(error.message, /its certificate is not trusted/);
 });
 
 test('a_call_with_a_ca_file_ends_at_its_time_limit_and_when_it_is_broken_off', async () => {

@@ -250,7 +250,7 @@ test('an_outcome_that_cannot_be_written_ends_the_attempt_and_says_why', async (t
 
   const error = (await inState(id, 'dead')).lastError;
   assert.equal(error?.reason, 'outcome_refused');
-  assert.match(error?.message ?? '', /circular/);
+  assert.match(error?.message ?? '', /circular|cyclic/);
 });
 
 test('close_lets_handlers_end_within_the_grace_time', async (t) => {
