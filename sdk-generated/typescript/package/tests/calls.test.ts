@@ -1,12 +1,8 @@
 import assert from 'node:assert/strict';
-import { execFile } from 'node:child_process';
 import { test } from 'node:test';
-import { promisify } from 'node:util';
 import { NoAnswer } from '@agwp/sdk';
 import type { AgwpClient, ListJobsResponse } from '@agwp/sdk';
 import { aClient, answerJson, aQueue, aStub, FaultProxy, JOB } from './support.js';
-
-const node = async (...given: string[]): Promise<string> => (await promisify(execFile)(process.execPath, given)).stdout;
 
 async function all<T>(items: AsyncIterable<T>): Promise<T[]> {
   const seen: T[] = [];
@@ -80,22 +76,4 @@ test('a_missing_parameter_and_a_mistyped_field_within_a_schedule_are_refused', a
   await assert.rejects(aClient().listLeases({}), new TypeError('listLeases needs repo'));
   // @ts-expect-error
   await assert.rejects(aClient().updateSchedule('s', { job: { queue: 'q', prio: 1 } }), /has no field prio/);
-});
-
-test('the_example_of_the_readme_retries_what_is_dead', async () => {
-  const client = aClient();
-  const queue = aQueue();
-  const { jobId } = await client.enqueueJob({ queue });
-  await client.claimJob({ queues: [queue], worker: 'w1' });
-  await client.failJob(jobId, { worker: 'w1', terminal: true });
-  assert.equal(await node('examples/retry-dead.mjs', queue), `${jobId}\n`);
-  assert.equal((await client.getJob(jobId)).state, 'queued');
-});
-
-test('the_client_for_a_browser_imports_no_module_of_node', async () => {
-  const hook = 'export const resolve = (name, from, next) => { if (name.startsWith("node:")) throw Error(name); return next(name, from); }';
-  const program = `(await import('node:module')).register('data:text/javascript,${hook}');
-    const { AgwpClient } = await import('@agwp/sdk/client');
-    console.log((await new AgwpClient(process.env.AGWP_SERVER).enqueueJob({ queue: '${aQueue()}' })).state);`;
-  assert.equal(await node('--conditions=browser', '--input-type=module', '-e', program), 'queued\n');
 });

@@ -1,8 +1,12 @@
 import assert from 'node:assert/strict';
+import { execSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, request as httpRequest } from 'node:http';
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import type { TestContext } from 'node:test';
 import { AgwpClient, AgwpError, Worker } from '@agwp/sdk';
 import type { CompleteJobRequest, CompleteJobsRequest, Job, Outcome, WorkerListener, WorkerOptions } from '@agwp/sdk';
@@ -40,6 +44,24 @@ export function completions(...each: Partial<CompleteJobRequest>[]): CompleteJob
 
 export function aQueue(): string {
   return `q-${randomUUID()}`;
+}
+
+const folders: string[] = [];
+process.once('exit', () => folders.forEach((folder) => rmSync(folder, { recursive: true, force: true, maxRetries: 5 })));
+
+/** An empty one, until the tests of the file have ended. */
+export function aFolder(): string {
+  folders.unshift(mkdtempSync(join(tmpdir(), 'agwp-sdk-')));
+  return folders[0];
+}
+
+/** A folder with the real Java as `bin/NAME`, which notes its process in `pid`. */
+export function aJava(name: string, given = ''): string {
+  const home = aFolder();
+  const java = execSync('command -v java', { encoding: 'utf8' }).trim();
+  mkdirSync(join(home, 'bin'));
+  writeFileSync(join(home, 'bin', name), `#!/bin/sh\necho $$ > "${home}/pid"\nexec "${java}" ${given} "$@"\n`, { mode: 0o755 });
+  return home;
 }
 
 /** Awaits what the condition gives once it is neither undefined nor false. */
