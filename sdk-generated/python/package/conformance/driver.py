@@ -9,10 +9,12 @@ import asyncio
 import base64
 import json
 import logging
+import os
 import queue
 import re
 import sys
 import threading
+import time
 from typing import Any, Callable, Dict, List, Optional
 
 import agwp
@@ -44,55 +46,57 @@ class Listener(agwp.WorkerListener):
         tell("unavailable")
 
 
-class Handlers:
-    """Handlers that wait for what the tests say."""
+class Handler:
+    """The handler of one claim, which waits for what the tests say."""
 
-    def __init__(self) -> None:
-        self._lock = threading.Lock()
-        self._jobs: Dict[str, agwp.ClaimedJob] = {}
-        self._orders: Dict[str, "queue.Queue[Dict[str, Any]]"] = {}
+    latest: Dict[str, "Handler"] = {}
 
-    def _orders_of(self, job_id: str) -> "queue.Queue[Dict[str, Any]]":
-        with self._lock:
-            return self._orders.setdefault(job_id, queue.Queue())
-
-    def finish(self, order: Dict[str, Any]) -> None:
-        self._orders_of(order["job_id"]).put(order)
-
-    def progress(self, order: Dict[str, Any]) -> None:
-        with self._lock:
-            job = self._jobs.get(order["job_id"])
-        if job is not None:
-            job.progress(order["percent"], order.get("message"))
-
-    def _begin(self, job: agwp.ClaimedJob) -> "queue.Queue[Dict[str, Any]]":
-        with self._lock:
-            self._jobs[job.id] = job
-        orders = self._orders_of(job.id)
+    def __init__(self, job: agwp.ClaimedJob, start: Dict[str, Any]) -> None:
+        self.job = job
+        self.orders: "queue.Queue[Dict[str, Any]]" = queue.Queue()
+        self._stubborn = start.get("stubborn", False)
+        Handler.latest[job.id] = self
         tell("claimed", job_id=job.id, attempts=job.attempts, fencing_token=job.fencing_token)
-        return orders
 
-    def handle(self, job: agwp.ClaimedJob) -> agwp.Outcome:
-        orders = self._begin(job)
-        while not job.stopped.is_set():
+    def run(self) -> agwp.Outcome:
+        outcome = None
+        while outcome is None and not self.job.stopped.is_set():
+            outcome = self._obey(_LOOK_SECONDS)
+        if outcome is None:
+            tell("stopped", job_id=self.job.id)
+        while outcome is None and self._stubborn:
+            outcome = self._obey(_LOOK_SECONDS)
+        return outcome or agwp.Outcome.retry("stopped")
+
+    async def run_async(self) -> agwp.Outcome:
+        while (outcome := self._obey(0)) is None:
             try:
-                return _outcome(orders.get(timeout=_LOOK_SECONDS))
-            except queue.Empty:
-                continue
-        tell("stopped", job_id=job.id)
-        return agwp.Outcome.retry("stopped")
+                await asyncio.sleep(_LOOK_SECONDS)
+            except asyncio.CancelledError:
+                tell("stopped", job_id=self.job.id)
+                if not self._stubborn:
+                    raise
+        return outcome
 
-    async def handle_async(self, job: agwp.ClaimedJob) -> agwp.Outcome:
-        orders = self._begin(job)
+    def _obey(self, within: float) -> Optional[agwp.Outcome]:
         try:
-            while True:
-                try:
-                    return _outcome(orders.get_nowait())
-                except queue.Empty:
-                    await asyncio.sleep(_LOOK_SECONDS)
-        except asyncio.CancelledError:
-            tell("stopped", job_id=job.id)
-            raise
+            order = self.orders.get(timeout=within)
+        except queue.Empty:
+            return None
+        if order["do"] == "finish":
+            return _outcome(order)
+        for _ in range(1, os.cpu_count() or 1):
+            threading.Thread(target=_spin, args=(order["until"],), daemon=True).start()
+        tell("burning", job_id=self.job.id)
+        _spin(order["until"])
+        return None
+
+
+def _spin(until: str) -> None:
+    while not os.path.exists(until):
+        # Long enough that the interpreter's lock must be taken away, and is not given up by the look at the file.
+        for _ in range(1_000_000):
+            pass
 
 
 def _outcome(order: Dict[str, Any]) -> agwp.Outcome:
@@ -111,9 +115,7 @@ def _outcome(order: Dict[str, Any]) -> agwp.Outcome:
 class Driven:
     """The worker of one ``start``."""
 
-    def __init__(self, order: Dict[str, Any], handlers: Handlers, on_asyncio: bool) -> None:
-        self._client = agwp.Client(order["server"])
-        self._closing: Optional["asyncio.Event"] = None
+    def __init__(self, order: Dict[str, Any], client: agwp.Client, on_asyncio: bool) -> None:
         self._loop = asyncio.new_event_loop() if on_asyncio else None
         options = {
             "lease_seconds": order.get("lease_seconds", 60),
@@ -123,15 +125,19 @@ class Driven:
             "require_fencing": order.get("require_fencing", False),
             "listener": Listener(),
         }
-        about = (self._client, order["label"], order["queues"])
+        about = (client, order["label"], order["queues"])
         if self._loop is None:
-            worker = agwp.Worker(*about, handlers.handle, **options)
+            worker = agwp.Worker(*about, lambda job: Handler(job, order).run(), **options)
             self._run: Callable[[], None] = worker.run
             self._close: Callable[[], None] = worker.close
         else:
             loop = self._loop
             threading.Thread(target=loop.run_forever, daemon=True).start()
-            async_worker = agwp.AsyncWorker(*about, handlers.handle_async, **options)
+
+            async def handle(job: agwp.ClaimedJob) -> agwp.Outcome:
+                return await Handler(job, order).run_async()
+
+            async_worker = agwp.AsyncWorker(*about, handle, **options)
             self._run = lambda: asyncio.run_coroutine_threadsafe(async_worker.run(), loop).result()
             self._close = lambda: asyncio.run_coroutine_threadsafe(async_worker.close(), loop).result()
         self._thread = threading.Thread(target=self._work, daemon=True)
@@ -149,8 +155,6 @@ class Driven:
     def close(self) -> None:
         self._close()
         self._thread.join()
-        self._client.close()
-        tell("closed")
 
 
 def call(order: Dict[str, Any]) -> None:
@@ -160,7 +164,7 @@ def call(order: Dict[str, Any]) -> None:
         if "request" in order:
             # As keyword arguments, the way users write it.
             arguments.append(getattr(agwp, order["request_message"])(**order["request"]))
-        with agwp.Client(order["server"]) as client:
+        with agwp.Client(order["server"], token=order.get("token")) as client:
             answer = getattr(client, re.sub("([A-Z])", r"_\1", order["operation"]).lower())(*arguments, **order["query"])
     except agwp.AgwpError as refused:
         kind = "Agwp" if type(refused) is agwp.AgwpError else type(refused).__name__
@@ -180,34 +184,42 @@ def plain(answer: Any) -> Any:
     return json.loads(answer.to_json())
 
 
+def close(workers: List[Driven], clients: Dict[str, agwp.Client]) -> None:
+    for worker in workers:
+        worker.close()
+    for client in clients.values():
+        client.close()
+    tell("closed")
+
+
 def main() -> None:
     logging.basicConfig(stream=sys.stderr, level=logging.INFO)
-    handlers = Handlers()
-    driven: Optional[Driven] = None
-    closers: List[threading.Thread] = []
+    workers: List[Driven] = []
+    clients: Dict[str, agwp.Client] = {}
     tell("ready")
     for line in sys.stdin:
         order = json.loads(line)
         do = order["do"]
+        handler = Handler.latest.get(order.get("job_id"))
         if do == "start":
-            driven = Driven(order, handlers, "--asyncio" in sys.argv[1:])
-        elif do == "finish":
-            handlers.finish(order)
-        elif do == "progress":
-            handlers.progress(order)
-        elif do == "close" and driven is not None:
+            if order["server"] not in clients:
+                clients[order["server"]] = agwp.Client(order["server"])
+            workers.append(Driven(order, clients[order["server"]], "--asyncio" in sys.argv[1:]))
+        elif do in ("finish", "burn") and handler is not None:
+            handler.orders.put(order)
+        elif do == "progress" and handler is not None:
+            handler.job.progress(order["percent"], order.get("message"))
+        elif do == "close":
             # Beside the reading of orders: a handler may be told to finish within the grace.
-            closer = threading.Thread(target=driven.close, daemon=True)
-            closer.start()
-            closers.append(closer)
-            driven = None
+            threading.Thread(target=close, args=(workers, clients)).start()
+            workers, clients = [], {}
+        elif do == "clock":
+            tell("clock", id=order["id"], now_ms=int(time.time() * 1000))
         elif do == "call":
             # Several may run at once; a claim can wait for a minute.
             threading.Thread(target=call, args=(order,), daemon=True).start()
-    if driven is not None:
-        driven.close()
-    for closer in closers:
-        closer.join()
+    if workers:
+        close(workers, clients)
 
 
 if __name__ == "__main__":

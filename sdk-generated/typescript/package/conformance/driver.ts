@@ -1,38 +1,51 @@
 /** Drives the SDK by lines of JSON, so that one set of tests can hold the SDKs of all languages to the same behaviour. */
+import { existsSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { AgwpClient, AgwpError, LostClaim, NoAnswer, Outcome, parseJson, Worker, writeJson } from '@agwp/sdk';
 import type { ClaimedJob } from '@agwp/sdk';
 
 type Line = { [key: string]: any };
 
-const running = new Map<string, { job: ClaimedJob; finish: (line: Line) => void }>();
-let worker: Worker | undefined;
+/** The latest claim of each job, and how its handler is told what to do. */
+const running = new Map<string, { job: ClaimedJob; obey: (line: Line) => void }>();
+const clients = new Map<string, AgwpClient>();
+const workers: Worker[] = [];
 
 function tell(event: Line): void {
   process.stdout.write(`${writeJson(event)}\n`);
 }
 
-function handle(job: ClaimedJob): Promise<Outcome> {
-  return new Promise((resolve, reject) => {
-    running.set(job.id, {
-      job,
-      finish: (line) => {
-        running.delete(job.id);
-        if (line['outcome'] === 'throw') {
-          reject(new Error(line['summary'] ?? 'thrown on purpose'));
-          return;
-        }
-        resolve(outcomeOf(line));
-      },
-    });
-    job.signal.addEventListener('abort', () => {
-      if (running.delete(job.id)) {
-        tell({ event: 'stopped', job_id: job.id });
+function handle(job: ClaimedJob, start: Line): Promise<Outcome> {
+  return new Promise<Outcome>((resolve, reject) => {
+    const obey = (line: Line) => {
+      if (line['do'] === 'burn') {
+        burn(job, line['until']);
+        return;
+      }
+      job.signal.removeEventListener('abort', stop);
+      if (line['outcome'] === 'throw') {
+        reject(new Error(line['summary'] ?? 'thrown on purpose'));
+        return;
+      }
+      resolve(outcomeOf(line));
+    };
+    const stop = () => {
+      tell({ event: 'stopped', job_id: job.id });
+      if (start['stubborn'] !== true) {
         reject(job.signal.reason);
       }
-    });
+    };
+    running.set(job.id, { job, obey });
+    job.signal.addEventListener('abort', stop);
     tell({ event: 'claimed', job_id: job.id, attempts: job.attempts, fencing_token: job.fencingToken });
-  });
+  }).finally(() => running.get(job.id)?.job === job && running.delete(job.id));
+}
+
+function burn(job: ClaimedJob, until: string): void {
+  tell({ event: 'burning', job_id: job.id });
+  while (!existsSync(until)) {
+    // The event loop is all that a handler has.
+  }
 }
 
 function outcomeOf(line: Line): Outcome {
@@ -46,7 +59,9 @@ function outcomeOf(line: Line): Outcome {
 }
 
 function start(line: Line): void {
-  worker = new Worker(new AgwpClient(line['server']), {
+  const client = clients.get(line['server']) ?? new AgwpClient(line['server']);
+  clients.set(line['server'], client);
+  const worker = new Worker(client, {
     label: line['label'],
     queues: line['queues'],
     leaseSeconds: line['lease_seconds'],
@@ -54,7 +69,7 @@ function start(line: Line): void {
     concurrency: line['concurrency'],
     graceSeconds: line['grace_seconds'],
     requireFencing: line['require_fencing'],
-    handler: handle,
+    handler: (job) => handle(job, line),
     listener: {
       handlerFailed: (job, thrown) => console.error(`job ${job.jobId}:`, thrown),
       reported: (job, outcome) => tell({ event: 'reported', job_id: job.jobId, outcome: outcome.verdict }),
@@ -67,6 +82,7 @@ function start(line: Line): void {
       },
     },
   });
+  workers.push(worker);
   worker.run().then(
     () => tell({ event: 'ended' }),
     (error: Error) => tell({ event: 'ended', error: error.message, type: typeOf(error) }),
@@ -124,20 +140,20 @@ function perform(client: AgwpClient, line: Line): Promise<unknown> {
 async function call(line: Line): Promise<void> {
   const id = line['id'];
   try {
-    tell({ event: 'answer', id, body: toWire(await perform(new AgwpClient(line['server']), line)) });
+    tell({ event: 'answer', id, body: toWire(await perform(new AgwpClient(line['server'], { token: line['token'] }), line)) });
   } catch (error) {
     if (error instanceof AgwpError) {
       const { code, reason, status, message } = error;
       tell({ event: 'refused', id, type: typeOf(error), code, reason, status, detail: message });
       return;
     }
-    tell({ event: 'invalid', id, message: String(error) });
+    tell({ event: 'invalid', id, message: error instanceof Error ? error.message : String(error) });
   }
 }
 
 async function close(): Promise<void> {
-  await worker?.close();
-  tell({ event: 'closed' });
+  clients.clear();
+  await Promise.all(workers.splice(0).map((worker) => worker.close()));
 }
 
 const lines = createInterface({ input: process.stdin });
@@ -151,13 +167,17 @@ lines.on('line', (text) => {
       start(line);
       break;
     case 'finish':
-      running.get(line['job_id'])?.finish(line);
+    case 'burn':
+      running.get(line['job_id'])?.obey(line);
       break;
     case 'progress':
       running.get(line['job_id'])?.job.progress(line['percent'], line['message']);
       break;
     case 'close':
-      void close();
+      void close().then(() => tell({ event: 'closed' }));
+      break;
+    case 'clock':
+      tell({ event: 'clock', id: line['id'], now_ms: Date.now() });
       break;
     case 'call':
       void call(line);
@@ -167,6 +187,6 @@ lines.on('line', (text) => {
   }
 });
 lines.on('close', () => {
-  void Promise.resolve(worker?.close()).then(() => process.exit(0));
+  void close().then(() => process.exit(0));
 });
 tell({ event: 'ready' });

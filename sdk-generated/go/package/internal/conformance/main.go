@@ -11,6 +11,7 @@ import (
 	"log/slog"
 	"os"
 	"reflect"
+	"runtime"
 	"strings"
 	"sync"
 	"time"
@@ -18,7 +19,10 @@ import (
 	agwp "agwp.dev/go"
 )
 
-const lineBytesMax = 16 << 20
+const (
+	lineBytesMax = 16 << 20
+	ordersMax    = 16
+)
 
 // command is a line that came in; Do says which of the fields count.
 type command struct {
@@ -32,6 +36,7 @@ type command struct {
 	Concurrency    *int     `json:"concurrency"`
 	GraceSeconds   *float64 `json:"grace_seconds"`
 	RequireFencing bool     `json:"require_fencing"`
+	Stubborn       bool     `json:"stubborn"`
 
 	JobID             string   `json:"job_id"`
 	Outcome           string   `json:"outcome"`
@@ -40,8 +45,10 @@ type command struct {
 	Attestation       *string  `json:"attestation"`
 	Percent           int      `json:"percent"`
 	Message           string   `json:"message"`
+	Until             string   `json:"until"`
 
 	Operation string          `json:"operation"`
+	Token     string          `json:"token"`
 	Path      []string        `json:"path"`
 	Request   json.RawMessage `json:"request"`
 	Query     json.RawMessage `json:"query"`
@@ -54,18 +61,25 @@ type driver struct {
 	writing sync.Mutex
 	out     *json.Encoder
 
-	mutex    sync.Mutex
-	worker   *agwp.Worker
-	finishes map[string]chan command
-	jobs     map[string]*agwp.ClaimedJob
+	// Only who reads the commands touches these two.
+	clients map[string]*agwp.Client
+	workers []*agwp.Worker
+
+	// handlers has the *handler of the latest claim of each job.
+	handlers sync.Map
 	calls    sync.WaitGroup
+}
+
+type handler struct {
+	job    *agwp.ClaimedJob
+	orders chan command
 }
 
 func main() {
 	slog.SetDefault(slog.New(slog.NewTextHandler(os.Stderr, nil)))
 	out := json.NewEncoder(os.Stdout)
 	out.SetEscapeHTML(false)
-	d := &driver{out: out, finishes: map[string]chan command{}, jobs: map[string]*agwp.ClaimedJob{}}
+	d := &driver{out: out, clients: map[string]*agwp.Client{}}
 	d.tell(event{"event": "ready"})
 	lines := bufio.NewScanner(os.Stdin)
 	lines.Buffer(nil, lineBytesMax)
@@ -77,7 +91,7 @@ func main() {
 		}
 		d.do(c)
 	}
-	d.close()
+	closeAll(d.workers)
 	d.calls.Wait()
 }
 
@@ -95,23 +109,20 @@ func (d *driver) do(c command) {
 		if err := d.start(c); err != nil {
 			d.tell(event{"event": "invalid", "message": err.Error()})
 		}
-	case "finish":
-		select {
-		case d.finishOf(c.JobID) <- c:
-		default:
-			slog.Warn("the job was finished already", "job_id", c.JobID)
-		}
-	case "progress":
-		d.mutex.Lock()
-		job := d.jobs[c.JobID]
-		d.mutex.Unlock()
-		if job == nil {
-			d.tell(event{"event": "invalid", "message": "no handler runs for job " + c.JobID})
-		} else if err := job.Progress(c.Percent, c.Message); err != nil {
-			d.tell(event{"event": "invalid", "message": err.Error()})
+	case "finish", "burn", "progress":
+		if latest, runs := d.handlers.Load(c.JobID); runs {
+			d.pass(c, latest.(*handler))
 		}
 	case "close":
-		go d.close()
+		workers := d.workers
+		d.workers = nil
+		clear(d.clients)
+		go func() {
+			closeAll(workers)
+			d.tell(event{"event": "closed"})
+		}()
+	case "clock":
+		d.tell(event{"event": "clock", "id": c.ID, "now_ms": time.Now().UnixMilli()})
 	case "call":
 		d.calls.Add(1)
 		go func() {
@@ -123,18 +134,26 @@ func (d *driver) do(c command) {
 	}
 }
 
-func (d *driver) start(c command) error {
-	client, err := agwp.NewClient(c.Server)
+func (d *driver) pass(c command, to *handler) {
+	if c.Do != "progress" {
+		to.orders <- c
+	} else if err := to.job.Progress(c.Percent, c.Message); err != nil {
+		d.tell(event{"event": "invalid", "message": err.Error()})
+	}
+}
+
+func (d *driver) start(c command) (err error) {
+	if d.clients[c.Server] == nil {
+		if d.clients[c.Server], err = agwp.NewClient(c.Server); err != nil {
+			return err
+		}
+	}
+	handle := func(ctx context.Context, job *agwp.ClaimedJob) (agwp.Outcome, error) { return d.handle(ctx, job, c) }
+	worker, err := agwp.NewWorker(d.clients[c.Server], c.Label, c.Queues, handle, append(options(c), agwp.WithListener(d.listener()))...)
 	if err != nil {
 		return err
 	}
-	worker, err := agwp.NewWorker(client, c.Label, c.Queues, d.handle, append(options(c), agwp.WithListener(d.listener()))...)
-	if err != nil {
-		return err
-	}
-	d.mutex.Lock()
-	d.worker = worker
-	d.mutex.Unlock()
+	d.workers = append(d.workers, worker)
 	d.tell(event{"event": "started"})
 	go func() {
 		ended := event{"event": "ended"}
@@ -181,34 +200,42 @@ func (d *driver) listener() agwp.Listener {
 	}
 }
 
-func (d *driver) handle(ctx context.Context, job *agwp.ClaimedJob) (agwp.Outcome, error) {
-	finish := d.finishOf(job.ID())
-	d.mutex.Lock()
-	d.jobs[job.ID()] = job
-	d.mutex.Unlock()
-	defer func() {
-		d.mutex.Lock()
-		defer d.mutex.Unlock()
-		delete(d.jobs, job.ID())
-		delete(d.finishes, job.ID())
-	}()
+func (d *driver) handle(ctx context.Context, job *agwp.ClaimedJob, start command) (agwp.Outcome, error) {
+	mine := &handler{job, make(chan command, ordersMax)}
+	d.handlers.Store(job.ID(), mine)
+	defer d.handlers.CompareAndDelete(job.ID(), mine)
 	d.tell(event{"event": "claimed", "job_id": job.ID(), "attempts": job.Attempts(), "fencing_token": job.FencingToken()})
-	select {
-	case c := <-finish:
-		return outcome(c)
-	case <-ctx.Done():
-		d.tell(event{"event": "stopped", "job_id": job.ID()})
-		return nil, context.Cause(ctx)
+	for stop := ctx.Done(); ; {
+		select {
+		case c := <-mine.orders:
+			if c.Do == "finish" {
+				return outcome(c)
+			}
+			d.burn(c)
+		case <-stop:
+			d.tell(event{"event": "stopped", "job_id": job.ID()})
+			if !start.Stubborn {
+				return nil, context.Cause(ctx)
+			}
+			stop = nil
+		}
 	}
 }
 
-func (d *driver) finishOf(jobID string) chan command {
-	d.mutex.Lock()
-	defer d.mutex.Unlock()
-	if d.finishes[jobID] == nil {
-		d.finishes[jobID] = make(chan command, 1)
+func (d *driver) burn(c command) {
+	for range runtime.GOMAXPROCS(0) - 1 {
+		go spin(c.Until)
 	}
-	return d.finishes[jobID]
+	d.tell(event{"event": "burning", "job_id": c.JobID})
+	spin(c.Until)
+}
+
+func spin(until string) {
+	for _, err := os.Stat(until); err != nil; _, err = os.Stat(until) {
+		// Long enough that the processor must be taken away, and is not given up by the look at the file.
+		for range 50_000_000 {
+		}
+	}
 }
 
 func outcome(c command) (agwp.Outcome, error) {
@@ -238,20 +265,18 @@ func seconds(number float64) time.Duration {
 	return time.Duration(number * float64(time.Second))
 }
 
-// close may be called more than once; only the first that finds a worker says so.
-func (d *driver) close() {
-	d.mutex.Lock()
-	worker := d.worker
-	d.worker = nil
-	d.mutex.Unlock()
-	if worker != nil {
+func closeAll(workers []*agwp.Worker) {
+	for _, worker := range workers {
 		worker.Close()
-		d.tell(event{"event": "closed"})
 	}
 }
 
 func (d *driver) call(c command) {
-	client, err := agwp.NewClient(c.Server)
+	var options []agwp.ClientOption
+	if c.Token != "" {
+		options = append(options, agwp.WithToken(c.Token))
+	}
+	client, err := agwp.NewClient(c.Server, options...)
 	if err == nil {
 		var body any
 		if body, err = answer(client, c); err == nil {

@@ -1,6 +1,7 @@
 package dev.agwp.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -9,20 +10,33 @@ import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.testing.FaultProxy;
 import dev.agwp.sdk.testing.FaultProxy.Fault;
 import dev.agwp.sdk.testing.SharedServer;
+import java.io.UncheckedIOException;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 /** A worker in one language, told by the test how its jobs end, on a real server behind a proxy that sees every request. */
 abstract class DrivenWorker {
   static final String LABEL = "w1";
+  static final Duration WITHIN = Duration.ofSeconds(40);
 
-  private final String language;
+  /** To start a process, and to warm it up, takes more than most scenarios do. */
+  private static final Map<String, Queue<Driver>> IDLE = new ConcurrentHashMap<>();
+
+  final String language;
   final String queue = SharedServer.aName();
   AgwpClient client;
   FaultProxy proxy;
@@ -32,22 +46,41 @@ abstract class DrivenWorker {
     this.language = language;
   }
 
+  /** Those there is a driver for; of them only those that {@code -Dlanguages=go,python} names. */
   static List<String> languages() {
-    return Driver.languages();
+    String asked = System.getProperty("languages");
+    return Driver.languages().stream().filter(language -> asked == null || List.of(asked.split(",")).contains(language)).toList();
   }
 
   @BeforeEach
   void drive() {
     client = AgwpClient.builder(SharedServer.uri()).build();
     proxy = new FaultProxy(SharedServer.uri());
-    driver = Driver.of(language);
+    driver = Objects.requireNonNullElseGet(idle().poll(), () -> Driver.of(language));
   }
 
   @AfterEach
   void end() {
-    driver.close();
-    proxy.close();
-    client.close();
+    proxy.faults(request -> Fault.PASS);
+    try {
+      driver.reset();
+      idle().add(driver);
+    } catch (AssertionError | UncheckedIOException broken) {
+      driver.kill();
+      throw broken;
+    } finally {
+      proxy.close();
+      client.close();
+    }
+  }
+
+  private Queue<Driver> idle() {
+    return IDLE.computeIfAbsent(language, key -> new ConcurrentLinkedQueue<>());
+  }
+
+  @AfterAll
+  static void endDrivers() {
+    IDLE.values().forEach(idle -> Stream.generate(idle::poll).takeWhile(Objects::nonNull).forEach(Driver::close));
   }
 
   String enqueue() {
@@ -68,7 +101,11 @@ abstract class DrivenWorker {
   }
 
   void start(int leaseSeconds, int concurrency) {
-    driver.send(startAt(proxy.uri(), leaseSeconds).put("concurrency", concurrency));
+    start(startAt(proxy.uri(), leaseSeconds).put("concurrency", concurrency));
+  }
+
+  void start(ObjectNode order) {
+    driver.send(order);
     driver.await("started");
   }
 
@@ -83,6 +120,29 @@ abstract class DrivenWorker {
 
   void finish(String jobId, String outcome) {
     driver.send(Driver.order("finish").put("job_id", jobId).put("outcome", outcome).put("retry_delay_seconds", 0));
+  }
+
+  void reported(String jobId) {
+    driver.await("reported", event -> event.get("job_id").asText().equals(jobId));
+  }
+
+  /** The heartbeats for a job that came so far, alone or with others. */
+  List<FaultProxy.Seen> heartbeats(String jobId) {
+    return proxy.seen().stream().filter(request -> request.line().contains("/heartbeat ") && (request.line() + request.body()).contains(jobId))
+        .toList();
+  }
+
+  void awaitMoreHeartbeats(String jobId, int more) {
+    int before = heartbeats(jobId).size();
+    await("heartbeats").atMost(WITHIN).until(() -> heartbeats(jobId).size() >= before + more);
+  }
+
+  /** The first claim of the job was held until now, and ends it. */
+  void assertKeptToItsEnd(String jobId) {
+    finish(jobId, "passed");
+    reported(jobId);
+    assertThat(client.getJob(jobId).getAttempts()).isEqualTo(1);
+    assertThat(driver.told("lost")).isFalse();
   }
 
   void faults(String linePart, Fault first) {

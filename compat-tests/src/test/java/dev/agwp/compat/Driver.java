@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.sdks.SdkFolder;
+import dev.agwp.sdks.Toolchain;
 import dev.agwp.testing.Command;
 import java.io.BufferedReader;
 import java.io.File;
@@ -28,9 +29,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 
-/** A worker in any language, as a process that obeys and tells in JSON lines. */
+/** A worker in any language, as a process that obeys and tells in JSON lines: see drivers.md. */
 public final class Driver implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Path SDKS = Path.of("../sdk-generated").toAbsolutePath().normalize();
@@ -67,16 +67,31 @@ public final class Driver implements AutoCloseable {
   }
 
   public static Driver of(String language) {
-    return ofSdk(language, "current").orElseThrow();
+    return of(language, Map.of());
+  }
+
+  /** @param environment what it has besides that of this process */
+  static Driver of(String language, Map<String, String> environment) {
+    ProcessBuilder command = commandOf(language, Releases.CURRENT).orElseThrow();
+    command.environment().putAll(environment);
+    return new Driver(command);
   }
 
   /** The SDK that a release has for a language: today's in every language, Java's of every release. */
   static Optional<Driver> ofSdk(String language, String release) {
+    return commandOf(language, release).map(Driver::new);
+  }
+
+  private static Optional<ProcessBuilder> commandOf(String language, String release) {
     if (language.equals("java")) {
-      return Optional.of(new Driver(onClasses("dev.agwp.compat.JavaDriver", Releases.workerJar(release))));
+      return Optional.of(onClasses("dev.agwp.compat.JavaDriver", Releases.workerJar(release)));
     }
-    return SdkFolder.all(SDKS).stream().filter(sdk -> sdk.language().equals(language) && release.equals("current"))
-        .findFirst().map(sdk -> new Driver(sdk.toolchain().command("conformance", Map.of())));
+    return toolchainOf(language).filter(sdk -> release.equals(Releases.CURRENT)).map(sdk -> sdk.command("conformance", Map.of()));
+  }
+
+  /** None for Java, which is no folder of sdk-generated. */
+  static Optional<Toolchain> toolchainOf(String language) {
+    return SdkFolder.all(SDKS).stream().filter(sdk -> sdk.language().equals(language)).findFirst().map(SdkFolder::toolchain);
   }
 
   /** What a language generates from the contract of a release. */
@@ -107,6 +122,7 @@ public final class Driver implements AutoCloseable {
         }
         synchronized (events) {
           events.add(event);
+          events.notifyAll();
         }
       }
     } catch (IOException ended) {
@@ -160,8 +176,39 @@ public final class Driver implements AutoCloseable {
   }
 
   JsonNode awaitAny(String what, Predicate<JsonNode> which) {
-    return Awaitility.await(what).atMost(WITHIN).pollInterval(Duration.ofMillis(20))
-        .until(() -> events().stream().filter(which).findFirst().orElse(null), found -> found != null);
+    long untilNanos = System.nanoTime() + WITHIN.toNanos();
+    synchronized (events) {
+      while (events.stream().noneMatch(which)) {
+        long leftNanos = untilNanos - System.nanoTime();
+        if (leftNanos <= 0) {
+          throw new AssertionError("the driver did not tell " + what + " within " + WITHIN.toSeconds() + " seconds, but " + events);
+        }
+        awaitEvent(leftNanos);
+      }
+      return events.stream().filter(which).findFirst().orElseThrow();
+    }
+  }
+
+  private void awaitEvent(long nanos) {
+    try {
+      TimeUnit.NANOSECONDS.timedWait(events, nanos);
+    } catch (InterruptedException interrupted) {
+      throw new IllegalStateException(interrupted);
+    }
+  }
+
+  /** Closes its workers and forgets what it has told, so that it can serve another test. */
+  void reset() {
+    forget();
+    send(order("close"));
+    await("closed");
+    forget();
+  }
+
+  private void forget() {
+    synchronized (events) {
+      events.clear();
+    }
   }
 
   /** Has one call made, or one message recoded, and waits for what came of it: {@code invalid}, or what the order says. */

@@ -19,14 +19,20 @@ import java.io.PrintStream;
 import java.lang.reflect.Method;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.IntStream;
 
 /**
  * The Java SDK as the harness drives it: one JSON object a line, in and out. A process of its own, on the SDK of today or of a release,
@@ -36,9 +42,12 @@ public final class JavaDriver {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
-  private final Map<String, BlockingQueue<JsonNode>> orders = new ConcurrentHashMap<>();
-  private final Map<String, ClaimedJob> running = new ConcurrentHashMap<>();
-  private Worker worker;
+  private final Map<String, Running> running = new ConcurrentHashMap<>();
+  private final Map<String, AgwpClient> clients = new HashMap<>();
+  private final List<Worker> workers = new ArrayList<>();
+
+  /** The latest claim of a job, and what its handler is to do. */
+  private record Running(ClaimedJob job, BlockingQueue<JsonNode> orders) {}
 
   public static void main(String[] args) throws IOException {
     JavaDriver driver = new JavaDriver();
@@ -47,33 +56,31 @@ public final class JavaDriver {
     for (String line = in.readLine(); line != null; line = in.readLine()) {
       driver.obey(JSON.readTree(line));
     }
-    driver.close();
+    driver.close().join();
     System.exit(0);
   }
 
   private void obey(JsonNode order) {
     switch (order.get("do").asText()) {
       case "start" -> start(order);
-      case "finish" -> orders(order.get("job_id").asText()).add(order);
-      case "progress" -> running.get(order.get("job_id").asText())
-          .progress(order.get("percent").asInt(), order.path("message").asText(null));
-      case "close" -> {
-        close();
-        tell(event("closed"));
-      }
+      case "finish", "burn" -> runningOf(order).ifPresent(handler -> handler.orders().add(order));
+      case "progress" -> runningOf(order)
+          .ifPresent(handler -> handler.job().progress(order.get("percent").asInt(), order.path("message").asText(null)));
+      case "close" -> close().thenRun(() -> tell(event("closed")));
+      case "clock" -> tell(event("clock").put("id", order.path("id").asInt()).put("now_ms", System.currentTimeMillis()));
       case "call" -> tell(Calls.answer(order).put("id", order.path("id").asInt()));
       default -> throw new IllegalArgumentException(order.toString());
     }
   }
 
-  private BlockingQueue<JsonNode> orders(String jobId) {
-    return orders.computeIfAbsent(jobId, id -> new LinkedBlockingQueue<>());
+  private Optional<Running> runningOf(JsonNode order) {
+    return Optional.ofNullable(running.get(order.get("job_id").asText()));
   }
 
   private void start(JsonNode order) {
     List<String> queues = new ArrayList<>();
     order.get("queues").forEach(queue -> queues.add(queue.asText()));
-    AgwpClient client = AgwpClient.builder(URI.create(order.get("server").asText())).build();
+    AgwpClient client = clients.computeIfAbsent(order.get("server").asText(), server -> AgwpClient.builder(URI.create(server)).build());
     Worker.Builder builder = Worker.builder(client, order.get("label").asText(), queues)
         .leaseSeconds(order.path("lease_seconds").asInt(60))
         .waitSeconds(order.path("wait_seconds").asInt(2))
@@ -83,7 +90,8 @@ public final class JavaDriver {
     if (order.path("require_fencing").asBoolean()) {
       Newer.call(builder, "requireFencing");
     }
-    worker = builder.handler(this::handle);
+    Worker worker = builder.handler(job -> handle(job, order));
+    workers.add(worker);
     CompletableFuture.runAsync(worker::run, command -> daemon(command).start()).whenComplete((nothing, failed) -> {
       ObjectNode ended = event("ended");
       if (failed != null) {
@@ -101,16 +109,46 @@ public final class JavaDriver {
     return thread;
   }
 
-  private Outcome handle(ClaimedJob job) throws InterruptedException {
-    running.put(job.id(), job);
+  private Outcome handle(ClaimedJob job, JsonNode start) throws InterruptedException {
+    Running mine = new Running(job, new LinkedBlockingQueue<>());
+    running.put(job.id(), mine);
     tell(event("claimed").put("job_id", job.id()).put("attempts", job.attempts()).put("fencing_token", job.attempts()));
-    JsonNode order;
     try {
-      order = orders(job.id()).take();
+      JsonNode order = next(mine, start);
+      for (; order.get("do").asText().equals("burn"); order = next(mine, start)) {
+        burn(job, Path.of(order.get("until").asText()));
+      }
+      return outcome(order);
+    } finally {
+      running.remove(job.id(), mine);
+    }
+  }
+
+  private JsonNode next(Running handler, JsonNode start) throws InterruptedException {
+    try {
+      return handler.orders().take();
     } catch (InterruptedException cancelled) {
-      tell(event("stopped").put("job_id", job.id()));
+      tell(event("stopped").put("job_id", handler.job().id()));
+      if (start.path("stubborn").asBoolean()) {
+        return next(handler, start);
+      }
       throw cancelled;
     }
+  }
+
+  /** On the common pool, which a worker might count on too. */
+  private void burn(ClaimedJob job, Path until) {
+    Runnable spin = () -> {
+      while (!Files.exists(until)) {
+        Thread.onSpinWait();
+      }
+    };
+    IntStream.range(0, ForkJoinPool.getCommonPoolParallelism()).forEach(thread -> ForkJoinPool.commonPool().execute(spin));
+    tell(event("burning").put("job_id", job.id()));
+    spin.run();
+  }
+
+  private static Outcome outcome(JsonNode order) {
     String text = order.path("summary").asText(null);
     return switch (order.get("outcome").asText()) {
       case "passed" -> attested(Outcome.passed(text), order);
@@ -125,10 +163,12 @@ public final class JavaDriver {
         ? outcome.withAttestation("text/plain", order.get("attestation").asText().getBytes(StandardCharsets.UTF_8)) : outcome;
   }
 
-  private void close() {
-    if (worker != null) {
-      worker.close();
-    }
+  /** Beside the reading of orders: a handler may be told to finish within the grace. */
+  private CompletableFuture<Void> close() {
+    List<Worker> closing = List.copyOf(workers);
+    workers.clear();
+    clients.clear();
+    return CompletableFuture.runAsync(() -> closing.forEach(Worker::close), command -> daemon(command).start());
   }
 
   private static ObjectNode event(String name) {
@@ -170,9 +210,15 @@ public final class JavaDriver {
   private static final class Calls {
     private static final Map<String, AgwpClient> CLIENTS = new ConcurrentHashMap<>();
 
+    private static AgwpClient client(JsonNode order) {
+      AgwpClient.Builder builder = AgwpClient.builder(URI.create(order.get("server").asText()));
+      return order.has("token") ? builder.token(order.get("token").asText()).build()
+          : CLIENTS.computeIfAbsent(order.get("server").asText(), server -> builder.build());
+    }
+
     private static ObjectNode answer(JsonNode order) {
-      AgwpClient client = CLIENTS.computeIfAbsent(order.get("server").asText(), server -> AgwpClient.builder(URI.create(server)).build());
       try {
+        AgwpClient client = client(order);
         Method operation = Newer.operation(order.get("operation").asText());
         if (operation == null) {
           return event("missing");

@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.agwp.sdk.testing.SharedServer;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -29,7 +28,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class QueueFeaturesConformanceTest extends DrivenWorker {
   private static final YAMLMapper YAML = new YAMLMapper();
   private static final List<Operation> OPERATIONS = Operation.of(Releases.contract(Releases.CURRENT));
-  private static final Duration WITHIN = Duration.ofSeconds(30);
 
   QueueFeaturesConformanceTest(String language) {
     super(language);

@@ -217,10 +217,6 @@ final class SharedCallsConformanceTest extends DrivenWorker {
     assertThat(jobs).extracting(client::getJob).extracting(Job::getAttempts).containsOnly(1L);
   }
 
-  private void reported(String jobId) {
-    driver.await("reported", event -> event.get("job_id").asText().equals(jobId));
-  }
-
   private boolean isReported(String jobId) {
     return driver.events().stream().anyMatch(
         event -> event.get("event").asText().equals("reported") && event.get("job_id").asText().equals(jobId));
