@@ -189,7 +189,8 @@ func (c *claim) told(ctx context.Context, sent time.Time, err error) {
 		left := time.Until(c.leaseEnds)
 		c.mutex.Unlock()
 		if left > 0 {
-			c.heartbeatIn(ctx, min(left, max(heartbeatAgainMin, c.lease/10)))
+			// A server that asks for time gets half of what is left at most.
+			c.heartbeatIn(ctx, min(left, max(heartbeatAgainMin, c.lease/10, min(retryAfter(err), left/2))))
 			return
 		}
 		c.lose("its lease ran out while the server could not be reached")

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"net/http"
 	"strings"
+	"time"
 )
 
 // Error is a call that was refused, or whose fate is not known. Every error that a method of [Client] returns for an answer, or for none,
@@ -25,6 +26,8 @@ type Error struct {
 	RequestID string `json:"-"`
 
 	cause error
+	// retryAfter is the time that the server asked for with a refusal, 10 seconds at most.
+	retryAfter time.Duration
 }
 
 // Error gives the detail.
@@ -112,6 +115,15 @@ func mayPass(err error) bool {
 		return false
 	}
 	return failed.Status == 0 || failed.Status >= 500 || failed.Status == http.StatusTooManyRequests
+}
+
+// retryAfter is the time that the server asked for; 0 where it did not.
+func retryAfter(err error) time.Duration {
+	var refused *Error
+	if !errors.As(err, &refused) {
+		return 0
+	}
+	return refused.retryAfter
 }
 
 // isOfNoOperation is true when the server has no such operation: there is none of this path, or none but those of a job with that name as

@@ -8,19 +8,20 @@ import (
 )
 
 // heartbeats sends those of a worker's claims. One that is due takes along those that are due soon, in one call, and none ever waits for
-// another: a call for many that gets no answer, or is refused as a whole, is followed at once by one for each.
+// another: a call for many that gets no answer, or is refused as a whole, is followed at once by one for each, unless the server has
+// asked for time.
 type heartbeats struct {
 	client *Client
 	// ahead is half of the time between two heartbeats: once taken along, a claim stays in step with the others.
-	ahead time.Duration
+	ahead        time.Duration
+	callsForMany callsForMany
 
-	mutex      sync.Mutex
-	waiting    map[*claim]time.Time
-	onePerCall bool
+	mutex   sync.Mutex
+	waiting map[*claim]time.Time
 }
 
 func newHeartbeats(client *Client, lease time.Duration) *heartbeats {
-	return &heartbeats{client: client, ahead: lease / 6, waiting: map[*claim]time.Time{}}
+	return &heartbeats{client: client, ahead: lease / 6, callsForMany: callsForMany{lease: lease}, waiting: map[*claim]time.Time{}}
 }
 
 // sendIn sends the heartbeat of a claim after the time given, or earlier with another's.
@@ -54,9 +55,12 @@ func (h *heartbeats) dueWith(c *claim) []*claim {
 	}
 	delete(h.waiting, c)
 	together := []*claim{c}
+	if !h.callsForMany.areTried() {
+		return together
+	}
 	soon := time.Now().Add(h.ahead)
 	for other, due := range h.waiting {
-		if h.onePerCall || len(together) == callsPerRequestMax {
+		if len(together) == callsPerRequestMax {
 			break
 		}
 		if !due.After(soon) {
@@ -83,12 +87,14 @@ func (h *heartbeats) send(ctx context.Context, claims []*claim) {
 		}
 		return
 	}
-	slog.Debug("agwp: heartbeats are sent one by one", "claims", len(claims), "error", err)
-	if err != nil && isOfNoOperation(err) {
-		h.mutex.Lock()
-		h.onePerCall = true
-		h.mutex.Unlock()
+	if retryAfter(err) > 0 {
+		for _, c := range claims {
+			c.told(ctx, sent, err)
+		}
+		return
 	}
+	slog.Debug("agwp: heartbeats are sent one by one", "claims", len(claims), "error", err)
+	h.callsForMany.refused(err)
 	for _, c := range claims {
 		go c.beat(ctx)
 	}

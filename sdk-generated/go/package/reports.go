@@ -44,13 +44,15 @@ func newReports(client *Client, lease time.Duration) *reports {
 			one: func(ctx context.Context, each JobCompletion) (*Job, error) {
 				return client.CompleteJob(ctx, each.JobId, each.Completion)
 			},
-			many: client.CompleteJobs,
+			many:         client.CompleteJobs,
+			callsForMany: callsForMany{lease: lease},
 		},
 		failures: sharedCalls[JobFailure]{
 			one: func(ctx context.Context, each JobFailure) (*Job, error) {
 				return client.FailJob(ctx, each.JobId, each.Failure)
 			},
-			many: client.FailJobs,
+			many:         client.FailJobs,
+			callsForMany: callsForMany{lease: lease},
 		},
 	}
 }
@@ -158,7 +160,7 @@ func (r *reports) untilKnown(
 			}
 			return reportLost, nil, nil
 		}
-		if time.Now().After(giveUp) || !sleep(ctx, rand.N(reportPauseMax)) {
+		if time.Now().After(giveUp) || !sleep(ctx, retryAfter(err)+rand.N(reportPauseMax)) {
 			return reportUnknown, nil, nil
 		}
 	}

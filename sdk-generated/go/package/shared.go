@@ -12,7 +12,26 @@ const (
 	// reportWaitMax is doubled for each further call under way: a server that is slow since it has much to do gets fewer and fuller ones.
 	reportWaitMax        = 10 * time.Millisecond
 	reportWaitDoubledMax = 6
+
+	leasesWithoutCallsForMany = 2
 )
+
+// callsForMany says whether a call for many is worth a try. A server before release 1.3.0 has none; after two leases it may have been upgraded.
+type callsForMany struct {
+	lease time.Duration
+	again atomic.Pointer[time.Time]
+}
+
+func (m *callsForMany) areTried() bool {
+	again := m.again.Load()
+	return again == nil || time.Now().After(*again)
+}
+
+func (m *callsForMany) refused(err error) {
+	if isOfNoOperation(err) {
+		m.again.Store(Ptr(time.Now().Add(leasesWithoutCallsForMany * m.lease)))
+	}
+}
 
 // sharedCalls sends reports of one kind, those that wait at the same moment in one call (ADR-0030). One that finds none under way is sent at
 // once; those that come meanwhile go together when it is answered, or after 10 ms: none waits for the lost answer to another.
@@ -20,11 +39,11 @@ type sharedCalls[R any] struct {
 	one  func(ctx context.Context, report R) (*Job, error)
 	many func(ctx context.Context, reports []R) ([]JobResult, error)
 
+	callsForMany callsForMany
+
 	mutex   sync.Mutex
 	waiting []*sharedCall[R]
 	sending int
-	// onePerCall is set once the server turns out to be one before release 1.3.0.
-	onePerCall atomic.Bool
 }
 
 // sharedCall is a report that waits. One that was told neither a job nor an error is to be sent alone.
@@ -37,7 +56,7 @@ type sharedCall[R any] struct {
 
 // send answers as the call for one does.
 func (s *sharedCalls[R]) send(ctx context.Context, report R) (*Job, error) {
-	if !s.onePerCall.Load() {
+	if s.callsForMany.areTried() {
 		mine := &sharedCall[R]{report: report, told: make(chan struct{})}
 		s.add(ctx, mine)
 		<-mine.told
@@ -110,7 +129,7 @@ func (s *sharedCalls[R]) sendTogether(ctx context.Context, calls []*sharedCall[R
 	results, err := s.many(ctx, reports)
 	if err != nil && !mayPass(err) {
 		// For the fault of one of them, or by a server before release 1.3.0.
-		s.onePerCall.Store(isOfNoOperation(err))
+		s.callsForMany.refused(err)
 		return
 	}
 	for i, each := range calls {

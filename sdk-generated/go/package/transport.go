@@ -79,7 +79,7 @@ func (t *transport) tries(ctx context.Context, op operation, accept string) ([]b
 		if op.ofHolder {
 			problem = lostClaimTold(problem)
 		}
-		if tries == t.triesMax || !mayRepeat(ctx, op, got, err) || !pause(ctx, tries, got) {
+		if tries == t.triesMax || !mayRepeat(ctx, op, got, err) || !pause(ctx, tries, retryAfter(problem)) {
 			return nil, problem
 		}
 	}
@@ -142,14 +142,8 @@ func notSent(err error) bool {
 }
 
 // pause waits a random time up to a bound that doubles, so that many clients do not come back at once. False when the context ended.
-func pause(ctx context.Context, tries int, got *answer) bool {
-	wait := rand.N(min(pauseMax, firstPause<<min(tries-1, 16)) + 1)
-	if got != nil {
-		if seconds, err := strconv.Atoi(got.header.Get("Retry-After")); err == nil && seconds > 0 {
-			wait += min(pauseMax, time.Duration(min(seconds, 60))*time.Second)
-		}
-	}
-	return sleep(ctx, wait)
+func pause(ctx context.Context, tries int, asked time.Duration) bool {
+	return sleep(ctx, asked+rand.N(min(pauseMax, firstPause<<min(tries-1, 16))+1))
 }
 
 func sleep(ctx context.Context, wait time.Duration) bool {
@@ -171,6 +165,9 @@ func (t *transport) problem(ctx context.Context, got *answer, err error) error {
 		return noAnswer(fmt.Sprintf("%s answered what is not of its contract: status %d", t.server, got.status)+checkTheURL, nil)
 	}
 	refusal := &Error{Status: got.status, RequestID: got.header.Get("X-Request-Id")}
+	if seconds, err := strconv.Atoi(got.header.Get("Retry-After")); err == nil && seconds > 0 {
+		refusal.retryAfter = min(pauseMax, time.Duration(min(seconds, 60))*time.Second)
+	}
 	// Each part by itself: a proxy on the way may answer with a page, or with a problem, of its own.
 	var problem struct {
 		Code, Detail, Reason json.RawMessage

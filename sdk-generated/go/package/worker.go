@@ -300,7 +300,7 @@ func (w *Worker) claim(run *session, request ClaimJobRequest, sent time.Time) ([
 		if w.options.listener.Unavailable != nil {
 			w.options.listener.Unavailable(err)
 		}
-		sleep(w.claiming, rand.N(unavailablePauseMax))
+		sleep(w.claiming, retryAfter(err)+rand.N(unavailablePauseMax))
 	}
 	w.takeBack(run, request)
 	return nil, nil

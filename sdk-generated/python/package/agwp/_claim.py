@@ -148,7 +148,8 @@ class Claim:
             _log.warning("job %s: no heartbeat got through, trying again: %s", self.job.job_id, error)
             left = self._lease_ends - time.monotonic()
             if left > 0:
-                self._schedule(min(left, max(_AGAIN_SECONDS_MIN, self._lease / 10)))
+                # A server that asks for time gets half of what is left at most.
+                self._schedule(min(left, max(_AGAIN_SECONDS_MIN, self._lease / 10, min(error._retry_after, left / 2))))
             else:
                 self._run_out()
 

@@ -48,6 +48,8 @@ class AgwpError(Exception):
         self.status = status
         self.field_errors: Tuple[FieldError, ...] = tuple(field_errors)
         self.request_id = request_id
+        # The seconds that the server asked for with a refusal, 10 at most.
+        self._retry_after = 0.0
 
 
 class AccessRefused(AgwpError):

@@ -9,8 +9,9 @@ from typing import TYPE_CHECKING, Any, Callable, List, Set
 
 from agwp._client import Client
 from agwp._connection import Alarm
-from agwp._errors import AgwpError, is_of_no_operation
+from agwp._errors import AgwpError
 from agwp._generated.messages import JobHeartbeat
+from agwp._shared import CallsForMany
 
 if TYPE_CHECKING:
     from agwp._claim import Claim
@@ -21,7 +22,7 @@ _PER_CALL_MAX = 100
 
 class Heartbeats:
     """One that is due takes along those that are due soon, in one ``heartbeat_jobs`` call, and none ever waits for another: a call for many
-    that gets no answer, or is refused as a whole, is followed at once by one for each.
+    that gets no answer, or is refused as a whole, is followed at once by one for each, unless the server has asked for time.
     """
 
     def __init__(self, client: Client, lease_seconds: int) -> None:
@@ -30,7 +31,7 @@ class Heartbeats:
         self._ahead = lease_seconds / 6
         self._lock = threading.Lock()
         self._waiting: Set[Claim] = set()
-        self._many_per_call = True
+        self._calls_for_many = CallsForMany(lease_seconds)
 
     def send_in(self, seconds: float, claim: Claim) -> Alarm:
         """Sends the heartbeat of a claim after the time given, or earlier with another's."""
@@ -48,7 +49,7 @@ class Heartbeats:
                 return
             self._waiting.discard(claim)
             together = [claim]
-            if self._many_per_call:
+            if self._calls_for_many.are_tried():
                 soon = time.monotonic() + self._ahead
                 together += [other for other in self._waiting if other.due <= soon][: _PER_CALL_MAX - 1]
                 self._waiting.difference_update(together)
@@ -68,8 +69,12 @@ class Heartbeats:
         try:
             results = self._client.heartbeat_jobs(heartbeats=together, timeout=within, tries_max=1).results
         except AgwpError as refused:
+            if refused._retry_after:
+                for claim, _ in beats:
+                    claim.told(sent, refused)
+                return
             _log.debug("%d heartbeats are sent one by one: %s", len(beats), refused)
-            self._many_per_call = not is_of_no_operation(refused)
+            self._calls_for_many.refused(refused)
             for claim, _ in beats:
                 _on_a_thread(claim.beat)
             return

@@ -72,10 +72,12 @@ class Reports:
             lambda calls: client.complete_jobs(
                 CompleteJobsRequest(completions=[JobCompletion(job_id=job_id, completion=call) for job_id, call in calls])
             ),
+            lease_seconds,
         )
         self._failures: SharedCalls[FailJobRequest] = SharedCalls(
             client.fail_job,
             lambda calls: client.fail_jobs(FailJobsRequest(failures=[JobFailure(job_id=job_id, failure=call) for job_id, call in calls])),
+            lease_seconds,
         )
 
     def report(self, claim: Claim, outcome: Outcome, claim_next: Optional[ClaimNext]) -> Report:
@@ -165,10 +167,11 @@ class Reports:
             except AgwpError as failed:
                 if not may_pass(failed):
                     raise
+                asked = failed._retry_after
             taken = self._look_up(claim, was_taken)
             if taken is not None:
                 return Result.TAKEN if taken else Result.LOST, None
-            if time.monotonic() > give_up or self.given_up.wait(random.uniform(0.0, _PAUSE_SECONDS_MAX)):
+            if time.monotonic() > give_up or self.given_up.wait(asked + random.uniform(0.0, _PAUSE_SECONDS_MAX)):
                 return Result.UNKNOWN, None
 
     def _look_up(self, claim: Claim, was_taken: Callable[[Job], bool]) -> Optional[bool]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import logging
 import threading
+import time
 from typing import Callable, Generic, List, Optional, Tuple, TypeVar
 
 from agwp._errors import AgwpError, is_of_no_operation, may_pass
@@ -15,8 +16,24 @@ _PER_CALL_MAX = 100
 # Doubled for each further call under way: a server that is slow since it has much to do gets fewer and fuller ones.
 _WAIT_SECONDS_MAX = 0.01
 _DOUBLED_MAX = 6
+_LEASES_WITHOUT = 2
 
 R = TypeVar("R")
+
+
+class CallsForMany:
+    """Whether a call for many is worth a try. A server before release 1.3.0 has none; after two leases it may have been upgraded."""
+
+    def __init__(self, lease_seconds: int) -> None:
+        self._without = _LEASES_WITHOUT * lease_seconds
+        self._again = time.monotonic()
+
+    def are_tried(self) -> bool:
+        return time.monotonic() >= self._again
+
+    def refused(self, refusal: AgwpError) -> None:
+        if is_of_no_operation(refusal):
+            self._again = time.monotonic() + self._without
 
 
 class _Report(Generic[R]):
@@ -42,18 +59,18 @@ class SharedCalls(Generic[R]):
         many: sends several, and answers what came of each in the same order.
     """
 
-    def __init__(self, one: Callable[[str, R], Job], many: Callable[[List[Tuple[str, R]]], JobResults]) -> None:
+    def __init__(self, one: Callable[[str, R], Job], many: Callable[[List[Tuple[str, R]]], JobResults], lease_seconds: int) -> None:
         self._one = one
         self._many = many
         self._lock = threading.Lock()
         self._waiting: List[_Report[R]] = []
         self._sending = 0
-        self._many_per_call = True
+        self._calls_for_many = CallsForMany(lease_seconds)
 
     def send(self, job_id: str, request: R) -> Job:
         """Answers and raises as the call for one does."""
         mine = _Report(job_id, request)
-        if self._many_per_call:
+        if self._calls_for_many.are_tried():
             self._share(mine)
         if mine.error is not None:
             raise mine.error
@@ -106,7 +123,7 @@ class SharedCalls(Generic[R]):
             else:
                 # For the fault of one of them, or by a server before release 1.3.0.
                 _log.debug("%d reports are sent one by one: %s", len(reports), failed)
-                self._many_per_call = not is_of_no_operation(failed)
+                self._calls_for_many.refused(failed)
         finally:
             for report in reports:
                 report.told.set()

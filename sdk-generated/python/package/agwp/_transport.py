@@ -32,12 +32,11 @@ A = TypeVar("A")
 class _Failed(Exception):
     """A try that had no result: ``error`` for the caller, and what is known of whether the server did it."""
 
-    def __init__(self, error: AgwpError, *, not_done: bool = False, maybe_done: bool = False, retry_after: float = 0.0) -> None:
+    def __init__(self, error: AgwpError, *, not_done: bool = False, maybe_done: bool = False) -> None:
         super().__init__(str(error))
         self.error = error
         self.not_done = not_done
         self.maybe_done = maybe_done
-        self.retry_after = retry_after
 
 
 class Transport:
@@ -87,7 +86,7 @@ class Transport:
                 return answer
             except _Failed as failed:
                 may_repeat = failed.not_done or (failed.maybe_done and repeat)
-                if tries < tries_max and may_repeat and self._pause(tries, failed.retry_after, breaker):
+                if tries < tries_max and may_repeat and self._pause(tries, failed.error._retry_after, breaker):
                     continue
                 raise (_lost_claim(failed.error) if call.of_holder else failed.error) from failed.__cause__
 
@@ -118,13 +117,10 @@ class Transport:
             return content
         if response.status < 400:
             raise _Failed(NoAnswer(f"{self._server} answered what is not of its contract: status {response.status}{_CHECK_THE_URL}"))
-        raise _Failed(
-            self._problem(response, content),
-            # With 429 the server says that it did nothing; before a 503 its database may have committed.
-            not_done=response.status == 429,
-            maybe_done=response.status == 503,
-            retry_after=_retry_after(response),
-        )
+        problem = self._problem(response, content)
+        problem._retry_after = _retry_after(response)
+        # With 429 the server says that it did nothing; before a 503 its database may have committed.
+        raise _Failed(problem, not_done=response.status == 429, maybe_done=response.status == 503)
 
     def _read(self, answer: Type[A], body: bytes) -> A:
         if answer is bytes:
@@ -159,7 +155,7 @@ class Transport:
         """Full jitter: anything up to a bound that doubles, so that many clients do not come back at once. False when closed."""
         most = min(_PAUSE_SECONDS_MAX, _FIRST_PAUSE_SECONDS * 2 ** (tries - 1))
         ended = self._closed if breaker is None else breaker.broken
-        return not ended.wait(min(retry_after, _PAUSE_SECONDS_MAX) + random.uniform(0.0, most)) and not self._closed.is_set()
+        return not ended.wait(retry_after + random.uniform(0.0, most)) and not self._closed.is_set()
 
 
 def _target(path: str, parameters: Dict[str, Any]) -> str:
@@ -185,7 +181,7 @@ def _lost_claim(error: AgwpError) -> AgwpError:
 
 def _retry_after(response: Any) -> float:
     asked = response.headers.get("Retry-After", "")
-    return float(asked) if asked.isascii() and asked.isdigit() else 0.0
+    return min(float(asked), _PAUSE_SECONDS_MAX) if asked.isascii() and asked.isdigit() else 0.0
 
 
 def _why(failure: BaseException) -> str:

@@ -236,7 +236,7 @@ class Worker:
                 if not may_pass(problem):
                     raise
                 self._tell("unavailable", problem)
-                self._claim_call.broken.wait(random.uniform(0.0, _UNAVAILABLE_PAUSE_SECONDS_MAX))
+                self._claim_call.broken.wait(problem._retry_after + random.uniform(0.0, _UNAVAILABLE_PAUSE_SECONDS_MAX))
                 continue
             late = self._is_late(first_sent, request.wait_seconds or 0)
             claims = [self._hold(job, late) for job in answer.jobs]

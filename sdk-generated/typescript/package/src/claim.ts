@@ -1,9 +1,14 @@
-import { LostClaim } from './errors.js';
+import { askedMs, LostClaim } from './errors.js';
 import type { Heartbeats } from './heartbeats.js';
 import type { HeartbeatJobRequest } from './models/HeartbeatJobRequest.js';
 import type { Job } from './models/Job.js';
 
 const AGAIN_MS_MIN = 200;
+
+/** When a heartbeat that did not get through is sent again. A server that asks for time gets half of what is left at most. */
+export function againInMs(leaseMs: number, leftMs: number, problem: unknown): number {
+  return Math.min(leftMs, Math.max(AGAIN_MS_MIN, leaseMs / 10, Math.min(askedMs(problem), leftMs / 2)));
+}
 
 /**
  * One claim from when it was given until it is ended or lost. Heartbeats at a third of the lease; when the server cannot be reached
@@ -123,7 +128,7 @@ export class Claim {
     if (problem instanceof LostClaim) {
       this.#lose(problem.message);
     } else if (leftMs > 0) {
-      this.#schedule(Math.min(leftMs, Math.max(AGAIN_MS_MIN, this.#leaseMs / 10)));
+      this.#schedule(againInMs(this.#leaseMs, leftMs, problem));
     } else {
       this.#lose('its lease ran out while the server could not be reached');
     }

@@ -17,6 +17,8 @@ export interface Refusal {
   detail: string;
   fieldErrors: readonly FieldError[];
   requestId?: string;
+  /** @internal */
+  retryAfterMs?: number;
 }
 
 /**
@@ -44,6 +46,8 @@ export class AgwpError extends Error {
   readonly fieldErrors: readonly FieldError[];
   /** What the server's log calls this request; undefined when no answer came, and for one call of many. */
   readonly requestId: string | undefined;
+  /** @internal The time that the server asked for with a refusal, 10 seconds at most. */
+  readonly retryAfterMs: number;
 
   constructor(refusal: Refusal, cause?: unknown) {
     super(refusal.detail, cause === undefined ? undefined : { cause });
@@ -53,6 +57,7 @@ export class AgwpError extends Error {
     this.status = refusal.status;
     this.fieldErrors = refusal.fieldErrors;
     this.requestId = refusal.requestId;
+    this.retryAfterMs = refusal.retryAfterMs ?? 0;
   }
 }
 
@@ -98,6 +103,11 @@ export class UnfencedServer extends Error {
 /** Whether the same call may be answered later: no answer came, or the server was in trouble or had too much to do. */
 export function mayPass(failed: unknown): failed is AgwpError {
   return failed instanceof AgwpError && (failed.status === 0 || failed.status === TOO_MANY_REQUESTS || failed.status >= SERVER_ERROR);
+}
+
+/** The time that the server asked for; 0 where it did not. */
+export function askedMs(failed: unknown): number {
+  return failed instanceof AgwpError ? failed.retryAfterMs : 0;
 }
 
 /** Whether the server has no such operation: there is none of this path, or none but those of a job with that name as its id. */

@@ -1,17 +1,19 @@
 import type { Claim } from './claim.js';
 import type { AgwpClient } from './client.js';
-import { isOfNoOperation } from './errors.js';
+import { askedMs } from './errors.js';
+import { CallsForMany } from './shared.js';
 
 const PER_CALL_MAX = 100;
 
 /**
  * Sends the heartbeats of a worker's claims. One that is due takes along those that are due soon, in one call, and none ever waits for
- * another: a call for many that gets no answer, or is refused as a whole, is followed at once by one for each.
+ * another: a call for many that gets no answer, or is refused as a whole, is followed at once by one for each, unless the server has
+ * asked for time.
  */
 export class Heartbeats {
   readonly #waiting = new Set<Claim>();
   readonly #aheadMs: number;
-  #manyPerCall = true;
+  readonly #callsForMany: CallsForMany;
 
   constructor(
     readonly client: AgwpClient,
@@ -19,6 +21,7 @@ export class Heartbeats {
   ) {
     // Half of the time between two heartbeats: once taken along, a claim stays in step with the others.
     this.#aheadMs = (leaseSeconds * 1000) / 6;
+    this.#callsForMany = new CallsForMany(leaseSeconds);
   }
 
   /** Sends the heartbeat of a claim after the time given, or earlier with another's. */
@@ -36,7 +39,7 @@ export class Heartbeats {
       return;
     }
     const soonMs = performance.now() + this.#aheadMs;
-    const others = this.#manyPerCall ? [...this.#waiting].filter((other) => other !== claim && other.dueMs <= soonMs) : [];
+    const others = this.#callsForMany.areTried ? [...this.#waiting].filter((other) => other !== claim && other.dueMs <= soonMs) : [];
     const claims = [claim, ...others.slice(0, PER_CALL_MAX - 1)];
     claims.forEach((each) => this.#waiting.delete(each));
     if (claims.length === 1) {
@@ -51,8 +54,8 @@ export class Heartbeats {
       const { results } = await this.client.heartbeatJobs({ heartbeats }, options);
       claims.forEach((each, i) => each.told(sentMs, results[i]?.error));
     } catch (refused) {
-      this.#manyPerCall &&= !isOfNoOperation(refused);
-      claims.forEach((each) => void each.beat());
+      this.#callsForMany.refused(refused);
+      claims.forEach((each) => (askedMs(refused) > 0 ? each.told(sentMs, refused) : void each.beat()));
     }
   }
 }

@@ -11,7 +11,7 @@ import type { JobFailure } from './models/JobFailure.js';
 import { clipped } from './outcome.js';
 import type { Completion, Failure, Outcome } from './outcome.js';
 import { pause } from './pause.js';
-import { SharedCalls } from './shared.js';
+import { CallsForMany, SharedCalls } from './shared.js';
 
 const TRY_FOR_MS_MIN = 60_000;
 const PAUSE_MS_MAX = 2_000;
@@ -44,10 +44,12 @@ export class Reports {
     this.#completions = new SharedCalls(
       ({ jobId, completion }) => client.completeJob(jobId, completion, { signal }),
       (completions) => client.completeJobs({ completions }, { signal }),
+      new CallsForMany(leaseSeconds),
     );
     this.#failures = new SharedCalls(
       ({ jobId, failure }) => client.failJob(jobId, failure, { signal }),
       (failures) => client.failJobs({ failures }, { signal }),
+      new CallsForMany(leaseSeconds),
     );
   }
 
@@ -121,7 +123,7 @@ export class Reports {
         if (taken !== undefined) {
           return { result: taken ? 'taken' : 'lost' };
         }
-        if (performance.now() > giveUpMs || !(await pause(Math.random() * PAUSE_MS_MAX, this.signal))) {
+        if (performance.now() > giveUpMs || !(await pause(failed.retryAfterMs + Math.random() * PAUSE_MS_MAX, this.signal))) {
           return { result: 'unknown' };
         }
       }

@@ -6,6 +6,24 @@ const PER_CALL_MAX = 100;
 /** Doubled for each further call under way: a server that is slow since it has much to do gets fewer and fuller ones. */
 const WAIT_MS_MAX = 10;
 const DOUBLED_MAX = 6;
+const LEASES_WITHOUT = 2;
+
+/** Whether a call for many is worth a try. A server before release 1.3.0 has none; after two leases it may have been upgraded. */
+export class CallsForMany {
+  #againMs = 0;
+
+  constructor(private readonly leaseSeconds: number) {}
+
+  get areTried(): boolean {
+    return performance.now() >= this.#againMs;
+  }
+
+  refused(refusal: unknown): void {
+    if (isOfNoOperation(refusal)) {
+      this.#againMs = performance.now() + LEASES_WITHOUT * this.leaseSeconds * 1000;
+    }
+  }
+}
 
 interface Waiting<R> {
   readonly report: R;
@@ -21,16 +39,16 @@ interface Waiting<R> {
 export class SharedCalls<R> {
   #waiting: Waiting<R>[] = [];
   #sending = 0;
-  #manyPerCall = true;
 
   constructor(
     private readonly one: (report: R) => Promise<Job>,
     private readonly many: (reports: R[]) => Promise<JobResults>,
+    private readonly callsForMany: CallsForMany,
   ) {}
 
   /** Answers and rejects as the call for one does. */
   async send(report: R): Promise<Job> {
-    const job = this.#manyPerCall ? await this.#shared(report) : undefined;
+    const job = this.callsForMany.areTried ? await this.#shared(report) : undefined;
     return job ?? this.one(report);
   }
 
@@ -87,7 +105,7 @@ export class SharedCalls<R> {
     } catch (failed) {
       const passes = mayPass(failed);
       // Else it was refused for the fault of one of them, or by a server before release 1.3.0.
-      this.#manyPerCall &&= !isOfNoOperation(failed);
+      this.callsForMany.refused(failed);
       waiting.forEach((each) => (passes ? each.reject(failed) : each.resolve()));
     }
   }

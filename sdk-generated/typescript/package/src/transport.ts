@@ -45,7 +45,6 @@ class Failed {
   constructor(
     readonly problem: AgwpError,
     readonly repeat: 'always' | 'if safe' | 'never',
-    readonly retryAfterMs = 0,
   ) {}
 }
 
@@ -84,7 +83,7 @@ export class Transport {
       }
       // Full jitter: anything up to a bound that doubles, so that many clients do not come back at once.
       const mostMs = Math.min(PAUSE_MS_MAX, FIRST_PAUSE_MS * 2 ** (tries - 1));
-      if (!(await pause(answer.retryAfterMs + Math.random() * mostMs, plan.signal))) {
+      if (!(await pause(answer.problem.retryAfterMs + Math.random() * mostMs, plan.signal))) {
         throw answer.problem;
       }
     }
@@ -141,6 +140,7 @@ export class Transport {
       // A proxy on the way may answer with a page of its own.
       detail: textIn(problem, 'detail') ?? `${this.base} answered ${status}${CHECK_THE_URL}`,
       fieldErrors: fieldErrorsIn(problem),
+      retryAfterMs: retryAfterMs(response.headers),
       ...(requestId === null ? {} : { requestId }),
     };
     const lost = plan.ofHolder && (status === NOT_FOUND || status === CONFLICT) && isLoss(reason);
@@ -151,7 +151,7 @@ export class Transport {
       : status === UNAUTHORIZED || status === FORBIDDEN
         ? new AccessRefused(refusal)
         : new AgwpError(refusal);
-    return new Failed(told, repeat, retryAfterMs(response.headers));
+    return new Failed(told, repeat);
   }
 }
 

@@ -325,7 +325,7 @@ export class Worker {
           throw problem;
         }
         this.#hear(() => this.#listener.unavailable?.(problem));
-        await pause(Math.random() * UNAVAILABLE_PAUSE_MS_MAX, signal);
+        await pause(problem.retryAfterMs + Math.random() * UNAVAILABLE_PAUSE_MS_MAX, signal);
         continue;
       }
       const late = this.#isLate(sentMs, request.waitSeconds ?? 0);

@@ -136,7 +136,7 @@ final class Claim {
       } catch (LostClaimException lost) {
         lose(lost.getMessage());
       } catch (AgwpException unknown) {
-        unanswered(unknown.getMessage());
+        unanswered(unknown);
       }
     });
   }
@@ -147,13 +147,14 @@ final class Claim {
     schedule(leaseNanos / 3 - (System.nanoTime() - sentNanos));
   }
 
-  /** A heartbeat of which nobody says that it got through is sent again while the lease runs. */
-  void unanswered(String why) {
-    LOG.warn("job {}: no heartbeat got through, trying again: {}", job.getJobId(), why);
+  /** A heartbeat of which nobody says that it got through is sent again while the lease runs; a server that asks for time gets half at most. */
+  void unanswered(AgwpException problem) {
+    LOG.warn("job {}: no heartbeat got through, trying again: {}", job.getJobId(), problem.getMessage());
     synchronized (this) {
       long leftNanos = leaseEndsNanos - System.nanoTime();
       if (leftNanos > 0) {
-        schedule(Math.min(leftNanos, Math.max(AGAIN_NANOS_MIN, leaseNanos / 10)));
+        long askedNanos = Math.min(TimeUnit.MILLISECONDS.toNanos(Transport.retryAfterMs(problem)), leftNanos / 2);
+        schedule(Math.min(leftNanos, Math.max(askedNanos, Math.max(AGAIN_NANOS_MIN, leaseNanos / 10))));
         return;
       }
     }

@@ -88,7 +88,7 @@ final class Claims {
           throw problem;
         }
         listener.unavailable(problem);
-        if (!pause()) {
+        if (!pause(Transport.retryAfterMs(problem))) {
           break;
         }
       }
@@ -136,9 +136,9 @@ final class Claims {
     }
   }
 
-  private static boolean pause() {
+  private static boolean pause(long askedMs) {
     try {
-      new CountDownLatch(1).await(ThreadLocalRandom.current().nextLong(UNAVAILABLE_PAUSE_MS_MAX), TimeUnit.MILLISECONDS);
+      new CountDownLatch(1).await(askedMs + ThreadLocalRandom.current().nextLong(UNAVAILABLE_PAUSE_MS_MAX), TimeUnit.MILLISECONDS);
       return true;
     } catch (InterruptedException closing) {
       return false;

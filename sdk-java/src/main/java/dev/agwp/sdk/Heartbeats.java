@@ -19,7 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends the heartbeats of a worker's claims. One that is due takes along those that are due soon, in one heartbeatJobs call, and none
- * ever waits for another: a call for many that gets no answer, or is refused as a whole, is followed at once by one for each.
+ * ever waits for another: a call for many that gets no answer, or is refused as a whole, is followed at once by one for each, unless
+ * the server has asked for time.
  */
 final class Heartbeats implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Heartbeats.class);
@@ -31,10 +32,11 @@ final class Heartbeats implements AutoCloseable {
   // One thread, which never sends, so that claims which are due at the same moment find each other.
   private final ScheduledThreadPoolExecutor clock = new ScheduledThreadPoolExecutor(1, Worker.named("agwp-heartbeat-clock"));
   private final ExecutorService senders = Executors.newCachedThreadPool(Worker.named("agwp-heartbeat"));
-  private volatile boolean manyPerCall = true;
+  private final CallsForMany callsForMany;
 
   Heartbeats(AgwpClient client, int leaseSeconds) {
     this.client = client;
+    callsForMany = new CallsForMany(leaseSeconds);
     // Half of the time between two heartbeats: once taken along, a claim stays in step with the others.
     aheadNanos = TimeUnit.SECONDS.toNanos(leaseSeconds) / 6;
     clock.setRemoveOnCancelPolicy(true);
@@ -55,7 +57,7 @@ final class Heartbeats implements AutoCloseable {
       return;
     }
     List<Claim> together = new ArrayList<>(List.of(claim));
-    if (manyPerCall) {
+    if (callsForMany.areTried()) {
       for (Claim other : waiting) {
         if (together.size() < PER_CALL_MAX && other.isDueWithin(aheadNanos) && waiting.remove(other)) {
           together.add(other);
@@ -87,10 +89,12 @@ final class Heartbeats implements AutoCloseable {
         tell(claims.get(i), results.get(i), sentNanos);
       }
     } catch (AgwpException refused) {
-      LOG.debug("{} heartbeats are sent one by one: {}", claims.size(), refused.getMessage());
-      if (refused.isOfNoOperation()) {
-        manyPerCall = false;
+      if (Transport.retryAfterMs(refused) > 0) {
+        claims.forEach(claim -> claim.unanswered(refused));
+        return;
       }
+      LOG.debug("{} heartbeats are sent one by one: {}", claims.size(), refused.getMessage());
+      callsForMany.refused(refused);
       claims.forEach(this::sendAlone);
     }
   }
@@ -102,7 +106,7 @@ final class Heartbeats implements AutoCloseable {
     } else if (LostClaimException.isToldBy(error)) {
       claim.lose(error.getDetail());
     } else {
-      claim.unanswered(error.getDetail());
+      claim.unanswered(AgwpException.of(error));
     }
   }
 

@@ -54,8 +54,8 @@ final class Reports {
   Reports(AgwpClient client, int leaseSeconds) {
     this.client = client;
     this.leaseSeconds = leaseSeconds;
-    completions = new SharedCalls<>(each -> client.completeJob(each.getJobId(), each.getCompletion()), client::completeJobs);
-    failures = new SharedCalls<>(each -> client.failJob(each.getJobId(), each.getFailure()), client::failJobs);
+    completions = new SharedCalls<>(each -> client.completeJob(each.getJobId(), each.getCompletion()), client::completeJobs, leaseSeconds);
+    failures = new SharedCalls<>(each -> client.failJob(each.getJobId(), each.getFailure()), client::failJobs, leaseSeconds);
   }
 
   /** @param next what the worker is ready to do next; null for nothing */
@@ -134,7 +134,7 @@ final class Reports {
         if (taken != null) {
           return new Known(taken ? Result.TAKEN : Result.LOST, null);
         }
-        if (System.nanoTime() - giveUpNanos > 0 || !pause()) {
+        if (System.nanoTime() - giveUpNanos > 0 || !pause(Transport.retryAfterMs(failed))) {
           return new Known(Result.UNKNOWN, null);
         }
       }
@@ -161,9 +161,9 @@ final class Reports {
         && now.getClaimedBy().endsWith("|" + claim.label());
   }
 
-  private static boolean pause() {
+  private static boolean pause(long askedMs) {
     try {
-      new CountDownLatch(1).await(ThreadLocalRandom.current().nextLong(PAUSE_MS_MAX), TimeUnit.MILLISECONDS);
+      new CountDownLatch(1).await(askedMs + ThreadLocalRandom.current().nextLong(PAUSE_MS_MAX), TimeUnit.MILLISECONDS);
       return true;
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();

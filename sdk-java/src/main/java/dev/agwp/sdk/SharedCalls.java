@@ -27,11 +27,11 @@ final class SharedCalls<R> {
 
   private final Function<R, Job> one;
   private final Function<List<R>, List<JobResult>> many;
+  private final CallsForMany callsForMany;
   // Threads of their own, so that a handler which is interrupted breaks no call off. Not shut down: a handler may outlive its worker.
   private final ExecutorService senders = Executors.newCachedThreadPool(Worker.named("agwp-report"));
   private final List<Waiting<R>> waiting = new ArrayList<>();
   private int sending;
-  private volatile boolean manyPerCall = true;
 
   /** @param answer null for a report that is to be sent alone */
   private record Waiting<R>(R report, CompletableFuture<Job> answer) {}
@@ -40,14 +40,15 @@ final class SharedCalls<R> {
    * @param one sends a report alone
    * @param many sends several and answers what came of each in the same order
    */
-  SharedCalls(Function<R, Job> one, Function<List<R>, List<JobResult>> many) {
+  SharedCalls(Function<R, Job> one, Function<List<R>, List<JobResult>> many, int leaseSeconds) {
     this.one = one;
     this.many = many;
+    callsForMany = new CallsForMany(leaseSeconds);
   }
 
   /** Answers and throws as the call for one does. */
   Job send(R report) {
-    Job job = manyPerCall ? shared(report) : null;
+    Job job = callsForMany.areTried() ? shared(report) : null;
     return job != null ? job : one.apply(report);
   }
 
@@ -124,7 +125,7 @@ final class SharedCalls<R> {
         reports.forEach(each -> each.answer().completeExceptionally(failed));
       } else {
         // For the fault of one of them, or by a server before release 1.3.0.
-        manyPerCall &= !failed.isOfNoOperation();
+        callsForMany.refused(failed);
       }
     }
   }

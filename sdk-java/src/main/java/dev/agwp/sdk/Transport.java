@@ -14,7 +14,6 @@ import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -106,7 +105,7 @@ final class Transport {
         throw new NoAnswerException(Refusal.unavailable("not sent to " + server + ": " + noToken.getCause().getMessage()), noToken);
       } catch (ApiException failed) {
         AgwpException problem = problem(failed);
-        if (tries == triesMax || !mayRepeat(call, failed) || !pause(tries, failed.getResponseHeaders(), untilNanos - System.nanoTime())) {
+        if (tries == triesMax || !mayRepeat(call, failed) || !pause(tries, retryAfterMs(problem), untilNanos - System.nanoTime())) {
           throw problem;
         }
       }
@@ -148,18 +147,16 @@ final class Transport {
 
   /** Before a call is made again that is repeated here no more. False when interrupted or closed, or no time is left after it. */
   boolean pause(long leftNanos) {
-    return pause(triesMax, null, leftNanos);
+    return pause(triesMax, 0, leftNanos);
   }
 
   /**
    * Full jitter: anything up to a bound that doubles, so that many clients do not come back at once. False when interrupted or closed, or
    * no time is left after it.
    */
-  private boolean pause(int tries, HttpHeaders answer, long leftNanos) {
+  private boolean pause(int tries, long askedMs, long leftNanos) {
     long mostMs = Math.min(PAUSE_MS_MAX, FIRST_PAUSE_MS << Math.min(tries - 1, 16));
-    long asked = answer == null ? 0 : answer.firstValueAsLong("Retry-After").orElse(0);
-    long pauseMs = TimeUnit.SECONDS.toMillis(Math.min(asked, TimeUnit.MILLISECONDS.toSeconds(PAUSE_MS_MAX)))
-        + ThreadLocalRandom.current().nextLong(mostMs + 1);
+    long pauseMs = askedMs + ThreadLocalRandom.current().nextLong(mostMs + 1);
     if (TimeUnit.MILLISECONDS.toNanos(pauseMs) >= leftNanos) {
       return false;
     }
@@ -169,6 +166,15 @@ final class Transport {
       Thread.currentThread().interrupt();
       return false;
     }
+  }
+
+  /** The time that the server asked for with a refusal, 10 seconds at most; 0 where it named no seconds. */
+  static long retryAfterMs(AgwpException problem) {
+    if (!(problem.getCause() instanceof ApiException answer) || answer.getResponseHeaders() == null) {
+      return 0;
+    }
+    return answer.getResponseHeaders().firstValue("Retry-After").filter(seconds -> seconds.matches("\\d{1,18}"))
+        .map(seconds -> Math.min(PAUSE_MS_MAX, TimeUnit.SECONDS.toMillis(Long.parseLong(seconds)))).orElse(0L);
   }
 
   private static <T> T lostClaimTold(java.util.function.Supplier<T> call) {
