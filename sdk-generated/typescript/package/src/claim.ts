@@ -4,6 +4,7 @@ import type { HeartbeatJobRequest } from './models/HeartbeatJobRequest.js';
 import type { Job } from './models/Job.js';
 
 const AGAIN_MS_MIN = 200;
+export const RAN_OUT = 'its lease ran out while the server could not be reached';
 
 /** When a heartbeat that did not get through is sent again. A server that asks for time gets half of what is left at most. */
 export function againInMs(leaseMs: number, leftMs: number, problem: unknown): number {
@@ -37,6 +38,7 @@ export class Claim {
     this.#leaseMs = heartbeats.leaseSeconds * 1000;
     this.#leaseEndsMs = performance.now() + this.#leaseMs;
     this.#schedule(atOnce ? 0 : this.#leaseMs / 3);
+    this.#tellStandIn();
   }
 
   /** The number of this claim: a later claim of the job, though by a worker of the same label, has a larger one. */
@@ -50,6 +52,7 @@ export class Claim {
   }
 
   get isLost(): boolean {
+    this.#heartbeats.standIn.hear();
     return this.#state === 'lost';
   }
 
@@ -58,8 +61,12 @@ export class Claim {
   }
 
   progress(percent: number, message: string | undefined): void {
-    this.#percent = percent;
-    this.#message = message ?? this.#message;
+    // A handler that computes may say the same very often.
+    if (percent !== this.#percent || (message ?? this.#message) !== this.#message) {
+      this.#percent = percent;
+      this.#message = message ?? this.#message;
+      this.#tellStandIn();
+    }
   }
 
   /** Stops the handler of a claim that is still held. */
@@ -72,7 +79,7 @@ export class Claim {
    * answer to the report tells whether it is lost; heartbeats only keep it until `end()`.
    */
   beginEnd(): boolean {
-    if (this.#state === 'lost') {
+    if (this.isLost) {
       return false;
     }
     this.#state = 'ending';
@@ -93,7 +100,7 @@ export class Claim {
 
   /** How long a heartbeat may take that is sent now, so that it can be sent again before the lease runs out. */
   mayTakeMs(): number {
-    return Math.max(AGAIN_MS_MIN, Math.min(this.#leaseMs / 3, this.#leaseEndsMs - performance.now()));
+    return Math.max(AGAIN_MS_MIN, Math.min(this.#leaseMs / 3, this.#leftMs()));
   }
 
   heartbeat(): HeartbeatJobRequest {
@@ -119,33 +126,55 @@ export class Claim {
   /** Hears what came of a heartbeat. @param problem undefined when the claim was kept */
   told(sentMs: number, problem: unknown): void {
     if (problem === undefined) {
-      // From before the call: the server's lease began later, so this one ends first.
-      this.#leaseEndsMs = sentMs + this.#leaseMs;
+      this.renewed(sentMs);
+      this.#tellStandIn();
       this.#schedule(this.#leaseMs / 3 - (performance.now() - sentMs));
       return;
     }
-    const leftMs = this.#leaseEndsMs - performance.now();
+    const leftMs = this.#leftMs();
     if (problem instanceof LostClaim) {
-      this.#lose(problem.message);
+      this.lose(problem.message);
     } else if (leftMs > 0) {
       this.#schedule(againInMs(this.#leaseMs, leftMs, problem));
     } else {
-      this.#lose('its lease ran out while the server could not be reached');
+      this.lose(RAN_OUT);
     }
   }
 
-  #lose(why: string): void {
+  renewed(sentMs: number): void {
+    // From before the call: the server's lease began later, so this one ends first.
+    this.#leaseEndsMs = Math.max(this.#leaseEndsMs, sentMs + this.#leaseMs);
+  }
+
+  lose(why: string): void {
     // A heartbeat that was under way when the claim ended finds it ended: that is no loss.
     if (this.#state !== 'held') {
       return;
     }
     this.#state = 'lost';
     this.#whyLost = why;
+    clearTimeout(this.#next);
+    this.#heartbeats.forget(this);
     this.#stop.abort(new Error(`the claim is lost: ${why}`));
   }
 
+  #leftMs(): number {
+    this.#heartbeats.standIn.hear();
+    return this.#leaseEndsMs - performance.now();
+  }
+
+  get #isKept(): boolean {
+    return this.#state === 'held' || this.#state === 'ending';
+  }
+
+  #tellStandIn(): void {
+    if (this.#isKept) {
+      this.#heartbeats.standIn.keep(this, this.#leaseEndsMs);
+    }
+  }
+
   #schedule(ms: number): void {
-    if (this.#state === 'held' || this.#state === 'ending') {
+    if (this.#isKept) {
       // It may have gone with the heartbeat of another claim, before its own time came.
       clearTimeout(this.#next);
       this.#dueMs = performance.now() + ms;

@@ -29,6 +29,13 @@ const CLIENT_OPTIONS: Message<ClientOptions> = {
   fields: ['requestTimeoutSeconds', 'triesMax', 'token', 'allowInsecureToken', 'caFile'],
 };
 
+/** @internal What another thread needs to call as a client does. */
+export interface Connection {
+  readonly server: string;
+  readonly caFile: string | undefined;
+  readonly bearer: Bearer;
+}
+
 /**
  * A client of one server, with a method for each operation of the contract.
  *
@@ -40,6 +47,9 @@ const CLIENT_OPTIONS: Message<ClientOptions> = {
  * Integers beyond 2^53 are read as bigint and written as they are, in payloads and results too.
  */
 export class AgwpClient extends Operations {
+  /** @internal */
+  readonly connection: Connection;
+
   /**
    * @param server where it is reached, for example `http://127.0.0.1:8080`
    * @throws TypeError when the server is no http or https URL, or an option is not known
@@ -52,7 +62,9 @@ export class AgwpClient extends Operations {
       throw new TypeError(`a token would be sent readable to ${base}; use https, or allowInsecureToken`);
     }
     const trusting = given.caFile === undefined ? undefined : fetchTrusting(given.caFile);
-    super(new Caller(new Transport(base, new Bearer(given.token), base.startsWith('https:') ? trusting : undefined), given));
+    const bearer = new Bearer(given.token);
+    super(new Caller(new Transport(base, bearer, base.startsWith('https:') ? trusting : undefined), given));
+    this.connection = { server: base, caFile: given.caFile, bearer };
   }
 }
 

@@ -2,6 +2,7 @@ import type { Claim } from './claim.js';
 import type { AgwpClient } from './client.js';
 import { askedMs } from './errors.js';
 import { CallsForMany } from './shared.js';
+import { StandIn } from './stand-in.js';
 
 const PER_CALL_MAX = 100;
 
@@ -11,6 +12,7 @@ const PER_CALL_MAX = 100;
  * asked for time.
  */
 export class Heartbeats {
+  readonly standIn: StandIn;
   readonly #waiting = new Set<Claim>();
   readonly #aheadMs: number;
   readonly #callsForMany: CallsForMany;
@@ -22,6 +24,7 @@ export class Heartbeats {
     // Half of the time between two heartbeats: once taken along, a claim stays in step with the others.
     this.#aheadMs = (leaseSeconds * 1000) / 6;
     this.#callsForMany = new CallsForMany(leaseSeconds);
+    this.standIn = new StandIn(client.connection, leaseSeconds * 1000);
   }
 
   /** Sends the heartbeat of a claim after the time given, or earlier with another's. */
@@ -32,6 +35,7 @@ export class Heartbeats {
 
   forget(claim: Claim): void {
     this.#waiting.delete(claim);
+    this.standIn.forget(claim);
   }
 
   async #due(claim: Claim): Promise<void> {

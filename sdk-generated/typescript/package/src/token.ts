@@ -9,6 +9,7 @@ const LOOPBACK = /^(localhost|127\.\d+\.\d+\.\d+|\[::1\])$/;
 /** The token that a client sends. Nothing that is thrown or printed here holds it. */
 export class Bearer {
   readonly #token: Token | undefined;
+  #latest: string | undefined;
 
   /** @throws TypeError when it is neither a token nor a function */
   constructor(token: Token | undefined) {
@@ -24,7 +25,13 @@ export class Bearer {
       return {};
     }
     const token = typeof this.#token === 'string' ? this.#token : await given(this.#token);
+    this.#latest = token;
     return { Authorization: `Bearer ${token}` };
+  }
+
+  /** The one that was sent last, for a thread, which cannot ask a function of this one. */
+  latest(): string | undefined {
+    return this.#latest;
   }
 }
 

@@ -32,7 +32,7 @@ const QUEUE = /^[A-Za-z0-9._:-]{1,128}$/;
 /**
  * Works on a job and says how it ended; what it throws ends the attempt as `fail` with the reason `handler_failed`.
  *
- * It runs on the event loop that also sends the heartbeats: long computations belong in a worker thread or a process of their own.
+ * It runs on the event loop. While it blocks that, a thread sends the heartbeats, but nothing else goes on: ask `job.isLost` between steps.
  */
 export type JobHandler = (job: ClaimedJob) => Outcome | Promise<Outcome>;
 
@@ -272,6 +272,7 @@ export class Worker {
     for (const claim of this.#works.keys()) {
       claim.end();
     }
+    this.#heartbeats.standIn.close();
   }
 
   async #claimWhileOpen(): Promise<void> {

@@ -3,8 +3,9 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { AgwpClient, NoAnswer } from '@agwp/sdk';
-import { aQueue, refused } from './support.js';
+import { AgwpClient, NoAnswer, Outcome } from '@agwp/sdk';
+import type { ClaimedJob } from '@agwp/sdk';
+import { aQueue, aWorker, eventually, refused } from './support.js';
 
 const { AGWP_TLS_SERVER: tlsServer = '', AGWP_TLS_CA: caFile = '' } = process.env;
 
@@ -27,6 +28,23 @@ test('a_call_with_a_ca_file_ends_at_its_time_limit_and_when_it_is_broken_off', a
   assert.match((await refused(client.claimJob({ ...claim, waitSeconds: 60 }, { signal: AbortSignal.timeout(200) }))).message, /gave up/);
   assert.match((await refused(client.getJob('j1', { requestTimeoutSeconds: 0.000_001 }))).message, /time allowed/);
   assert.deepEqual((await client.claimJob(claim)).jobs, []);
+});
+
+test('a_handler_that_blocks_the_event_loop_hears_of_its_loss_by_a_thread_with_the_same_trust', async (t) => {
+  const client = new AgwpClient(tlsServer, { caFile });
+  const queue = aQueue();
+  await client.enqueueJob({ queue });
+  const handler = async (job: ClaimedJob) => {
+    await client.cancelJob(job.id);
+    for (const giveUpMs = performance.now() + 20_000; !job.isLost && performance.now() < giveUpMs; ) {
+      // Nothing is awaited.
+    }
+    return Outcome.passed();
+  };
+
+  const { heard } = aWorker(t, client, { queues: [queue], leaseSeconds: 3, handler });
+
+  assert.match(await eventually('the loss is heard', () => heard.lost[0]), /cancelled/);
 });
 
 test('a_ca_file_without_certificates_is_refused_by_name', () => {

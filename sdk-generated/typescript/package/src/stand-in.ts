@@ -1,0 +1,125 @@
+import { MessageChannel, receiveMessageOnPort, Worker as Thread } from 'node:worker_threads';
+import type { MessagePort } from 'node:worker_threads';
+import type { Claim } from './claim.js';
+import type { Connection } from './client.js';
+import type { HeartbeatJobRequest } from './models/HeartbeatJobRequest.js';
+
+const TICKS_PER_LEASE = 24;
+const TICK_MS_MAX = 1_000;
+
+/** What the thread is started with. */
+export interface Start {
+  readonly port: MessagePort;
+  readonly server: string;
+  readonly caFile: string | undefined;
+  readonly leaseMs: number;
+  readonly tickMs: number;
+}
+
+/** A claim as the thread knows it. All times are of the event loop's clock. */
+export interface Held {
+  readonly jobId: string;
+  readonly heartbeat: HeartbeatJobRequest;
+  readonly leaseEndsMs: number;
+}
+
+/** To the thread: the event loop was alive at `nowMs`, and what has become of a claim, which has ended where `held` is absent. */
+export interface Told {
+  readonly nowMs: number;
+  readonly token: string | undefined;
+  readonly id?: number;
+  readonly held?: Held;
+}
+
+/** From the thread: a claim was kept by a heartbeat that was sent at `sentMs`, or is lost. */
+export type Found = { readonly id: number } & ({ readonly sentMs: number } | { readonly whyLost: string });
+
+/**
+ * A thread that sends the heartbeats while a handler blocks the event loop, and none otherwise. It begins with the first claim. Both sides
+ * take their messages when they look, so none wakes the other, and a handler that is busy can ask whether its claim is lost.
+ */
+export class StandIn {
+  readonly #ids = new Map<Claim, number>();
+  readonly #claims = new Map<number, Claim>();
+  #lastId = 0;
+  #begun = false;
+  #running: { thread: Thread; port: MessagePort; pulse: NodeJS.Timeout } | undefined;
+
+  constructor(
+    private readonly connection: Connection,
+    private readonly leaseMs: number,
+  ) {}
+
+  /** Says how a claim stands now. */
+  keep(claim: Claim, leaseEndsMs: number): void {
+    if (!this.#begun) {
+      this.#begin();
+    }
+    const id = this.#ids.get(claim) ?? ++this.#lastId;
+    this.#ids.set(claim, id);
+    this.#claims.set(id, claim);
+    this.#tell(id, { jobId: claim.job.jobId, heartbeat: claim.heartbeat(), leaseEndsMs });
+  }
+
+  forget(claim: Claim): void {
+    const id = this.#ids.get(claim);
+    if (id !== undefined) {
+      this.#ids.delete(claim);
+      this.#claims.delete(id);
+      this.#tell(id);
+    }
+  }
+
+  /** Tells the claims what the thread has found. */
+  hear(): void {
+    for (let next; (next = this.#running && receiveMessageOnPort(this.#running.port)); ) {
+      const found = next.message as Found;
+      if ('whyLost' in found) {
+        this.#claims.get(found.id)?.lose(found.whyLost);
+      } else {
+        this.#claims.get(found.id)?.renewed(found.sentMs);
+      }
+    }
+  }
+
+  close(): void {
+    this.#begun = true;
+    clearInterval(this.#running?.pulse);
+    this.#running?.port.close();
+    void this.#running?.thread.terminate();
+    this.#running = undefined;
+  }
+
+  #tell(id?: number, held?: Held): void {
+    this.#running?.port.postMessage({ nowMs: performance.now(), token: this.connection.bearer.latest(), id, held } satisfies Told);
+  }
+
+  #begin(): void {
+    this.#begun = true;
+    const { server, caFile } = this.connection;
+    const tickMs = Math.min(TICK_MS_MAX, this.leaseMs / TICKS_PER_LEASE);
+    try {
+      const { port1, port2 } = new MessageChannel();
+      const workerData: Start = { port: port2, server, caFile, leaseMs: this.leaseMs, tickMs };
+      // Without the options of this process, some of which, as --input-type, no thread takes.
+      const thread = new Thread(new URL('./stand-in-thread.js', import.meta.url), { workerData, transferList: [port2], execArgv: [] });
+      thread.on('error', (failed) => this.#without(failed)).unref();
+      const pulse = setInterval(() => {
+        this.#tell();
+        this.hear();
+      }, tickMs);
+      pulse.unref();
+      this.#running = { thread, port: port1, pulse };
+    } catch (failed) {
+      this.#without(failed);
+    }
+  }
+
+  #without(failed: unknown): void {
+    this.close();
+    process.emitWarning(
+      `no thread sends heartbeats while a handler blocks the event loop; allow threads, and keep @agwp/sdk out of a bundle (${String(failed)})`,
+      'AgwpWarning',
+    );
+  }
+}
