@@ -27,8 +27,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A worker in one language, told by the test how its jobs end, on a real server behind a proxy that sees every request. */
+@ExtendWith(ConformanceTable.class)
 abstract class DrivenWorker {
   static final String LABEL = "w1";
   static final Duration WITHIN = Duration.ofSeconds(40);
@@ -133,8 +135,11 @@ abstract class DrivenWorker {
   }
 
   void awaitMoreHeartbeats(String jobId, int more) {
-    int before = heartbeats(jobId).size();
-    await("heartbeats").atMost(WITHIN).until(() -> heartbeats(jobId).size() >= before + more);
+    awaitHeartbeats(jobId, heartbeats(jobId).size() + more);
+  }
+
+  void awaitHeartbeats(String jobId, int inAll) {
+    await("heartbeats").atMost(WITHIN).until(() -> heartbeats(jobId).size() >= inAll);
   }
 
   /** The first claim of the job was held until now, and ends it. */

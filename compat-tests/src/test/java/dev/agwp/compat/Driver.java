@@ -229,6 +229,10 @@ public final class Driver implements AutoCloseable {
     Command.signal(name, process.toHandle());
   }
 
+  long pid() {
+    return process.pid();
+  }
+
   /** Kills it, as a crash does. */
   public void kill() {
     process.destroyForcibly().onExit().join();

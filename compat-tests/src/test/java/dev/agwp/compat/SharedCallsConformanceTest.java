@@ -3,9 +3,14 @@ package dev.agwp.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.sdk.JobState;
 import dev.agwp.sdk.model.Job;
+import dev.agwp.sdk.testing.FaultProxy;
 import dev.agwp.sdk.testing.FaultProxy.Fault;
+import dev.agwp.sdk.testing.SharedServer;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -85,7 +90,7 @@ final class SharedCallsConformanceTest extends DrivenWorker {
       return Fault.PASS;
     });
     String jobId = enqueue();
-    start(6);
+    start(4);
     claimed(jobId, 1);
     finish(jobId, "passed");
     await().until(() -> proxy.count("/complete ") == 1);
@@ -191,17 +196,54 @@ final class SharedCallsConformanceTest extends DrivenWorker {
   }
 
   @Test
-  void a_server_that_takes_one_heartbeat_a_call_is_found_out_once() {
-    withoutCallsForMany();
-    List<String> jobs = enqueue(3);
-    start(6, 3);
-    jobs.forEach(jobId -> claimed(jobId, 1));
+  void a_server_that_is_upgraded_gets_calls_for_many_after_two_leases() {
+    Unfenced unfenced = new Unfenced();
+    try (Between old = new Between(SharedServer.uri(), unfenced)) {
+      proxy.close();
+      proxy = new FaultProxy(old.uri());
+      withoutCallsForMany();
+      List<String> held = enqueue(2);
+      start(4, held.size() + AT_ONCE / 2);
+      finishUntilReportsShareACall();
+      await().atMost(WITHIN).until(() -> held.stream().allMatch(jobId -> proxy.count(jobId + "/heartbeat ") > 0));
+      List<FaultProxy.Seen> refused = callsOf(HEARTBEAT_MANY);
 
-    // More than one lease has.
-    await().atMost(Duration.ofSeconds(40)).until(() -> jobs.stream().allMatch(jobId -> proxy.count(jobId + "/heartbeat ") >= 4));
+      unfenced.upgraded = true;
+      proxy.faults(request -> Fault.PASS);
 
-    finishAndAwait(jobs);
-    assertThat(proxy.count(HEARTBEAT_MANY)).isEqualTo(1);
+      await().atMost(WITHIN).until(() -> proxy.count(HEARTBEAT_MANY) > refused.size());
+      assertThat(refused).hasSize(1);
+      assertThat(Duration.ofNanos(callsOf(HEARTBEAT_MANY).get(1).nanos() - refused.get(0).nanos())).isGreaterThan(Duration.ofSeconds(8));
+      finishUntilReportsShareACall();
+      held.forEach(this::assertKeptToItsEnd);
+      assertThat(bodies("/complete ")).allMatch(body -> body.contains("\"fencing_token\""));
+      driver.reset();
+    }
+  }
+
+  /** As a server before release 1.2.0, which knows no token and no next job. */
+  private static final class Unfenced implements Between.Change {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private volatile boolean upgraded;
+
+    @Override
+    public byte[] of(Between.Said said, byte[] body) throws IOException {
+      return !upgraded && JSON.readTree(body) instanceof ObjectNode message
+          ? JSON.writeValueAsBytes(message.remove(List.of("fencing_token", "fencing_enforced", "claim_next"))) : body;
+    }
+  }
+
+  private void finishUntilReportsShareACall() {
+    long before = proxy.count(COMPLETE_MANY);
+    await().atMost(WITHIN).pollInSameThread().until(() -> {
+      finishAndAwait(enqueue(AT_ONCE / 2));
+      return proxy.count(COMPLETE_MANY) > before;
+    });
+  }
+
+  private List<FaultProxy.Seen> callsOf(String linePart) {
+    return proxy.seen().stream().filter(request -> request.line().contains(linePart)).toList();
   }
 
   /** As a server before release 1.3.0. */

@@ -18,26 +18,30 @@ import java.util.regex.Pattern;
 
 /**
  * Stands between a client and the real server, one request for each connection, and does to a request what the test says: pass it, drop
- * it unsent, send it and drop the answer, send it and answer 503, as a server does that has lost its database at the commit, or answer 429
- * or, as a server does that has no such operation, 405 unsent.
+ * it unsent, send it and drop the answer, send it and answer 503, as a server does that has lost its database at the commit, or answer 429,
+ * 503 or, as a server does that has no such operation, 405 unsent.
  */
 public final class FaultProxy implements AutoCloseable {
   /** What becomes of a request. */
-  public enum Fault { PASS, DROP_REQUEST, DROP_ANSWER, ANSWER_503, ANSWER_429, ANSWER_405 }
+  public enum Fault { PASS, DROP_REQUEST, DROP_ANSWER, ANSWER_503, ANSWER_429, ANSWER_405, UNSENT_503 }
 
-  /** @param line for example {@code POST /v1/jobs HTTP/1.1} */
-  public record Seen(String line, String body) {}
+  /**
+   * @param line for example {@code POST /v1/jobs HTTP/1.1}
+   * @param nanos when it came, by {@link System#nanoTime()}
+   */
+  public record Seen(String line, String body, long nanos) {}
 
-  private static final byte[] UNAVAILABLE = problem("503 Service Unavailable", "unavailable");
-  private static final Map<Fault, byte[]> UNSENT = Map.of(
-      Fault.ANSWER_429, problem("429 Too Many Requests", "resource_exhausted"),
-      Fault.ANSWER_405, problem("405 Method Not Allowed", "method_not_allowed"));
+  private static final String UNAVAILABLE = "503 Service Unavailable";
+  private static final Map<Fault, String> UNSENT =
+      Map.of(Fault.ANSWER_429, "429 Too Many Requests", Fault.ANSWER_405, "405 Method Not Allowed", Fault.UNSENT_503, UNAVAILABLE);
+  private static final Map<String, String> CODES = Map.of("405", "method_not_allowed", "429", "resource_exhausted", "503", "unavailable");
   private static final Pattern CONTENT_LENGTH = Pattern.compile("(?i)\r\ncontent-length: *(\\d+)");
 
   private final URI server;
   private final ServerSocket listener;
   private final List<Seen> seen = new CopyOnWriteArrayList<>();
   private volatile Function<Seen, Fault> faults = request -> Fault.PASS;
+  private volatile String retryAfter = "";
 
   public FaultProxy(URI server) {
     this.server = server;
@@ -55,6 +59,11 @@ public final class FaultProxy implements AutoCloseable {
 
   public void faults(Function<Seen, Fault> rule) {
     faults = rule;
+  }
+
+  /** The {@code Retry-After} of the answers that it gives itself from now on. At first they have none. */
+  public void retryAfter(String value) {
+    retryAfter = "\r\nRetry-After: " + value;
   }
 
   /** Every request that came, in order. */
@@ -77,9 +86,9 @@ public final class FaultProxy implements AutoCloseable {
     }
   }
 
-  private static byte[] problem(String status, String code) {
-    String body = "{\"code\":\"" + code + "\",\"detail\":\"busy\"}";
-    return ("HTTP/1.1 " + status + "\r\nContent-Type: application/problem+json\r\nContent-Length: " + body.length()
+  private byte[] problem(String status) {
+    String body = "{\"code\":\"" + CODES.get(status.substring(0, 3)) + "\",\"detail\":\"busy\"}";
+    return ("HTTP/1.1 " + status + retryAfter + "\r\nContent-Type: application/problem+json\r\nContent-Length: " + body.length()
         + "\r\nConnection: close\r\n\r\n" + body).getBytes(StandardCharsets.UTF_8);
   }
 
@@ -87,14 +96,14 @@ public final class FaultProxy implements AutoCloseable {
     try (client) {
       byte[] request = message(client.getInputStream());
       String text = new String(request, StandardCharsets.UTF_8);
-      Seen one = new Seen(text.lines().findFirst().orElse(""), text.substring(text.indexOf("\r\n\r\n") + 4));
+      Seen one = new Seen(text.lines().findFirst().orElse(""), text.substring(text.indexOf("\r\n\r\n") + 4), System.nanoTime());
       seen.add(one);
       Fault fault = faults.apply(one);
       if (fault == Fault.DROP_REQUEST) {
         return;
       }
       if (UNSENT.containsKey(fault)) {
-        client.getOutputStream().write(UNSENT.get(fault));
+        client.getOutputStream().write(problem(UNSENT.get(fault)));
         return;
       }
       try (Socket upstream = new Socket(server.getHost(), server.getPort())) {
@@ -104,7 +113,7 @@ public final class FaultProxy implements AutoCloseable {
         if (fault == Fault.PASS) {
           client.getOutputStream().write(answer);
         } else if (fault == Fault.ANSWER_503) {
-          client.getOutputStream().write(UNAVAILABLE);
+          client.getOutputStream().write(problem(UNAVAILABLE));
         }
       }
     } catch (IOException gone) {

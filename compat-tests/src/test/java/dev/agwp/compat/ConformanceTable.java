@@ -1,0 +1,69 @@
+package dev.agwp.compat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/** Makes the table of what each language has from what the scenarios of this run showed, and fails when the committed one says otherwise. */
+final class ConformanceTable implements BeforeEachCallback, AfterEachCallback, AfterAllCallback {
+  private static final Path COMMITTED = Path.of("../sdk-generated/conformance.md");
+  private static final Path MADE = Path.of("target/conformance.md");
+  private static final Map<ConformancePage.Cell, String> SHOWN = new ConcurrentHashMap<>();
+
+  /** What a language may say of a scenario in its sdk.properties, as {@code lacks.<name of the test>=<why>}. */
+  private static final Map<String, String> SKIPS = Map.of("lacks", "no", "untried", "not tried");
+
+  @Override
+  public void beforeEach(ExtensionContext test) {
+    ConformancePage.Cell cell = cellOf(test);
+    SKIPS.forEach((key, word) -> said(key, cell).ifPresent(why -> {
+      SHOWN.put(cell, word + ConformancePage.BECAUSE + why);
+      Assumptions.abort(why);
+    }));
+  }
+
+  @Override
+  public void afterEach(ExtensionContext test) {
+    if (test.getExecutionException().isEmpty()) {
+      ConformancePage.Cell cell = cellOf(test);
+      SHOWN.put(cell, "yes" + said("limit", cell).map(limit -> ConformancePage.BECAUSE + limit).orElse(""));
+    }
+  }
+
+  @Override
+  public void afterAll(ExtensionContext scenarios) throws IOException {
+    synchronized (SHOWN) {
+      String committed = Files.readString(COMMITTED);
+      Map<ConformancePage.Cell, String> cells = ConformancePage.read(committed);
+      cells.putAll(SHOWN);
+      String made = ConformancePage.write(cells);
+      Files.writeString(MADE, made);
+      assertThat(made).withFailMessage(() -> "the run makes another table than the committed one, in " + differences(made, committed)
+          + ". Take it: cp compat-tests/target/conformance.md sdk-generated/").isEqualTo(committed);
+    }
+  }
+
+  private static String differences(String made, String committed) {
+    return Stream.concat(made.lines(), committed.lines()).filter(line -> made.contains(line + "\n") != committed.contains(line + "\n")).limit(4)
+        .toList().toString();
+  }
+
+  private static ConformancePage.Cell cellOf(ExtensionContext test) {
+    return new ConformancePage.Cell(test.getRequiredTestMethod().getName(), ((DrivenWorker) test.getRequiredTestInstance()).language);
+  }
+
+  private static Optional<String> said(String key, ConformancePage.Cell cell) {
+    return Driver.toolchainOf(cell.language()).map(sdk -> sdk.properties().getProperty(key + "." + cell.scenario()));
+  }
+}

@@ -1,0 +1,47 @@
+package dev.agwp.compat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import dev.agwp.testing.Command;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+
+/** The wall clock of another process, which libfaketime moves for all that asks the C library. Its monotonic clock stays as it is. */
+final class JumpingClock {
+  private final Path offset;
+
+  JumpingClock(Path folder) throws IOException {
+    offset = Files.writeString(folder.toAbsolutePath().resolve("offset"), "+0");
+  }
+
+  /** Of a process that goes by this clock. Without libfaketime the test is skipped; in CI it fails. */
+  Map<String, String> environment() {
+    List<String> where = List.of(Command.installed("faketime", "faketime"), "-m", "-f", "+0", "printenv", "LD_PRELOAD");
+    return Map.of("LD_PRELOAD", Command.run(Path.of("."), where).orThrow().strip(), "FAKETIME_TIMESTAMP_FILE", offset.toString(),
+        "FAKETIME_NO_CACHE", "1", "FAKETIME_DONT_FAKE_MONOTONIC", "1",
+        // With that fix a JVM does not wait but spins.
+        "FAKETIME_FORCE_MONOTONIC_FIX", "0");
+  }
+
+  /** Removes what libfaketime leaves behind of a process that was ended by a signal. */
+  static void cleanUpAfter(long pid) throws IOException {
+    Files.deleteIfExists(Path.of("/dev/shm/faketime_shm_" + pid));
+    Files.deleteIfExists(Path.of("/dev/shm/sem.faketime_sem_" + pid));
+  }
+
+  /** Sets it so far ahead of the right one, and sees that the driver reads it so. */
+  void set(Duration ahead, Driver of) throws IOException {
+    Path next = Files.writeString(offset.resolveSibling("next"), String.format("%+d", ahead.toSeconds()));
+    Files.move(next, offset, StandardCopyOption.ATOMIC_MOVE);
+    assertThat(Instant.ofEpochMilli(of.ask(Driver.order("clock")).get("now_ms").asLong()))
+        .isCloseTo(Instant.now().plus(ahead), within(1, ChronoUnit.MINUTES));
+  }
+}
