@@ -25,6 +25,7 @@ const (
 
 	notReached  = "the connection was refused, or the host is not known; check the URL, and that the server runs"
 	notTrusted  = "its certificate is not trusted, or is for another host; check the URL, or give the client the CA file of its authority"
+	broke       = "the connection broke; if it always does, check whether the URL needs http or https, and any proxy before the server"
 	checkTheURL = "; check that the URL names an AGWP server, and any proxy before it"
 )
 
@@ -207,11 +208,14 @@ func why(ctx context.Context, err error) string {
 		err = failed.Err
 	}
 	var untrusted *tls.CertificateVerificationError
+	var noToken *tokenError
 	switch {
 	case notSent(err):
 		return fmt.Sprintf("%s (%v)", notReached, err)
 	case errors.As(err, &untrusted):
 		return fmt.Sprintf("%s (%v)", notTrusted, err)
+	case errors.As(err, &noToken):
+		return err.Error()
 	}
-	return err.Error()
+	return fmt.Sprintf("%s (%v)", broke, err)
 }

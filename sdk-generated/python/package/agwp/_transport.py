@@ -21,6 +21,7 @@ from agwp._message import Page, json_of
 from agwp._token import Bearer, NoToken
 
 _NOT_TRUSTED = "its certificate is not trusted, or is for another host; check the URL, or give the client the CA file of its authority"
+_BROKE = "the connection broke; if it always does, check whether the URL needs http or https, and any proxy before the server"
 _CHECK_THE_URL = "; check that the URL names an AGWP server, and any proxy before it"
 _FIRST_PAUSE_SECONDS = 0.1
 _PAUSE_SECONDS_MAX = 10.0
@@ -194,4 +195,4 @@ def _why(failure: BaseException) -> str:
         return "it did not come within the time allowed"
     if any(isinstance(cause, ssl.SSLCertVerificationError) for cause in (failure, *failure.args)):
         return f"{_NOT_TRUSTED} ({failure})"
-    return str(failure) or type(failure).__name__
+    return f"{_BROKE} ({str(failure) or type(failure).__name__})"

@@ -21,6 +21,7 @@ const REDIRECT = 300;
 const FENCING_TOKEN_REQUIRED = 'fencing_token_required';
 const NOT_REACHED = 'the connection was refused, or the host is not known; check the URL, and that the server runs';
 const NOT_TRUSTED = 'its certificate is not trusted, or is for another host; check the URL, or give the client the CA file of its authority';
+const BROKE = 'the connection broke; if it always does, check whether the URL needs http or https, and any proxy before the server';
 const CHECK_THE_URL = '; check that the URL names an AGWP server, and any proxy before it';
 
 /** How a call is carried. */
@@ -228,5 +229,5 @@ function reasonOf(failure: unknown): string {
   // A browser tells a page no more than that it failed.
   return globalThis.isSecureContext && globalThis.origin
     ? `check the URL, and that the server runs with --allow-origin ${globalThis.origin}; the console of the browser says more (${said})`
-    : said;
+    : `${BROKE} (${said})`;
 }

@@ -1,15 +1,19 @@
 package dev.agwp.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.sdk.testing.PrivateAuthority;
 import dev.agwp.sdk.testing.RecordingServer;
 import dev.agwp.sdk.testing.RecordingServer.Answer;
 import dev.agwp.sdk.testing.ServerProcess;
+import dev.agwp.sdk.testing.SharedServer;
 import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,6 +22,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Wrong use is told in the same words in every language, and they say what to do. */
 @Thorough
@@ -42,12 +48,13 @@ final class WrongUseTest {
   }
 
   @Test
-  void a_certificate_that_is_not_trusted_is_told_alike_in_every_language(@TempDir Path folder) throws IOException {
+  void a_certificate_that_is_not_trusted_or_http_in_place_of_https_is_told_alike_in_every_language(@TempDir Path folder) throws IOException {
     PrivateAuthority own = PrivateAuthority.in(folder);
     try (ServerProcess server = ServerProcess.startWith(folder, "--tls-cert", own.certificate().toString(), "--tls-key", own.key().toString())) {
       assertThat(told(enqueue(server.uri().toString()))).allSatisfy((language, said) -> assertThat(said).as(language).startsWith(
           "no answer from " + server.uri()
               + ": its certificate is not trusted, or is for another host; check the URL, or give the client the CA file of its authority ("));
+      assertTheSchemeIsSuspected(server.uri().toString().replace("https:", "http:"));
     }
   }
 
@@ -62,19 +69,53 @@ final class WrongUseTest {
   }
 
   @Test
-  void what_the_server_refuses_is_told_in_its_words_in_every_language(@TempDir Path folder) {
-    try (ServerProcess server = ServerProcess.start(folder);
-        RecordingServer guarded = new RecordingServer(seen -> RecordingServer.refusal(401, "unauthenticated"))) {
-      ObjectNode unknownQueue = call(server.uri().toString(), "getQueue");
-      unknownQueue.withArray("/path").add("nowhere");
-      unknownQueue.withObject("/path_parameters").put("queue", "nowhere");
-      ObjectNode tooLarge = enqueue(server.uri().toString());
-      tooLarge.withObject("/request/payload").put("text", "x".repeat(300_000));
+  void a_url_that_is_none_or_has_too_much_is_told_alike_in_every_language() {
+    assertThat(told(enqueue("localhost:8080"))).allSatisfy(
+        (language, said) -> assertThat(said).as(language).contains("the server must be an http or https URL such as http://127.0.0.1:8080, got "));
+    assertThat(wordings(enqueue(SharedServer.uri() + "/v1"))).singleElement().asString().contains("the URL of the server without /v1");
+  }
 
-      assertThat(wordings(unknownQueue)).singleElement().asString().contains("nowhere");
-      assertThat(wordings(tooLarge)).singleElement().asString().contains("payload", "at most");
-      assertThat(wordings(enqueue(guarded.uri().toString()))).containsExactly("not with this token");
+  @Test
+  void https_in_place_of_http_is_told_alike_in_every_language() {
+    assertTheSchemeIsSuspected(SharedServer.uri().toString().replace("http:", "https:"));
+  }
+
+  @Test
+  void an_unknown_queue_is_told_in_the_words_of_the_server_in_every_language() {
+    ObjectNode order = call(SharedServer.uri().toString(), "getQueue");
+    order.withArray("/path").add("nowhere");
+    order.withObject("/path_parameters").put("queue", "nowhere");
+
+    assertThat(wordings(order)).singleElement().asString().contains("nowhere", "check the name");
+  }
+
+  /** The second is refused before it has been read. */
+  @ParameterizedTest
+  @CsvSource({"300000, keep what is larger elsewhere", "5000000, the request body must be at most"})
+  void a_payload_that_is_too_large_is_told_in_the_words_of_the_server_in_every_language(int bytes, String words) {
+    ObjectNode order = enqueue(SharedServer.uri().toString());
+    order.withObject("/request/payload").put("text", "x".repeat(bytes));
+
+    assertThat(wordings(order)).singleElement().asString().contains(words);
+  }
+
+  @Test
+  void a_token_that_has_expired_or_is_missing_is_told_in_the_words_of_the_server_in_every_language(@TempDir Path folder) {
+    String token = ServerProcess.command("token", "create", "--db", "jdbc:sqlite:" + folder.resolve("agwp.db"), "--principal", "ci",
+        "--scope", "enqueue", "--expires", "1s").orThrow().lines().filter(line -> line.startsWith("agwp_")).findFirst().orElseThrow();
+    try (ServerProcess server = ServerProcess.start(folder)) {
+      ObjectNode order = enqueue(server.uri().toString());
+
+      assertThat(wordings(order)).singleElement().asString().startsWith("send a credential");
+      order.put("token", token);
+      await().atMost(Duration.ofSeconds(30)).untilAsserted(
+          () -> assertThat(wordings(order)).singleElement().asString().endsWith("has expired; ask for a new one").doesNotContain(token));
     }
+  }
+
+  private static void assertTheSchemeIsSuspected(String server) {
+    assertThat(told(enqueue(server))).allSatisfy((language, said) -> assertThat(said).as(language).startsWith("no answer from " + server
+        + ": the connection broke; if it always does, check whether the URL needs http or https, and any proxy before the server ("));
   }
 
   private static List<String> wordings(ObjectNode order) {
@@ -83,7 +124,11 @@ final class WrongUseTest {
 
   private static Map<String, String> told(ObjectNode order) {
     return DRIVERS.keySet().parallelStream()
-        .collect(Collectors.toMap(language -> language, language -> DRIVERS.get(language).ask(order.deepCopy()).path("detail").asText()));
+        .collect(Collectors.toMap(language -> language, language -> words(DRIVERS.get(language).ask(order.deepCopy()))));
+  }
+
+  private static String words(JsonNode told) {
+    return told.path(told.has("detail") ? "detail" : "message").asText();
   }
 
   private static ObjectNode enqueue(String server) {

@@ -39,6 +39,8 @@ final class Transport {
   private static final int ERROR = 400;
   private static final String NOT_TRUSTED =
       "its certificate is not trusted, or is for another host; check the URL, or give the client the CA file of its authority";
+  private static final String BROKE =
+      "the connection broke; if it always does, check whether the URL needs http or https, and any proxy before the server";
   private static final String CHECK_THE_URL = "; check that the URL names an AGWP server, and any proxy before it";
 
   // A null inside of a payload or result is the caller's and stays.
@@ -233,7 +235,7 @@ final class Transport {
     }
     Throwable cause = failed.getCause() == null ? failed : failed.getCause();
     String said = cause.getMessage() == null ? cause.toString() : cause.getMessage();
-    return causedBy(failed, CertificateException.class) ? NOT_TRUSTED + " (" + said + ")" : said;
+    return (causedBy(failed, CertificateException.class) ? NOT_TRUSTED : BROKE) + " (" + said + ")";
   }
 
   private JsonNode tree(String body) {
