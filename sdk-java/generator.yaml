@@ -7,6 +7,7 @@ modelPackage: dev.agwp.sdk.model
 additionalProperties:
   hideGenerationTimestamp: true
   useJakartaEe: true
+  useJspecify: true
   openApiNullable: false
   enumUnknownDefaultCase: true
   containerDefaultToNull: true

@@ -1,9 +1,12 @@
 package dev.agwp.sdk;
 
+import org.jspecify.annotations.NullMarked;
+
 /**
  * The server does not know the caller, code {@code unauthenticated}, or does not let it do this, {@code permission_denied}. Nothing was
  * done, and a repeat with the same token would be refused too.
  */
+@NullMarked
 public final class AccessRefusedException extends AgwpException {
   private static final long serialVersionUID = 1;
   private static final int UNAUTHORIZED = 401;

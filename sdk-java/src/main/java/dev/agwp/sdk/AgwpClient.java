@@ -28,6 +28,8 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client of one server, with a method for each operation of the contract. Threads may share it.
@@ -40,6 +42,7 @@ import javax.net.ssl.SSLContext;
  * <p>Where the contract lets the client make a {@code request_id} and the request has none, one is set in the request: use a new request for
  * a new call. An id or name that cannot stand in a path is an {@link IllegalArgumentException}.
  */
+@NullMarked
 public final class AgwpClient extends Operations implements AutoCloseable {
   private AgwpClient(Transport transport) {
     super(transport);
@@ -58,9 +61,9 @@ public final class AgwpClient extends Operations implements AutoCloseable {
     private Duration connectTimeout = Duration.ofSeconds(10);
     private Duration requestTimeout = Duration.ofSeconds(30);
     private int triesMax = TRIES_MAX_DEFAULT;
-    private Supplier<String> token;
+    private @Nullable Supplier<String> token;
     private boolean insecureToken;
-    private SSLContext sslContext;
+    private @Nullable SSLContext sslContext;
 
     private Builder(URI server) {
       this.server = ClientOptions.server(server);
@@ -94,7 +97,7 @@ public final class AgwpClient extends Operations implements AutoCloseable {
      * Where the token comes from, asked before each request, so that a changed token is used from then on; it may be asked by several
      * threads at once. Whatever it throws ends that request as if the server could not be reached.
      */
-    public Builder token(Supplier<String> source) {
+    public Builder token(@Nullable Supplier<String> source) {
       token = source;
       return this;
     }
@@ -106,7 +109,7 @@ public final class AgwpClient extends Operations implements AutoCloseable {
     }
 
     /** Whom to trust for https, and which certificate to show. Defaults to what the Java runtime trusts. */
-    public Builder sslContext(SSLContext context) {
+    public Builder sslContext(@Nullable SSLContext context) {
       sslContext = context;
       return this;
     }
@@ -183,27 +186,27 @@ public final class AgwpClient extends Operations implements AutoCloseable {
   }
 
   /** {@link #listJobs(ListJobsQuery)} with these parameters; null leaves one out. */
-  public ListJobsResponse listJobs(String queue, String state, Integer pageSize, String pageToken) {
+  public ListJobsResponse listJobs(@Nullable String queue, @Nullable String state, @Nullable Integer pageSize, @Nullable String pageToken) {
     return listJobs(new ListJobsQuery().queue(queue).state(state).pageSize(pageSize).pageToken(pageToken));
   }
 
   /** {@link #listQueues(ListQueuesQuery)} with these parameters; null leaves one out. */
-  public ListQueuesResponse listQueues(Integer pageSize, String pageToken) {
+  public ListQueuesResponse listQueues(@Nullable Integer pageSize, @Nullable String pageToken) {
     return listQueues(new ListQueuesQuery().pageSize(pageSize).pageToken(pageToken));
   }
 
   /** {@link #listLeases(ListLeasesQuery)} with these parameters; null leaves one out. */
-  public ListLeasesResponse listLeases(String repo, Integer pageSize, String pageToken) {
+  public ListLeasesResponse listLeases(String repo, @Nullable Integer pageSize, @Nullable String pageToken) {
     return listLeases(new ListLeasesQuery().repo(repo).pageSize(pageSize).pageToken(pageToken));
   }
 
   /** {@link #listIntegrations(ListIntegrationsQuery)} with these parameters; null leaves one out. */
-  public ListIntegrationsResponse listIntegrations(String repo, Integer pageSize, String pageToken) {
+  public ListIntegrationsResponse listIntegrations(String repo, @Nullable Integer pageSize, @Nullable String pageToken) {
     return listIntegrations(new ListIntegrationsQuery().repo(repo).pageSize(pageSize).pageToken(pageToken));
   }
 
   /** The events of {@link #listAuditEvents(ListAuditEventsQuery)} with these parameters; null leaves one out. */
-  public List<AuditEvent> listAuditEvents(Long after, Integer limit) {
+  public List<AuditEvent> listAuditEvents(@Nullable Long after, @Nullable Integer limit) {
     return listAuditEvents(new ListAuditEventsQuery().after(after).limit(limit)).getEvents();
   }
 

@@ -2,6 +2,8 @@ package dev.agwp.sdk;
 
 import dev.agwp.sdk.model.Error;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A call that was refused, or whose fate is not known.
@@ -9,6 +11,7 @@ import java.util.List;
  * <p>Decide by {@link #code()}, and for a refused call on a job, a lease or an integration by {@link #reason()}. A word this release
  * does not know is given as the server sent it.
  */
+@NullMarked
 public class AgwpException extends RuntimeException {
   private static final long serialVersionUID = 1;
   private static final int OK = 200;
@@ -18,12 +21,12 @@ public class AgwpException extends RuntimeException {
   private static final int SERVER_ERROR = 500;
 
   private final String code;
-  private final String reason;
+  private final @Nullable String reason;
   private final int status;
-  private final transient List<FieldError> fieldErrors;
-  private final String requestId;
+  private final transient @Nullable List<FieldError> fieldErrors;
+  private final @Nullable String requestId;
 
-  AgwpException(Refusal refusal, Throwable cause) {
+  AgwpException(Refusal refusal, @Nullable Throwable cause) {
     super(refusal.detail(), cause);
     this.code = refusal.code();
     this.reason = refusal.reason();
@@ -57,7 +60,7 @@ public class AgwpException extends RuntimeException {
   }
 
   /** What a server said of a call it refused. */
-  record Refusal(int status, String code, String reason, String detail, List<FieldError> errors, String requestId) {
+  record Refusal(int status, String code, @Nullable String reason, String detail, List<FieldError> errors, @Nullable String requestId) {
     /** Nothing came back that would say more. */
     static Refusal unavailable(String detail) {
       return new Refusal(0, "unavailable", null, detail, List.of(), null);
@@ -76,7 +79,7 @@ public class AgwpException extends RuntimeException {
    * {@code not_holder}, {@code stale_fencing_token}, {@code lease_released}, {@code lease_expired}, {@code unknown_integration} or
    * {@code stale_base}. Later releases may add some. Null where none of them is why, and from servers before release 1.2.0.
    */
-  public String reason() {
+  public @Nullable String reason() {
     return reason;
   }
 
@@ -91,7 +94,7 @@ public class AgwpException extends RuntimeException {
   }
 
   /** What the server's log calls this request; null when no answer came. */
-  public String requestId() {
+  public @Nullable String requestId() {
     return requestId;
   }
 }

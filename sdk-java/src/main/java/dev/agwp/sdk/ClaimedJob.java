@@ -2,8 +2,11 @@ package dev.agwp.sdk;
 
 import dev.agwp.sdk.model.Job;
 import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** A job this worker holds. */
+@NullMarked
 public final class ClaimedJob {
   private final Job job;
   private final Claim claim;
@@ -23,7 +26,7 @@ public final class ClaimedJob {
   }
 
   /** What to do; never null. */
-  public Map<String, Object> payload() {
+  public Map<String, @Nullable Object> payload() {
     return job.getPayload() == null ? Map.of() : job.getPayload();
   }
 
@@ -47,7 +50,7 @@ public final class ClaimedJob {
    * @param percent 0..100
    * @param message for people, at most 4096 characters; null leaves the last one
    */
-  public void progress(int percent, String message) {
+  public void progress(int percent, @Nullable String message) {
     if (percent < 0 || percent > 100) {
       throw new IllegalArgumentException("percent must be 0..100, got " + percent);
     }

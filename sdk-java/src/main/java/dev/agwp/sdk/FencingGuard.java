@@ -8,6 +8,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Keeps a stale worker from writing to a database of yours: remembers the largest fencing token seen for a job and lets a write pass only
@@ -17,6 +18,7 @@ import java.util.regex.Pattern;
  * the row it locks makes a successor wait until that transaction ends. The table is made by {@code fencing-guard.sql}, which stands beside
  * this class in the jar; the statement itself is in {@code fencing-guard-admit.sql}, for programs in other languages.
  */
+@NullMarked
 public final class FencingGuard {
   private static final Pattern COMMENT = Pattern.compile("(?m)^--.*$");
   private static final long TOKEN_MAX = 4_294_967_295L;

@@ -11,6 +11,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,6 +22,7 @@ import org.slf4j.LoggerFactory;
  * or refused the client's token; until then nobody else gets the paths. A program that was paused may learn that late: only what checks
  * the token is safe from it, as {@link AgwpClient#integrate} does.
  */
+@NullMarked
 public final class FileLease implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FileLease.class);
   private static final Duration ANSWER_MAX = Duration.ofSeconds(10);

@@ -1,7 +1,10 @@
 package dev.agwp.sdk;
 
+import org.jspecify.annotations.NullMarked;
+
 /** Does the work of one job. */
 @FunctionalInterface
+@NullMarked
 public interface JobHandler {
   /**
    * Runs on a thread of its own, which is interrupted when the claim is lost or the worker drains; what is returned after that is

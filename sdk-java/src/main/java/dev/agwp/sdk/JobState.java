@@ -1,9 +1,12 @@
 package dev.agwp.sdk;
 
+import org.jspecify.annotations.NullMarked;
+
 /**
  * The values of {@code Job.state} this release knows. It is text and not an enum, so that a value of a later release does not break
  * this one: treat what is not listed here as "not ended, not mine".
  */
+@NullMarked
 public final class JobState {
   /** Waits for its {@code run_at} or for a claim. */
   public static final String QUEUED = "queued";

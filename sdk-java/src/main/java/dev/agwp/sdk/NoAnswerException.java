@@ -1,10 +1,13 @@
 package dev.agwp.sdk;
 
+import org.jspecify.annotations.NullMarked;
+
 /**
  * No answer came, so whether the server did what was asked is not known. Its code is {@code unavailable} and its status 0.
  *
  * <p>The client has repeated the call already where the contract makes that safe.
  */
+@NullMarked
 public final class NoAnswerException extends AgwpException {
   private static final long serialVersionUID = 1;
 

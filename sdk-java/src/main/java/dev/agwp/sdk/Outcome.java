@@ -6,30 +6,33 @@ import dev.agwp.sdk.model.FailJobRequest;
 import dev.agwp.sdk.model.JobOutcome;
 import java.time.Duration;
 import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How an attempt ended: with a verdict ({@link #passed}, {@link #failed}), which completes the job, or without one
  * ({@link #retry}, {@link #giveUp}), which fails the attempt.
  */
+@NullMarked
 public final class Outcome {
   /** The longest summary or message the contract takes, in characters. */
   public static final int TEXT_CHARS_MAX = 4096;
 
-  private final CompleteJobRequest completion;
-  private final FailJobRequest failure;
+  private final @Nullable CompleteJobRequest completion;
+  private final @Nullable FailJobRequest failure;
 
-  private Outcome(CompleteJobRequest completion, FailJobRequest failure) {
+  private Outcome(@Nullable CompleteJobRequest completion, @Nullable FailJobRequest failure) {
     this.completion = completion;
     this.failure = failure;
   }
 
   /** The validation ran to its end and found nothing wrong. @param summary for people, at most 4096 characters; may be null */
-  public static Outcome passed(String summary) {
+  public static Outcome passed(@Nullable String summary) {
     return new Outcome(new CompleteJobRequest().outcome(JobOutcome.PASSED).summary(summary), null);
   }
 
   /** The validation ran to its end and found something wrong. @param summary for people, at most 4096 characters; may be null */
-  public static Outcome failed(String summary) {
+  public static Outcome failed(@Nullable String summary) {
     return new Outcome(new CompleteJobRequest().outcome(JobOutcome.FAILED).summary(summary), null);
   }
 
@@ -40,13 +43,13 @@ public final class Outcome {
    * @param message a sentence for people, at most 4096 characters; may be null
    * @param delay before the next attempt, whole seconds up to a year; null leaves it to the server's backoff
    */
-  public static Outcome retry(String reason, String message, Duration delay) {
+  public static Outcome retry(String reason, @Nullable String message, @Nullable Duration delay) {
     Integer delaySeconds = delay == null ? null : Math.toIntExact(delay.toSeconds());
     return new Outcome(null, new FailJobRequest().reason(reason).message(message).retryDelaySeconds(delaySeconds));
   }
 
   /** There is no verdict and there never will be one: the job ends dead. The parameters as for {@link #retry}. */
-  public static Outcome giveUp(String reason, String message) {
+  public static Outcome giveUp(String reason, @Nullable String message) {
     return new Outcome(null, new FailJobRequest().reason(reason).message(message).terminal(true));
   }
 
@@ -64,7 +67,7 @@ public final class Outcome {
   }
 
   /** Adds what was found, for programs: at most 256 KiB as JSON. @throws IllegalStateException when there is no verdict */
-  public Outcome withResult(Map<String, Object> result) {
+  public Outcome withResult(Map<String, @Nullable Object> result) {
     verdict().result(result);
     return this;
   }
@@ -81,7 +84,7 @@ public final class Outcome {
   }
 
   /** What is said of it, for people; null when nothing is. */
-  public String text() {
+  public @Nullable String text() {
     return completion == null ? failure.getMessage() : completion.getSummary();
   }
 
@@ -96,12 +99,14 @@ public final class Outcome {
   }
 
   /** A request for one claim, since a handler may give one outcome for many jobs; null without a verdict. */
+  @Nullable
   CompleteJobRequest completion() {
     return completion == null ? null : new CompleteJobRequest().outcome(completion.getOutcome()).summary(completion.getSummary())
         .result(completion.getResult()).logUrl(completion.getLogUrl()).attestation(completion.getAttestation());
   }
 
   /** As {@link #completion}; null with a verdict. */
+  @Nullable
   FailJobRequest failure() {
     return failure == null ? null : new FailJobRequest().reason(failure.getReason()).message(failure.getMessage())
         .retryDelaySeconds(failure.getRetryDelaySeconds()).terminal(failure.getTerminal());

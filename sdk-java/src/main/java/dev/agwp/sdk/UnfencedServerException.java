@@ -1,9 +1,12 @@
 package dev.agwp.sdk;
 
+import org.jspecify.annotations.NullMarked;
+
 /**
  * A worker that requires fencing met a server that does not say it checks fencing tokens: one before release 1.2.0. The jobs it gave
  * were handed back. Upgrade the servers, all of them, before the workers require it.
  */
+@NullMarked
 public final class UnfencedServerException extends RuntimeException {
   private static final long serialVersionUID = 1;
 

@@ -12,6 +12,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +24,7 @@ import org.slf4j.LoggerFactory;
  * interrupted and nothing is reported. A worker that is closed claims no more, gives its handlers a grace time, then interrupts them
  * and hands their claims back.
  */
+@NullMarked
 public final class Worker implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
   private static final long RELEASE_WITHIN_SECONDS = 30;
@@ -157,7 +160,7 @@ public final class Worker implements AutoCloseable {
    * Waits for one job, works on it and returns how it ended; null when its claim was lost, or the worker closed before one came. Throws
    * as {@link #run()} does.
    */
-  public Outcome runOne() {
+  public @Nullable Outcome runOne() {
     begin();
     try {
       while (!closing) {

@@ -1,8 +1,10 @@
 package dev.agwp.sdk;
 
 import dev.agwp.sdk.model.Job;
+import org.jspecify.annotations.NullMarked;
 
 /** Hears what a {@link Worker} does, for logs and progress lines. Called on the worker's threads; be quick and do not throw. */
+@NullMarked
 public interface WorkerListener {
   /** A job was claimed and its handler begins. */
   default void claimed(Job job) {}

@@ -32,15 +32,23 @@ final class ReleasedSurfaceTest {
 
   private static Set<String> offered() throws IOException, ClassNotFoundException {
     Set<String> offered = new TreeSet<>();
-    try (Stream<Path> files = Files.walk(CLASSES)) {
-      for (String file : files.map(each -> CLASSES.relativize(each).toString()).filter(name -> name.endsWith(".class")).toList()) {
-        Class<?> type = Class.forName(file.replace(".class", "").replace(File.separatorChar, '.'), false, AgwpClient.class.getClassLoader());
-        if (Modifier.isPublic(type.getModifiers()) && isOurs(type)) {
-          surfaceOf(type).forEach(line -> offered.add((type.getName() + ": " + line).replaceAll("dev\\.agwp\\.sdk\\.|java\\.(lang|util)\\.", "")));
-        }
+    for (Class<?> type : classes()) {
+      if (Modifier.isPublic(type.getModifiers()) && isOurs(type)) {
+        surfaceOf(type).forEach(line -> offered.add((type.getName() + ": " + line).replaceAll("dev\\.agwp\\.sdk\\.|java\\.(lang|util)\\.", "")));
       }
     }
     return offered;
+  }
+
+  /** All that the jar holds. */
+  static List<Class<?>> classes() throws IOException, ClassNotFoundException {
+    List<Class<?>> classes = new ArrayList<>();
+    try (Stream<Path> files = Files.walk(CLASSES)) {
+      for (String file : files.map(each -> CLASSES.relativize(each).toString()).filter(name -> name.endsWith(".class")).toList()) {
+        classes.add(Class.forName(file.replace(".class", "").replace(File.separatorChar, '.'), false, AgwpClient.class.getClassLoader()));
+      }
+    }
+    return classes;
   }
 
   private static List<String> surfaceOf(Class<?> type) {
