@@ -25,6 +25,11 @@
     <dependency>
       <groupId>dev.agwp</groupId>
       <artifactId>agwp-sdk</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.agwp</groupId>
+      <artifactId>agwp-sdk</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

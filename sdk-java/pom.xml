@@ -154,6 +154,14 @@
         </executions>
       </plugin>
       <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <environmentVariables>
+            <AGWP_SERVER_JAR>${project.basedir}/../server/target/agwp-server.jar</AGWP_SERVER_JAR>
+          </environmentVariables>
+        </configuration>
+      </plugin>
+      <plugin>
         <!-- The server process and the proxy of faults serve the compatibility tests too. -->
         <artifactId>maven-jar-plugin</artifactId>
         <executions>

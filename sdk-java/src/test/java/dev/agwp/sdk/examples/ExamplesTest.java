@@ -11,7 +11,9 @@ import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.model.Integration;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.testing.HostedServer;
+import dev.agwp.sdk.testing.SharedServer;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,6 +87,19 @@ final class ExamplesTest {
       OperatorExample.retryDead(client);
 
       assertThat(client.getJob(jobId).getState()).isEqualTo(JobState.QUEUED);
+    }
+  }
+
+  @Test
+  void the_examples_of_errors_tell_a_refusal_from_no_answer() {
+    try (AgwpClient client = AgwpClient.builder(SharedServer.uri()).build();
+        AgwpClient ofNobody = AgwpClient.builder(URI.create("http://127.0.0.1:2")).triesMax(1).build()) {
+      Job job = client.enqueueJob(new EnqueueJobRequest().queue(SharedServer.aName()));
+
+      assertThat(ErrorsExample.atOnce(client, job.getJobId())).isEqualTo(job);
+      assertThat(ErrorsExample.stateOf(client, job.getJobId())).isEqualTo(JobState.QUEUED);
+      assertThat(ErrorsExample.stateOf(client, "none")).isEqualTo("no such job");
+      assertThat(ErrorsExample.stateOf(ofNobody, "none")).startsWith("not known: no answer from");
     }
   }
 

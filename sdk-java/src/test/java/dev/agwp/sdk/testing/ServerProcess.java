@@ -3,28 +3,18 @@ package dev.agwp.sdk.testing;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
 import dev.agwp.testing.JavaProgram;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** A server as its users run it: a process of its own, by default the one of this build on a free port, with an empty SQLite file. */
 public final class ServerProcess implements AutoCloseable {
-  private static final Pattern ADDRESS = Pattern.compile("https?://\\S+");
   private static final Path JAR = Path.of(System.getProperty("agwp.server.jar", "../server/target/agwp-server.jar"));
 
-  private final Process process;
-  private final URI uri;
+  private final Serving serving;
 
-  private ServerProcess(Process process, URI uri) {
-    this.process = process;
-    this.uri = uri;
+  private ServerProcess(Serving serving) {
+    this.serving = serving;
   }
 
   public static ServerProcess start(Path folder) {
@@ -53,25 +43,8 @@ public final class ServerProcess implements AutoCloseable {
 
   /** @param program of {@link #program(Path)}, or the like */
   public static ServerProcess start(List<String> program, String databaseUrl, String... options) {
-    try {
-      List<String> command = new ArrayList<>(program);
-      command.addAll(List.of("serve", "--db", databaseUrl));
-      command.addAll(List.of(options));
-      if (!command.contains("--port")) {
-        command.addAll(List.of("--port", "0"));
-      }
-      Process process = new ProcessBuilder(command)
-          .redirectError(ProcessBuilder.Redirect.INHERIT)
-          .start();
-      BufferedReader output = process.inputReader(StandardCharsets.UTF_8);
-      Matcher address = ADDRESS.matcher(String.valueOf(output.readLine()));
-      if (!address.find()) {
-        throw new IllegalStateException("the server did not start");
-      }
-      return new ServerProcess(process, URI.create(address.group()));
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
-    }
+    return new ServerProcess(Serving.start(program, databaseUrl, List.of(options), ProcessBuilder.Redirect.INHERIT)
+        .orElseThrow(() -> new IllegalStateException("the server did not start")));
   }
 
   /** That of this build. */
@@ -96,21 +69,21 @@ public final class ServerProcess implements AutoCloseable {
   }
 
   public URI uri() {
-    return uri;
+    return serving.uri();
   }
 
   public long pid() {
-    return process.pid();
+    return serving.process().pid();
   }
 
   /** From now on it takes connections and answers none. */
   public void suspend() {
-    Command.signal("STOP", process.toHandle());
+    Command.signal("STOP", serving.process().toHandle());
   }
 
   /** Kills it, as a crash does; when this returns another server can listen on its port. */
   @Override
   public void close() {
-    process.destroyForcibly().onExit().join();
+    serving.kill();
   }
 }

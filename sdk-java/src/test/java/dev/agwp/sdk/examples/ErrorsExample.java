@@ -1,0 +1,33 @@
+package dev.agwp.sdk.examples;
+
+import dev.agwp.sdk.AgwpClient;
+import dev.agwp.sdk.AgwpException;
+import dev.agwp.sdk.NoAnswerException;
+import dev.agwp.sdk.model.Job;
+import java.time.Duration;
+
+/** What a caller does about errors, and about repeats. */
+final class ErrorsExample {
+  private ErrorsExample() {}
+
+  static String stateOf(AgwpClient client, String jobId) {
+    // tag::errors
+    try {
+      return client.getJob(jobId).getState();
+    } catch (NoAnswerException unknown) {
+      return "not known: " + unknown.getMessage();
+    } catch (AgwpException refused) {
+      if ("unknown_job".equals(refused.reason())) {
+        return "no such job";
+      }
+      throw refused;
+    }
+    // end::errors
+  }
+
+  static Job atOnce(AgwpClient client, String jobId) {
+    // tag::retries
+    return client.withTriesMax(1).withRequestTimeout(Duration.ofSeconds(2)).getJob(jobId);
+    // end::retries
+  }
+}
