@@ -92,6 +92,17 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
+            <!-- The name that the jar's file gave it, now for every build tool: the module of the SDK for Java requires it. -->
+            <id>default-jar</id>
+            <configuration>
+              <archive>
+                <manifestEntries>
+                  <Automatic-Module-Name>agwp.spec</Automatic-Module-Name>
+                </manifestEntries>
+              </archive>
+            </configuration>
+          </execution>
+          <execution>
             <id>testing</id>
             <goals>
               <goal>test-jar</goal>

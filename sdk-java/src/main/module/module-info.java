@@ -1,0 +1,21 @@
+/** The client of AGWP, its worker and a server for tests. ag-worker and ag-lease are jars of their own, and no part of what this offers. */
+module dev.agwp.sdk {
+  requires transitive agwp.spec;
+  requires transitive com.fasterxml.jackson.databind;
+  requires transitive java.net.http;
+  requires transitive java.sql;
+  requires transitive org.jspecify;
+  requires transitive com.fasterxml.jackson.datatype.jsr310;
+  requires org.slf4j;
+
+  exports dev.agwp.sdk;
+  exports dev.agwp.sdk.model;
+  exports dev.agwp.sdk.testing;
+  // The raw calls, which the jar has offered since it was an automatic module.
+  exports dev.agwp.sdk.internal;
+  exports dev.agwp.sdk.internal.stock;
+
+  // Messages are read and written by reflection, by our mapper and by those of callers.
+  opens dev.agwp.sdk.model;
+  opens dev.agwp.sdk to com.fasterxml.jackson.databind;
+}
