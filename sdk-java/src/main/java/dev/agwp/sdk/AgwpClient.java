@@ -158,6 +158,11 @@ public final class AgwpClient extends Operations implements AutoCloseable {
     return AwaitedJob.await(this, jobId, most);
   }
 
+  /** Makes a call that no method here makes, with the same repeats and errors as those. */
+  public <T> T call(Call<T> call) {
+    return transport.carry(call);
+  }
+
   // The signatures from here to listAuditEvents were released before the contract made the methods (ADR-0042). No new operation needs one.
 
   /** {@link #enqueueJobs(EnqueueJobsRequest)} for a bare list of 1..1000 jobs; answers them in the same order. */

@@ -1,7 +1,9 @@
 package dev.agwp.sdk;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.sdk.internal.ApiClient;
 import java.io.IOException;
@@ -13,21 +15,34 @@ import java.util.List;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** A call of an operation that answers a {@code T}, as the generated methods describe it (ADR-0042). */
-final class Call<T> {
+/**
+ * A call of an operation that answers a {@code T}, as the generated methods describe it (ADR-0042). With {@link AgwpClient#call} it serves
+ * clients that have messages of their own, as that for Kotlin (ADR-0055), and operations of a later release. Do not change one that runs.
+ */
+@NullMarked
+public final class Call<T> {
   private final Class<T> answer;
   private final String method;
   private final String path;
   private ObjectNode query = Transport.JSON.createObjectNode();
-  private Object body;
+  private ObjectMapper reader = Transport.JSON;
+  private @Nullable Object body;
   private boolean repeatAlways;
-  private String repeatWith;
+  private @Nullable String repeatWith;
   private Duration wait = Duration.ZERO;
   private boolean ofHolder;
 
-  /** @param segments what takes the place of the names in braces, in their order */
-  Call(Class<T> answer, String method, String path, String... segments) {
+  /**
+   * @param answer what Jackson reads the answer as; {@code byte[].class} for its bytes
+   * @param method of HTTP, in upper case
+   * @param path as the contract has it, for example <code>/v1/jobs/{job_id}</code>
+   * @param segments what takes the place of the names in braces, in their order
+   * @throws IllegalArgumentException when a segment cannot stand in a path
+   */
+  public Call(Class<T> answer, String method, String path, String... segments) {
     this.answer = answer;
     this.method = method;
     String filled = path;
@@ -42,37 +57,46 @@ final class Call<T> {
     this.path = filled;
   }
 
-  Call<T> query(Object parameters) {
+  /** The parameters: what Jackson writes as an object, such as a map without null values. Defaults to none. */
+  public Call<T> query(@Nullable Object parameters) {
     if (parameters != null) {
       query = Transport.JSON.valueToTree(parameters);
     }
     return this;
   }
 
-  Call<T> body(Object request) {
+  /** What Jackson writes as the request. Defaults to none. */
+  public Call<T> body(Object request) {
     body = request;
     return this;
   }
 
-  Call<T> repeatAlways() {
+  /** Who reads the answer. Defaults to the mapper that knows the messages of this SDK. */
+  public Call<T> readBy(ObjectMapper mapper) {
+    reader = mapper;
+    return this;
+  }
+
+  /** A repeat after a lost answer does no harm. By default that holds for {@code GET} alone. */
+  public Call<T> repeatAlways() {
     repeatAlways = true;
     return this;
   }
 
-  /** @param field what must be given for a repeat to be safe, such as {@code jobs.unique_key} */
-  Call<T> repeatWith(String field) {
+  /** A repeat after a lost answer does no harm where the request has this field, such as {@code jobs.unique_key}. */
+  public Call<T> repeatWith(String field) {
     repeatWith = field;
     return this;
   }
 
-  /** @param seconds how long the server may wait before it answers; null for not at all */
-  Call<T> waits(Integer seconds) {
+  /** Seconds that the server may wait before it answers, which the time limit grows by; null, the default, for not at all. */
+  public Call<T> waits(@Nullable Integer seconds) {
     wait = Duration.ofSeconds(seconds == null ? 0 : Math.max(0, seconds));
     return this;
   }
 
   /** A refusal can mean that the caller's claim is lost. */
-  Call<T> ofHolder() {
+  public Call<T> ofHolder() {
     ofHolder = true;
     return this;
   }
@@ -101,7 +125,11 @@ final class Call<T> {
   }
 
   T read(byte[] answered) throws IOException {
-    return answer == byte[].class ? answer.cast(answered) : Transport.JSON.readValue(answered, answer);
+    T message = answer == byte[].class ? answer.cast(answered) : reader.readValue(answered, answer);
+    if (message == null) {
+      throw new JsonMappingException(null, "null in place of a message");
+    }
+    return message;
   }
 
   /**
@@ -110,7 +138,7 @@ final class Call<T> {
    * @param next the field that says what is next; of a list, its last item says
    * @param parameter what takes that
    */
-  Call<T> after(T page, String next, String parameter) {
+  public @Nullable Call<T> after(T page, String next, String parameter) {
     JsonNode value = valuesAt(page, next).reduce((earlier, later) -> later).filter(Call::isGiven).orElse(null);
     if (value == null) {
       return null;
@@ -118,11 +146,12 @@ final class Call<T> {
     Call<T> following = new Call<>(answer, method, path);
     following.query = query.deepCopy().set(parameter, value);
     following.wait = wait;
+    following.reader = reader;
     return following;
   }
 
   /** One value for each item of a list on the way, a missing node where there is none. */
-  private static Stream<JsonNode> valuesAt(Object message, String field) {
+  private static Stream<JsonNode> valuesAt(@Nullable Object message, String field) {
     Stream<JsonNode> values = Stream.of(Transport.JSON.<JsonNode>valueToTree(message));
     for (String name : field.split("\\.")) {
       values = values.flatMap(value -> each(value.path(name)));

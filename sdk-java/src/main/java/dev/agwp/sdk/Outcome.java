@@ -88,6 +88,11 @@ public final class Outcome {
     return completion == null ? failure.getMessage() : completion.getSummary();
   }
 
+  /** The word for programs of {@link #retry} and {@link #giveUp}; null with a verdict. */
+  public @Nullable String reason() {
+    return failure == null ? null : failure.getReason();
+  }
+
   /** The beginning of a text that is not longer than the contract takes. */
   static String cut(String text) {
     if (text.length() <= TEXT_CHARS_MAX) {

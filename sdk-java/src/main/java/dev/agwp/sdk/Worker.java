@@ -309,22 +309,21 @@ public final class Worker implements AutoCloseable {
   /** Claims no more; waits for running handlers for the grace time, then interrupts them and hands their claims back. */
   @Override
   public void close() {
-    synchronized (this) {
-      if (closing) {
-        return;
-      }
-      closing = true;
-      if (claimer == null) {
-        ended.countDown();
-      } else if (ended.getCount() > 0) {
-        claimer.interrupt();
-      }
+    if (!closing) {
+      close(options.grace());
     }
+  }
+
+  /**
+   * As {@link #close()} with another grace time, 0 or more. While the worker is closed already it cuts a longer one short, as a second
+   * Ctrl-C should.
+   */
+  public void close(Duration grace) {
+    stopClaiming();
     handlers.shutdown();
     try {
-      if (!handlers.awaitTermination(options.grace().toMillis(), TimeUnit.MILLISECONDS)) {
-        draining = true;
-        handlers.shutdownNow();
+      if (!handlers.awaitTermination(grace.toMillis(), TimeUnit.MILLISECONDS)) {
+        drain();
         handlers.awaitTermination(RELEASE_WITHIN_SECONDS, TimeUnit.SECONDS);
       }
       ended.await(RELEASE_WITHIN_SECONDS, TimeUnit.SECONDS);
@@ -333,6 +332,26 @@ public final class Worker implements AutoCloseable {
       Thread.currentThread().interrupt();
     }
     heartbeats.close();
+  }
+
+  private synchronized void stopClaiming() {
+    if (closing) {
+      return;
+    }
+    closing = true;
+    if (claimer == null) {
+      ended.countDown();
+    } else if (ended.getCount() > 0) {
+      claimer.interrupt();
+    }
+  }
+
+  // Once: a second interrupt would break off the release that follows the first.
+  private synchronized void drain() {
+    if (!draining) {
+      draining = true;
+      handlers.shutdownNow();
+    }
   }
 
   static ThreadFactory named(String name) {

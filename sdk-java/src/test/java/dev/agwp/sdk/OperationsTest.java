@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.sdk.Queries.GetJobQuery;
 import dev.agwp.sdk.Queries.ListAuditEventsQuery;
 import dev.agwp.sdk.Queries.ListJobsQuery;
@@ -28,6 +29,7 @@ import java.time.OffsetDateTime;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -125,6 +127,24 @@ final class OperationsTest {
       assertThat(client.async(one).getAuditHead()).succeedsWithin(Duration.ofSeconds(20));
     } finally {
       one.shutdownNow();
+    }
+  }
+
+  @Test
+  void a_call_that_no_method_makes_has_the_same_errors() {
+    String jobId = client.enqueueJob(new EnqueueJobRequest().queue(queue)).getJobId();
+
+    assertThat(client.call(new Call<>(JsonNode.class, "GET", "/v1/jobs/{job_id}", jobId)).path("queue").asText()).isEqualTo(queue);
+    assertThatThrownBy(
+        () -> client.call(new Call<>(JsonNode.class, "POST", "/v1/jobs/{job_id}/release", jobId).body(Map.of("worker", "w")).ofHolder()))
+        .isInstanceOf(LostClaimException.class);
+  }
+
+  @Test
+  void an_answer_that_is_null_is_no_answer() {
+    try (RecordingServer server = new RecordingServer(seen -> new Answer(200, "null"));
+        AgwpClient reader = AgwpClient.builder(server.uri()).triesMax(1).build()) {
+      assertThatThrownBy(() -> reader.getJob("j1")).isInstanceOf(NoAnswerException.class).hasMessageContaining("not of its contract");
     }
   }
 
