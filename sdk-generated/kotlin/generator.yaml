@@ -15,6 +15,12 @@ files:
   tags.mustache:
     folder: src/main/kotlin/dev/agwp/kotlin
     destinationFilename: Tags.kt
+  operations.mustache:
+    folder: src/main/kotlin/dev/agwp/kotlin
+    destinationFilename: Operations.kt
+  made_by_client.mustache:
+    folder: src/main/kotlin/dev/agwp/kotlin
+    destinationFilename: MadeByClient.kt
 globalProperties:
   apis: ""
   models: ""
@@ -22,4 +28,4 @@ globalProperties:
   modelDocs: "false"
   apiTests: "false"
   modelTests: "false"
-  supportingFiles: ApiClient.kt,CollectionFormats.kt,HttpBearerAuth.kt,Serializer.kt,Tags.kt
+  supportingFiles: ApiClient.kt,CollectionFormats.kt,HttpBearerAuth.kt,Serializer.kt,Tags.kt,Operations.kt,MadeByClient.kt

@@ -6,7 +6,7 @@
   <artifactId>agwp-kotlin</artifactId>
   <version>@VERSION@</version>
   <name>AGWP for Kotlin</name>
-  <description>A client for AGWP, which gives jobs to workers under leases with fencing tokens.</description>
+  <description>A client and a worker for AGWP, which gives jobs to workers under leases with fencing tokens.</description>
   <url>https://agwp.dev</url>
   <licenses>
     <license>
@@ -23,6 +23,8 @@
     <kotlin.compiler.daemon>false</kotlin.compiler.daemon>
     <kotlin.compiler.jvmTarget>17</kotlin.compiler.jvmTarget>
     <maven.compiler.release>17</maven.compiler.release>
+    <coroutines.version>1.11.0</coroutines.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <jackson.version>2.23.0</jackson.version>
     <retrofit.version>3.0.0</retrofit.version>
     <okhttp.version>4.12.0</okhttp.version>
@@ -40,6 +42,18 @@
       <groupId>org.jetbrains.kotlin</groupId>
       <artifactId>kotlin-reflect</artifactId>
       <version>${kotlin.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.jetbrains.kotlinx</groupId>
+      <artifactId>kotlinx-coroutines-core-jvm</artifactId>
+      <version>${coroutines.version}</version>
+    </dependency>
+    <dependency>
+      <!-- Its transport and worker carry ours. Not to compile against: a caller would meet every message twice (ADR-0055). -->
+      <groupId>dev.agwp</groupId>
+      <artifactId>agwp-sdk</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>com.squareup.okhttp3</groupId>
@@ -173,4 +187,80 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- In the build of AGWP, where no repository has agwp-sdk yet. For those who depend on this it is never active. -->
+      <id>beside-sdk-java</id>
+      <activation>
+        <file>
+          <exists>${basedir}/../../../sdk-java/pom.xml</exists>
+        </file>
+      </activation>
+      <properties>
+        <sdk-java.jar>${project.basedir}/../../../sdk-java/target/agwp-sdk-${project.version}.jar</sdk-java.jar>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>dev.agwp</groupId>
+          <artifactId>agwp-sdk</artifactId>
+          <version>${project.version}</version>
+          <scope>system</scope>
+          <systemPath>${sdk-java.jar}</systemPath>
+        </dependency>
+        <!-- What its pom would bring. -->
+        <dependency>
+          <groupId>org.jspecify</groupId>
+          <artifactId>jspecify</artifactId>
+          <version>1.0.0</version>
+        </dependency>
+        <dependency>
+          <groupId>org.slf4j</groupId>
+          <artifactId>slf4j-api</artifactId>
+          <version>${slf4j.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>org.slf4j</groupId>
+          <artifactId>slf4j-simple</artifactId>
+          <version>${slf4j.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <!-- The pom that is published must not have this profile, which names a folder of the build. -->
+              <groupId>org.codehaus.mojo</groupId>
+              <artifactId>flatten-maven-plugin</artifactId>
+              <version>1.8.0</version>
+              <configuration>
+                <pomElements>
+                  <profiles>remove</profiles>
+                </pomElements>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+        <plugins>
+          <plugin>
+            <!-- For programs of the tests that start without Maven. -->
+            <artifactId>maven-dependency-plugin</artifactId>
+            <version>3.8.1</version>
+            <executions>
+              <execution>
+                <phase>compile</phase>
+                <goals>
+                  <goal>build-classpath</goal>
+                </goals>
+                <configuration>
+                  <outputFile>${project.build.directory}/libraries.txt</outputFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

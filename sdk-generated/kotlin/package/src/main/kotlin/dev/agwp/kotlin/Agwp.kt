@@ -6,13 +6,12 @@ import com.fasterxml.jackson.core.JsonProcessingException
 import com.fasterxml.jackson.module.kotlin.readValue
 import dev.agwp.kotlin.infrastructure.ApiClient
 import dev.agwp.kotlin.infrastructure.Serializer
-import dev.agwp.kotlin.models.FieldError
 import dev.agwp.kotlin.models.Problem
 import java.util.concurrent.TimeUnit
 import okhttp3.OkHttpClient
 import retrofit2.Call
 
-/** An AGWP server: one property for each tag of the contract. Safe for use by many threads. */
+/** Calls that block and are sent once: one property for each tag of the contract. Threads may share it. [AgwpClient] suspends and repeats. */
 class Agwp(server: String, http: OkHttpClient.Builder = http()) : Tags(ApiClient(server, http)) {
   companion object {
     /** A claim waits at most 60 seconds for a job; the answer needs some time too. */
@@ -37,28 +36,13 @@ fun <T : Any> Call<T>.answer(): T {
     ?: throw AgwpException(response.code(), problemIn(response.errorBody()?.string().orEmpty()), response.headers()["X-Request-Id"])
 }
 
-private fun problemIn(body: String): Problem? =
+internal fun problemIn(body: String): Problem? =
   try {
     Serializer.jacksonObjectMapper.readValue<Problem?>(body)
   } catch (noProblem: JsonProcessingException) {
     // Something between the client and the server answered.
     null
   }
-
-/**
- * The call was refused: decide by [code], and for a call on a job, a lease or an integration by [reason]. Words this release does not know are
- * given as they came.
- *
- * @property status the HTTP status
- * @property problem what the server said; null when the answer was not of the contract, so that it came from something in between
- * @property requestId what the server's log calls the request
- */
-class AgwpException(val status: Int, val problem: Problem?, val requestId: String?) :
-  RuntimeException(problem?.detail ?: "HTTP status $status without a problem of AGWP") {
-  val code: String? get() = problem?.code
-  val reason: String? get() = problem?.reason
-  val fieldErrors: List<FieldError> get() = problem?.errors.orEmpty()
-}
 
 /** An answer of the server. What a later release adds to it is kept in [unknownFields]. */
 open class Message<K, V> {

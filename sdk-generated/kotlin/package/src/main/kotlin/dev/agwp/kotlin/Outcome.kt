@@ -1,0 +1,64 @@
+package dev.agwp.kotlin
+
+import dev.agwp.kotlin.models.Attestation
+import kotlin.time.Duration
+
+/** How an attempt ended: with a [Verdict], which completes the job, or without one, which fails the attempt. */
+sealed interface Outcome {
+  /** The work ran to its end. */
+  sealed interface Verdict : Outcome {
+    /** For people, at most 4096 characters. */
+    val summary: String?
+
+    /** What was found, for programs: at most 256 KiB as JSON. */
+    val result: Map<String, Any?>?
+
+    /** Where the log is, an http or https URL. */
+    val logUrl: String?
+
+    /** The evidence, 1 byte to 1 MiB; stored byte for byte. */
+    val attestation: Attestation?
+  }
+
+  /** The work ran to its end and found nothing wrong. */
+  data class Passed(
+    override val summary: String? = null,
+    override val result: Map<String, Any?>? = null,
+    override val logUrl: String? = null,
+    override val attestation: Attestation? = null,
+  ) : Verdict
+
+  /** The work ran to its end and found something wrong. The job is not tried again. */
+  data class Failed(
+    override val summary: String? = null,
+    override val result: Map<String, Any?>? = null,
+    override val logUrl: String? = null,
+    override val attestation: Attestation? = null,
+  ) : Verdict
+
+  /**
+   * There is no verdict; try again.
+   *
+   * @property reason a word for programs, 1 to 256 characters
+   * @property message a sentence for people, at most 4096 characters
+   * @property delay before the next attempt, whole seconds up to a year; null leaves it to the server's backoff
+   */
+  data class Retry(val reason: String, val message: String? = null, val delay: Duration? = null) : Outcome
+
+  /** There is no verdict and there never will be one: the job ends dead. The properties as for [Retry]. */
+  data class GiveUp(val reason: String, val message: String? = null) : Outcome
+}
+
+internal fun Outcome.inJava(): dev.agwp.sdk.Outcome =
+  when (this) {
+    is Outcome.Passed -> dev.agwp.sdk.Outcome.passed(summary).withAllOf(this)
+    is Outcome.Failed -> dev.agwp.sdk.Outcome.failed(summary).withAllOf(this)
+    is Outcome.Retry -> dev.agwp.sdk.Outcome.retry(reason, message, delay?.inJava())
+    is Outcome.GiveUp -> dev.agwp.sdk.Outcome.giveUp(reason, message)
+  }
+
+private fun dev.agwp.sdk.Outcome.withAllOf(verdict: Outcome.Verdict) = apply {
+  verdict.result?.let { withResult(it) }
+  verdict.logUrl?.let { withLogUrl(it) }
+  verdict.attestation?.let { withAttestation(it.mediaType, it.body) }
+}

@@ -1,0 +1,146 @@
+package dev.agwp.kotlin
+
+import java.util.Collections
+import java.util.WeakHashMap
+import java.util.concurrent.CompletableFuture
+import java.util.concurrent.CountDownLatch
+import java.util.concurrent.atomic.AtomicReference
+import kotlin.time.Duration
+import kotlin.time.Duration.Companion.seconds
+import kotlinx.coroutines.CoroutineName
+import kotlinx.coroutines.CoroutineScope
+import kotlinx.coroutines.ExperimentalCoroutinesApi
+import kotlinx.coroutines.Job
+import kotlinx.coroutines.async
+import kotlinx.coroutines.cancel
+import kotlinx.coroutines.isActive
+import kotlinx.coroutines.job
+import kotlinx.coroutines.launch
+import kotlinx.coroutines.supervisorScope
+import kotlinx.coroutines.withContext
+
+/**
+ * Claims jobs and runs a coroutine for each, heartbeats meanwhile and reports how it ended.
+ *
+ * Handlers are children of [run], with its dispatcher and context. One is cancelled when its claim is lost, and nothing is reported then.
+ * Claims, heartbeats and reports are those of the worker for Java, on threads of their own, so a busy dispatcher costs no lease (ADR-0055).
+ *
+ * @param label names this worker beside others of the same principal, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`; two that run at once
+ *   need different ones
+ * @param queues 1 to 32 queue names
+ * @param concurrency how many jobs run at once, 1..1000
+ * @param leaseSeconds how long a claim is held without a heartbeat, 1..86400; one is sent at each third of it
+ * @param waitSeconds how long the server holds a claim open while there is no job, 0..60
+ * @param grace how long [shutdown] lets handlers run before it cancels them, 0 or more
+ * @param requireFencing works only on servers that say they check fencing tokens, which they do from release 1.2.0 on
+ * @param listener who hears what the worker does
+ * @param handler does the work of one job. What it throws ends the attempt without a verdict, and the server tries again.
+ * @throws IllegalArgumentException when an option is out of its range; the message says which
+ */
+class Worker(
+  client: AgwpClient,
+  label: String,
+  queues: List<String>,
+  concurrency: Int = 1,
+  leaseSeconds: Int = 60,
+  waitSeconds: Int = 20,
+  private val grace: Duration = 10.seconds,
+  requireFencing: Boolean = false,
+  listener: WorkerListener? = null,
+  private val handler: suspend (ClaimedJob) -> Outcome,
+) {
+  private val runtime = dev.agwp.sdk.Worker.builder(client.transport.java, label, queues)
+    .concurrency(concurrency).leaseSeconds(leaseSeconds).waitSeconds(waitSeconds).grace(grace.inJava())
+    .apply { if (requireFencing) requireFencing() }
+    .apply { if (listener != null) listener(Told(listener)) }
+    .handler(::handle)
+  private val handlers = AtomicReference<CoroutineScope>()
+  private val stopAsked = Job()
+  private val outcomes = Collections.synchronizedMap(WeakHashMap<dev.agwp.sdk.Outcome, Outcome>())
+
+  /**
+   * Claims and works until [shutdown]. Cancelling it cancels the handlers at once, and their claims are handed back. However it ends, no handler
+   * runs any more. A worker runs once.
+   *
+   * @throws AgwpException when the server refuses the claims themselves, as [AccessRefusedException] when it refuses the token; handlers that
+   *   run get their grace time before
+   * @throws UnfencedServerException when fencing is required and the server does not check it
+   */
+  suspend fun run() = working(runtime::run)
+
+  /** Waits for one job, works on it and returns how it ended; null when its claim was lost, or the worker was shut down. Else as [run]. */
+  suspend fun runOne(): Outcome? = working(runtime::runOne)?.inKotlin()
+
+  /**
+   * Claims no more, lets handlers run for the grace time, then cancels them and hands their claims back; returns when [run] has ended. To cut
+   * the grace time short, cancel [run].
+   */
+  suspend fun shutdown() {
+    stopAsked.complete()
+    handlers.get()?.coroutineContext?.job?.join()
+  }
+
+  private suspend fun <T> working(claiming: () -> T): T = supervisorScope {
+    check(handlers.compareAndSet(null, this)) { "a worker runs once; make another" }
+    // Not on the dispatcher of the handlers, which may all be busy.
+    withContext(THREADS) {
+      if (stopAsked.isCompleted) runtime.close()
+      val claimed = async { runCatching(claiming).also { stopAsked.complete() } }
+      try {
+        stopAsked.join()
+        launch { runtime.close(grace.inJava()) }.join()
+      } finally {
+        // Blocks until the claims are handed back, though this is cancelled.
+        runtime.close(java.time.Duration.ZERO)
+      }
+      claimed.await()
+    }.getOrElse { throw told(it) }
+  }
+
+  /** On the thread that the runtime has for the job, which it interrupts when the claim is lost or to be handed back. */
+  @OptIn(ExperimentalCoroutinesApi::class)
+  private fun handle(claim: dev.agwp.sdk.ClaimedJob): dev.agwp.sdk.Outcome {
+    val scope = handlers.get()
+    val work = scope.async(CoroutineName("agwp-job-${claim.id()}")) { handler(ClaimedJob(claim)) }
+    val ended = CompletableFuture<Unit>()
+    work.invokeOnCompletion { ended.complete(Unit) }
+    try {
+      ended.get()
+      if (work.isCancelled && !scope.isActive) {
+        // No failure of the job: the worker was cancelled, and is about to hand the claim back.
+        CountDownLatch(1).await()
+      }
+    } catch (stopped: InterruptedException) {
+      work.cancel(if (claim.isLost) "the claim is lost" else "the worker ends")
+      // The claim is kept, and its place taken, until the handler has cleaned up.
+      ended.join()
+      return dev.agwp.sdk.Outcome.retry("cancelled", null, null)
+    }
+    val outcome = work.getCompleted()
+    return outcome.inJava().also { outcomes[it] = outcome }
+  }
+
+  // What no handler returned is a failure that the runtime made.
+  private fun dev.agwp.sdk.Outcome.inKotlin(): Outcome = outcomes[this] ?: Outcome.Retry(reason().orEmpty(), text())
+
+  private fun told(failure: Throwable): Throwable =
+    when (failure) {
+      is dev.agwp.sdk.AgwpException -> failure.inKotlin()
+      is dev.agwp.sdk.UnfencedServerException -> UnfencedServerException(failure.message)
+      else -> failure
+    }
+
+  private inner class Told(private val listener: WorkerListener) : dev.agwp.sdk.WorkerListener {
+    override fun claimed(job: dev.agwp.sdk.model.Job) = listener.claimed(job.jobId)
+
+    override fun reported(job: dev.agwp.sdk.model.Job, outcome: dev.agwp.sdk.Outcome) = listener.reported(job.jobId, outcome.inKotlin())
+
+    override fun released(job: dev.agwp.sdk.model.Job) = listener.released(job.jobId)
+
+    override fun lost(job: dev.agwp.sdk.model.Job, why: String) = listener.lost(job.jobId, why)
+
+    override fun unknown(job: dev.agwp.sdk.model.Job, outcome: dev.agwp.sdk.Outcome) = listener.unknown(job.jobId, outcome.inKotlin())
+
+    override fun unavailable(problem: dev.agwp.sdk.AgwpException) = listener.unavailable(problem.inKotlin())
+  }
+}

@@ -1,0 +1,82 @@
+package dev.agwp.kotlin
+
+import java.io.File
+import kotlin.time.Duration.Companion.minutes
+import kotlin.time.Duration.Companion.seconds
+import kotlinx.coroutines.Dispatchers
+import kotlinx.coroutines.cancelAndJoin
+import kotlinx.coroutines.launch
+import kotlinx.coroutines.runBlocking
+import kotlinx.coroutines.withContext
+import kotlinx.coroutines.withTimeout
+import org.junit.jupiter.api.Assertions.assertEquals
+import org.junit.jupiter.api.Assertions.assertTrue
+import org.junit.jupiter.api.Test
+
+/** The snippets of the README. */
+class ExamplesTest {
+  private val server = SERVER
+
+  @Test
+  fun the_examples_of_the_readme_work_together() = inTime {
+    // tag::quickstart
+    val client = AgwpClient(server)
+    val job = client.enqueueJob(queue = "validate", payload = mapOf("path" to "README.md"), uniqueKey = "validate:README.md")
+
+    client.listJobsAll(queue = "validate", state = "queued").collect { println(it.jobId) }
+    // end::quickstart
+    val working = launch { work(client) }
+
+    assertEquals("${File("README.md").readLines().size} lines", client.awaitJob(job.jobId, 1.minutes).summary)
+    working.cancelAndJoin()
+    assertEquals("succeeded", stateOf(client, job.jobId))
+    assertEquals("no such job", stateOf(client, "none"))
+    assertTrue(stateOf(AgwpClient("http://127.0.0.1:2", triesMax = 1), "none").startsWith("not known: no answer from"))
+
+    // tag::retries
+    val once = client.with(requestTimeout = 2.seconds, triesMax = 1).getJob(job.jobId)
+    val soon = withTimeout(10.seconds) { client.getJob(job.jobId) }
+    // end::retries
+    assertEquals(once, soon)
+  }
+
+  // tag::worker
+  suspend fun checkFile(job: ClaimedJob): Outcome {
+    val file = File(job.payload["path"] as String)
+    job.progress(50, "reading $file")
+    val lines = withContext(Dispatchers.IO) { file.readLines().size }
+    return if (lines > 0) Outcome.Passed("$lines lines") else Outcome.Failed("the file is empty")
+  }
+
+  suspend fun work(client: AgwpClient) {
+    val worker = Worker(client, "checker-1", listOf("validate"), concurrency = 2, handler = ::checkFile)
+    Runtime.getRuntime().addShutdownHook(Thread { runBlocking { worker.shutdown() } })
+    worker.run()
+  }
+  // end::worker
+
+  // tag::errors
+  suspend fun stateOf(client: AgwpClient, jobId: String): String =
+    try {
+      client.getJob(jobId).state
+    } catch (unknown: NoAnswerException) {
+      "not known: ${unknown.message}"
+    } catch (refused: AgwpException) {
+      if (refused.reason == "unknown_job") "no such job" else throw refused
+    }
+  // end::errors
+
+  // tag::test
+  @Test
+  fun a_missing_file_is_tried_again() = runBlocking {
+    TestServer.start().use { server ->
+      val job = server.client.enqueueJob(queue = "validate", payload = mapOf("path" to "missing.txt"))
+
+      Worker(server.client, "test", listOf("validate"), handler = ::checkFile).runOne()
+
+      val after = server.client.getJob(job.jobId)
+      assertEquals("queued" to "handler_failed", after.state to after.lastError?.reason)
+    }
+  }
+  // end::test
+}
