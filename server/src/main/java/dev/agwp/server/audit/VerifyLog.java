@@ -15,13 +15,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.ibatis.exceptions.PersistenceException;
 
-/** audit verify: reads the whole log, a page at a time, and tells how it differs from what was sealed. Servers may write meanwhile. */
+/** audit verify: reads the whole log, a page at a time, and tells how it differs from what was sealed. Servers may write, and cut it, meanwhile. */
 public final class VerifyLog {
   private static final int PAGE_EVENTS = 5_000;
 
@@ -60,6 +62,9 @@ public final class VerifyLog {
   private final Progress progress;
   private final CheckpointKey signer;
   private final Archive archive;
+  /** The hashes that the archive has led to so far, by their places, and the files that did. */
+  private final Map<Long, List<byte[]>> ends = new TreeMap<>(Map.of(0L, List.of(Chain.empty())));
+  private final Set<Path> passed = new HashSet<>();
   private long seq;
   private byte[] chain = Chain.empty();
   private long cutOff;
@@ -90,15 +95,25 @@ public final class VerifyLog {
 
   /** @throws UncheckedIOException when the archive cannot be read, or lacks something of what was cut off */
   public Verdict run() {
-    Verdict badBeginning = begin();
-    if (badBeginning != null) {
-      return badBeginning;
+    Verdict badCut = lacksItsBeginning() ? goToCut() : null;
+    while (badCut == null) {
+      Verdict verdict = readOn();
+      // What is missing a server may have cut off since this began, and that is nobody's tampering (spec/model/Cut.tla).
+      boolean isMissing = verdict.tampering() == Tampering.DELETION || verdict.tampering() == Tampering.TRUNCATION;
+      if (!isMissing || cut().seq() <= seq) {
+        return verdict;
+      }
+      badCut = goToCut();
     }
+    return badCut;
+  }
+
+  private Verdict readOn() {
     while (true) {
       // Before the events: what is sealed by now must be found then.
       HeadRow head = database.read(tx -> AuditMapper.of(tx).findHead());
       if (head == null) {
-        return found(Tampering.TRUNCATION, "the head of the log is gone");
+        return headIsGone();
       }
       // From the least number there can be: what stands before the first event was put there.
       List<EventRow> page = database.read(tx -> AuditMapper.of(tx).events(seq == 0 ? Long.MIN_VALUE : seq, PAGE_EVENTS));
@@ -115,12 +130,17 @@ public final class VerifyLog {
     }
   }
 
-  /** Comes to where the log begins now. Null when what was cut off is accounted for, or nothing was. */
-  private Verdict begin() {
+  private boolean lacksItsBeginning() {
     HeadRow head = database.read(tx -> AuditMapper.of(tx).findHead());
     List<EventRow> first = database.read(tx -> AuditMapper.of(tx).events(Long.MIN_VALUE, 1));
-    if (head == null || head.seq() == 0 || !first.isEmpty() && first.get(0).seq() <= 1) {
-      return null;
+    return head != null && head.seq() != 0 && (first.isEmpty() || first.get(0).seq() > 1);
+  }
+
+  /** Comes to where the log begins now. Null when what was cut off is accounted for, or nothing was. */
+  private Verdict goToCut() {
+    HeadRow head = database.read(tx -> AuditMapper.of(tx).findHead());
+    if (head == null) {
+      return headIsGone();
     }
     CutRow cut = cut();
     if (cut.seq() == 0) {
@@ -164,9 +184,9 @@ public final class VerifyLog {
 
   /** Goes from file to file. There may be several ways, since a database that was restored goes on otherwise; one must lead to where it was cut. */
   private Verdict readArchive(HeadRow head, CutRow cut) throws IOException {
-    Map<Long, List<byte[]>> ends = new TreeMap<>(Map.of(0L, List.of(Chain.empty())));
     Verdict firstBad = null;
-    for (Path file : archive.files(head.archivePrefix())) {
+    // None twice: the log may be cut more often than all of a large archive can be read.
+    for (Path file : archive.files(head.archivePrefix()).stream().filter(each -> !passed.contains(each)).toList()) {
       long before = Long.parseLong(file.getFileName().toString().substring(head.archivePrefix().length()).split("-")[0]) - 1;
       for (byte[] end : List.copyOf(ends.getOrDefault(before, List.of()))) {
         seq = before;
@@ -174,7 +194,10 @@ public final class VerifyLog {
         Verdict bad = badFile(file);
         if (bad != null) {
           firstBad = firstBad == null ? bad : firstBad;
-        } else if (!isAmong(ends.getOrDefault(seq, List.of()), chain)) {
+          continue;
+        }
+        passed.add(file);
+        if (!isAmong(ends.getOrDefault(seq, List.of()), chain)) {
           // Once, however often it was written: each would be gone on from.
           ends.computeIfAbsent(seq, none -> new ArrayList<>()).add(chain);
         }
@@ -262,6 +285,10 @@ public final class VerifyLog {
   private static String described(EventRow event) {
     return Event.read(event.preimage()).map(said -> said.text(Field.KIND) + " of job " + said.text(Field.JOB_ID))
         .orElse("nothing that this release can read");
+  }
+
+  private Verdict headIsGone() {
+    return found(Tampering.TRUNCATION, "the head of the log is gone");
   }
 
   private Verdict found(Tampering tampering, String message) {

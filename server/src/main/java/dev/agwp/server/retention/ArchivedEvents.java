@@ -36,7 +36,7 @@ final class ArchivedEvents {
    * @param file null to go through them alone
    * @param page is told of each page before it is read
    * @return the last of them, or where it began
-   * @throws IllegalStateException when they are not as they were sealed
+   * @throws IllegalStateException when they are not as they were sealed, or a server has cut them off meanwhile
    */
   static CutRow write(Database database, CutRow from, Instant now, Instant until, ArchiveFile file, Runnable page) throws IOException {
     CutRow last = from;
@@ -51,8 +51,7 @@ final class ArchivedEvents {
         }
         if (event.seq() != last.seq() + 1
             || !Arrays.equals(Chain.next(last.chainHash(), event.seq(), Chain.leaf(event.preimage())), event.chainHash())) {
-          throw new IllegalStateException("the audit log is not as it was sealed behind event " + last.seq()
-              + ", which agwp-server audit verify tells more of");
+          throw brokenBehind(database, last.seq());
         }
         if (file != null) {
           file.add(event.toMessage());
@@ -64,5 +63,11 @@ final class ArchivedEvents {
       }
     }
     return last;
+  }
+
+  private static IllegalStateException brokenBehind(Database database, long seq) {
+    return new IllegalStateException(database.read(tx -> AuditMapper.of(tx).cut()).seq() > seq
+        ? "a server has cut the audit log behind event " + seq + " while it was read; try again"
+        : "the audit log is not as it was sealed behind event " + seq + ", which agwp-server audit verify tells more of");
   }
 }

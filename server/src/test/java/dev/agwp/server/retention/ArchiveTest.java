@@ -2,6 +2,7 @@ package dev.agwp.server.retention;
 
 import static dev.agwp.server.testing.AgwpCommand.here;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,6 +13,9 @@ import dev.agwp.server.archive.Archive;
 import dev.agwp.server.archive.ArchiveLines;
 import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.audit.AuditMapper;
+import dev.agwp.server.audit.CutRow;
+import dev.agwp.server.audit.VerifyLog;
+import dev.agwp.server.audit.VerifyLog.Verdict;
 import dev.agwp.server.cli.AuditOptions;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.AgwpCommand.Ran;
@@ -37,6 +41,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
@@ -49,6 +54,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 final class ArchiveTest {
   private static final Duration MOMENT = Duration.ofSeconds(1);
+  private static final Instant LATER = Instant.parse("2100-01-01T00:00:00Z");
+  private static final int MORE_THAN_A_PAGE = 5_010;
 
   @TempDir
   private Path folder;
@@ -167,6 +174,26 @@ final class ArchiveTest {
   }
 
   @EveryDatabase
+  void a_log_that_is_cut_while_it_is_verified_is_intact(TestDatabase database) {
+    assertThat(verifiedWhileCut(database, null)).isEqualTo(new Verdict(MORE_THAN_A_PAGE + 1, null, null));
+  }
+
+  @EveryDatabase
+  void what_is_cut_off_while_the_log_is_verified_is_read_from_the_archive(TestDatabase database) throws IOException {
+    assertThat(verifiedWhileCut(database, Archive.in(archive))).isEqualTo(new Verdict(MORE_THAN_A_PAGE + 1, null, null));
+  }
+
+  @EveryDatabase
+  void a_log_that_is_cut_while_it_is_archived_is_not_said_to_be_tampered_with(TestDatabase database) {
+    try (Database opened = withEvents(database, () -> 0, 2)) {
+      CutRow none = opened.read(tx -> AuditMapper.of(tx).cut());
+
+      assertThatThrownBy(() -> ArchivedEvents.write(opened, none, LATER, LATER, null, () -> cut(database, 2)))
+          .hasMessage("a server has cut the audit log behind event 0 while it was read; try again");
+    }
+  }
+
+  @EveryDatabase
   void whatever_is_changed_in_an_archived_event_shows(TestDatabase database) throws IOException {
     Api api = database.serve();
     api.aQueuedJob();
@@ -227,7 +254,7 @@ final class ArchiveTest {
     AuditRows.awaitSealed(database);
     try (Database opened = AgwpDatabase.open(database.url())) {
       opened.inTransaction(tx -> {
-        AuditLog.add(tx, Event.of(EventKind.QUEUE_UPDATED, Instant.parse("2100-01-01T00:00:00Z").toEpochMilli()));
+        AuditLog.add(tx, Event.of(EventKind.QUEUE_UPDATED, LATER.toEpochMilli()));
         return null;
       });
     }
@@ -242,16 +269,8 @@ final class ArchiveTest {
 
   @EveryDatabase
   void a_busy_log_is_cut_once_in_a_turn_and_leaves_the_next_to_others(TestDatabase database) {
-    database.serve();
-    long now = now(database);
-    try (Database opened = AgwpDatabase.open(database.url())) {
-      opened.inTransaction(tx -> {
-        // For ten seconds one gets old each millisecond.
-        LongStream.range(now, now + 10_000).forEach(at -> AuditLog.add(tx, Event.of(EventKind.QUEUE_UPDATED, at)));
-        return null;
-      });
-    }
-    AuditRows.awaitSealed(database);
+    // For ten seconds one gets old each millisecond.
+    withEvents(database, () -> now(database), 10_000).close();
 
     database.serve(new AuditOptions(key, null), new Retention(null, null, null, null, null, null, MOMENT, null));
 
@@ -306,6 +325,30 @@ final class ArchiveTest {
     assertThat(verify(database).out()).startsWith("edit: ");
   }
 
+  /** A server cuts off all that there is once the first page was read. */
+  private Verdict verifiedWhileCut(TestDatabase database, Archive toRead) {
+    try (Database opened = withEvents(database, () -> 0, MORE_THAN_A_PAGE)) {
+      return new VerifyLog(opened, List.of(), (seq, head) -> {
+        if (seq < MORE_THAN_A_PAGE) {
+          cut(database, MORE_THAN_A_PAGE);
+        }
+      }, key, toRead).run();
+    }
+  }
+
+  /** Sealed, one for each millisecond from a time on. */
+  private static Database withEvents(TestDatabase database, LongSupplier from, int events) {
+    database.serve();
+    long first = from.getAsLong();
+    Database opened = AgwpDatabase.open(database.url());
+    opened.inTransaction(tx -> {
+      LongStream.range(first, first + events).forEach(at -> AuditLog.add(tx, Event.of(EventKind.QUEUE_UPDATED, at)));
+      return null;
+    });
+    AuditRows.awaitSealed(database);
+    return opened;
+  }
+
   /** Has a server take all events from the log that there are. */
   private void cut(TestDatabase database, int events) {
     awaitOld(database);
@@ -313,6 +356,7 @@ final class ArchiveTest {
     await().until(() -> AuditRows.kinds(database).contains(EventKind.LOG_CUT.word())
         && database.number("select count(*) from audit_event where seq <= " + events) == 0);
     cuts.server().close();
+    AuditRows.awaitSealed(database);
   }
 
   private static void awaitOld(TestDatabase database) {
