@@ -5,6 +5,7 @@ import dev.agwp.server.lease.LeaseRepo;
 import dev.agwp.server.lease.integration.IntegrationMapper;
 import dev.agwp.server.lease.integration.IntegrationRow;
 import dev.agwp.server.storage.Transaction;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -17,14 +18,17 @@ final class OldIntegrations implements OldRecords.Kind<OldIntegrations.Integrate
 
   private final String repo;
   private final long keptSeconds;
+  private final long endedUntil;
   private long lastSequence;
 
   /** One that was looked at. */
   public record Integrated(long sequence, String integrationId, boolean isOld) {}
 
-  OldIntegrations(String repo, long keptSeconds) {
+  /** @param now by the database's clock, once for finding and removing: what ends anew in between is not as the archive has it, and stays */
+  OldIntegrations(String repo, long keptSeconds, Instant now) {
     this.repo = repo;
     this.keptSeconds = keptSeconds;
+    this.endedUntil = now.minusSeconds(keptSeconds).toEpochMilli();
   }
 
   @Override
@@ -38,7 +42,7 @@ final class OldIntegrations implements OldRecords.Kind<OldIntegrations.Integrate
   }
 
   private Stream<Integrated> after(Transaction tx, long sequence) {
-    return RetentionMapper.of(tx).integrations(repo, sequence, keptSeconds, AT_ONCE).stream().takeWhile(Integrated::isOld);
+    return RetentionMapper.of(tx).integrations(repo, sequence, endedUntil, AT_ONCE).stream().takeWhile(Integrated::isOld);
   }
 
   @Override

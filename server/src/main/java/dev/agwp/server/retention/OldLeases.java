@@ -7,6 +7,7 @@ import dev.agwp.server.lease.LeaseRepo;
 import dev.agwp.server.lease.LeaseRow;
 import dev.agwp.server.lease.PathRow;
 import dev.agwp.server.storage.Transaction;
+import java.time.Instant;
 import java.util.List;
 
 /**
@@ -19,6 +20,7 @@ final class OldLeases implements OldRecords.Kind<OldLeases.Ended> {
 
   private final String repo;
   private final long keptSeconds;
+  private final long endedUntil;
   private long lastToken;
 
   /** @param isYoung whether it was given so late that neither it nor any after it can have ended long enough ago */
@@ -27,14 +29,16 @@ final class OldLeases implements OldRecords.Kind<OldLeases.Ended> {
   /** @param paths as its row has them */
   public record Gone(long fencingToken, String leaseId, String paths) {}
 
-  OldLeases(String repo, long keptSeconds) {
+  /** @param now by the database's clock, once for finding and removing: what ends anew in between is not as the archive has it, and stays */
+  OldLeases(String repo, long keptSeconds, Instant now) {
     this.repo = repo;
     this.keptSeconds = keptSeconds;
+    this.endedUntil = now.minusSeconds(keptSeconds).toEpochMilli();
   }
 
   @Override
   public List<Ended> find(Transaction tx) {
-    List<Ended> next = RetentionMapper.of(tx).leases(repo, lastToken, keptSeconds, AT_ONCE);
+    List<Ended> next = RetentionMapper.of(tx).leases(repo, lastToken, endedUntil, AT_ONCE);
     if (next.isEmpty() || next.get(0).isYoung()) {
       return null;
     }
@@ -52,7 +56,7 @@ final class OldLeases implements OldRecords.Kind<OldLeases.Ended> {
   public String remove(Transaction tx, List<Ended> old) {
     LeaseRepo.lock(tx, repo);
     RetentionMapper mapper = RetentionMapper.of(tx);
-    List<Gone> removed = mapper.removeLeases(repo, old.stream().map(Ended::fencingToken).toList(), keptSeconds);
+    List<Gone> removed = mapper.removeLeases(repo, old.stream().map(Ended::fencingToken).toList(), endedUntil);
     if (removed.isEmpty()) {
       return null;
     }

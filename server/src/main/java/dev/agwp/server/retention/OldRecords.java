@@ -95,16 +95,16 @@ public final class OldRecords implements AutoCloseable {
       if (!turn.take()) {
         return;
       }
+      Instant now = Instant.ofEpochMilli(database.read(tx -> AuditMapper.of(tx).now()));
       if (attestations != null) {
-        Instant now = Instant.ofEpochMilli(database.read(tx -> AuditMapper.of(tx).now()));
         OldAttestations old = new OldAttestations(seconds(retention.attestations()), now.minusSeconds(attestations));
         remove("attestations", () -> next(old));
       }
       if (retention.integrations() != null) {
-        remove("integrations", new OfRepos<>(repo -> new OldIntegrations(repo, retention.integrations().toSeconds())));
+        remove("integrations", new OfRepos<>(repo -> new OldIntegrations(repo, retention.integrations().toSeconds(), now)));
       }
       if (retention.leases() != null) {
-        remove("leases", new OfRepos<>(repo -> new OldLeases(repo, retention.leases().toSeconds())));
+        remove("leases", new OfRepos<>(repo -> new OldLeases(repo, retention.leases().toSeconds(), now)));
       }
       turn.release();
     } catch (ApiException | PersistenceException | IOException failed) {

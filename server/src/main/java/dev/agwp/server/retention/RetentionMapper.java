@@ -53,16 +53,16 @@ public interface RetentionMapper {
 
   /** The next leases of a repo behind a token. */
   List<OldLeases.Ended> leases(
-      @Param("repo") String repo, @Param("afterToken") long afterToken, @Param("keptSeconds") long keptSeconds, @Param("rowsMax") int rowsMax);
+      @Param("repo") String repo, @Param("afterToken") long afterToken, @Param("endedUntil") long endedUntil, @Param("rowsMax") int rowsMax);
 
   /** Those of them that nobody has renewed meanwhile. */
-  List<OldLeases.Gone> removeLeases(@Param("repo") String repo, @Param("tokens") List<Long> tokens, @Param("keptSeconds") long keptSeconds);
+  List<OldLeases.Gone> removeLeases(@Param("repo") String repo, @Param("tokens") List<Long> tokens, @Param("endedUntil") long endedUntil);
 
   int removeLeasePaths(@Param("repo") String repo, @Param("fencingToken") long fencingToken, @Param("rows") List<PathRow> paths);
 
   /** The next integrations of a repo, in their order. */
   List<OldIntegrations.Integrated> integrations(
-      @Param("repo") String repo, @Param("afterSequence") long afterSequence, @Param("keptSeconds") long keptSeconds, @Param("rowsMax") int rowsMax);
+      @Param("repo") String repo, @Param("afterSequence") long afterSequence, @Param("endedUntil") long endedUntil, @Param("rowsMax") int rowsMax);
 
   int removeIntegrations(@Param("repo") String repo, @Param("upTo") long upToSequence);
 

@@ -158,8 +158,8 @@
   <!-- One that expired while no overlapping one was given could still be renewed: until now. -->
   <select id="leases" resultType="dev.agwp.server.retention.OldLeases$Ended">
     select fencing_token, lease_id,
-           coalesce(ended_at, expires_at) &lt;= <include refid="dialect.now_ms"/> - #{keptSeconds} * 1000 as is_old,
-           acquired_at &gt; <include refid="dialect.now_ms"/> - #{keptSeconds} * 1000 as is_young
+           coalesce(ended_at, expires_at) &lt;= #{endedUntil} as is_old,
+           acquired_at &gt; #{endedUntil} as is_young
       from lease
      where repo = #{repo}
        and fencing_token &gt; #{afterToken}
@@ -167,11 +167,12 @@
      limit #{rowsMax}
   </select>
 
+  <!-- By the time by which they were found: one that has ended anew since is not what the archive has of it (spec/model/Archive.tla). -->
   <select id="removeLeases" resultType="dev.agwp.server.retention.OldLeases$Gone" affectData="true" flushCache="true">
     delete from lease
      where repo = #{repo}
        and fencing_token in <foreach collection="tokens" item="token" open="(" separator=", " close=")">#{token}</foreach>
-       and coalesce(ended_at, expires_at) &lt;= <include refid="dialect.now_ms"/> - #{keptSeconds} * 1000
+       and coalesce(ended_at, expires_at) &lt;= #{endedUntil}
     returning fencing_token, lease_id, paths
   </select>
 
@@ -185,7 +186,7 @@
   <select id="integrations" resultType="dev.agwp.server.retention.OldIntegrations$Integrated">
     select sequence, integration_id,
            (integration.job_id is null or job.job_id is null or job.state in ('succeeded', 'dead', 'cancelled'))
-             and coalesce(job.finished_at, integration.created_at) &lt;= <include refid="dialect.now_ms"/> - #{keptSeconds} * 1000 as is_old
+             and coalesce(job.finished_at, integration.created_at) &lt;= #{endedUntil} as is_old
       from integration left join job on job.job_id = integration.job_id
      where repo = #{repo}
        and sequence &gt; #{afterSequence}

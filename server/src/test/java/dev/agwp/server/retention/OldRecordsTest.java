@@ -5,10 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.archive.Archive;
+import dev.agwp.server.audit.AuditMapper;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.Scope;
 import dev.agwp.server.lease.Leases;
+import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
@@ -16,7 +19,9 @@ import dev.agwp.server.testing.TestDatabase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -97,6 +102,37 @@ final class OldRecordsTest {
   }
 
   @EveryDatabase
+  void a_lease_that_ended_anew_since_it_was_found_for_the_archive_stays(TestDatabase database) {
+    Leases leases = Leases.of(database.serve());
+    ObjectNode lease = leases.given("alice", "a");
+    Leases.expire(database, lease);
+
+    removeAfter(database, now -> new OldLeases(leases.repo(), 0, now), () -> {
+      leases.renew(lease).ok();
+      leases.release(lease).ok();
+    });
+
+    assertThat(database.rows("select state from lease")).containsExactly("released");
+  }
+
+  @EveryDatabase
+  void a_change_that_was_validated_since_it_was_found_rejected_for_the_archive_stays(TestDatabase database) {
+    Api api = database.serve();
+    Leases leases = Leases.of(api);
+    ObjectNode change = leases.integrate(leases.given("alice", "a"), A, "\"validation\": {\"queue\": \"q\"}").ok();
+    String validates = change.get("job_id").asText();
+    api.cancel(validates).ok();
+
+    removeAfter(database, now -> new OldIntegrations(leases.repo(), 0, now), () -> {
+      api.retry(validates).ok();
+      api.claim("w");
+      api.call("complete", validates, "w").ok();
+    });
+
+    assertThat(leases.state(change)).isEqualTo("validated");
+  }
+
+  @EveryDatabase
   void what_is_removed_at_a_time_is_in_one_file(TestDatabase database) throws IOException {
     Api api = database.serve();
     for (String repo : List.of("r1", "r2", "r3")) {
@@ -167,6 +203,17 @@ final class OldRecordsTest {
     String neverWas = later.substring(0, later.length() - 1) + (later.endsWith("0") ? "1" : "0");
     assertThat(api.get("/v1/jobs/" + neverWas).json().get("reason").asText()).isEqualTo("unknown_job");
     assertThat(api.get("/v1/jobs/0").json().get("reason").asText()).isEqualTo("unknown_job");
+  }
+
+  /** A turn of retention that finds one record, and is held up before it removes it. */
+  private static <R> void removeAfter(TestDatabase database, Function<Instant, OldRecords.Kind<R>> kindAt, Runnable meanwhile) {
+    try (Database opened = AgwpDatabase.open(database.url())) {
+      OldRecords.Kind<R> kind = kindAt.apply(Instant.ofEpochMilli(opened.read(tx -> AuditMapper.of(tx).now())));
+      List<R> found = opened.read(kind::find);
+      assertThat(found).hasSize(1);
+      meanwhile.run();
+      opened.inTransaction(tx -> kind.remove(tx, found));
+    }
   }
 
   private static String base(JsonNode integration) {
