@@ -19,6 +19,7 @@ import java.text.ParseException;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -146,7 +147,11 @@ final class JwtCheck {
     if (value instanceof String text) {
       return Arrays.stream(text.split(" ")).filter(word -> !word.isEmpty()).toList();
     }
-    return value == null ? List.of() : said.getStringListClaim(claim);
+    List<String> words = value == null ? List.of() : said.getStringListClaim(claim);
+    if (words.stream().anyMatch(Objects::isNull)) {
+      throw new ParseException("its " + claim + " holds null", 0);
+    }
+    return words;
   }
 
   /** Adds to the library's checks that a token must not be good for too long: one that was lost could not be taken back. */
@@ -162,6 +167,10 @@ final class JwtCheck {
     @Override
     public void verify(JWTClaimsSet said, SecurityContext context) throws BadJWTException {
       super.verify(said, context);
+      // To the library a claim that is null is there.
+      if (said.getExpirationTime() == null) {
+        throw new BadJWTException("it does not say when it expires");
+      }
       if (said.getExpirationTime().getTime() - currentTime().getTime() > lifetimeMsMax) {
         throw new BadJWTException("it expires too far in the future");
       }

@@ -55,7 +55,7 @@ final class JwtIdentities {
       if (token.endsWith("=")) {
         throw refused("its parts are padded, which a JWT's are not");
       }
-      SignedJWT jwt = SignedJWT.parse(token);
+      SignedJWT jwt = parsed(token);
       // Not believed yet: it only tells whose keys are to be asked.
       String issuer = jwt.getJWTClaimsSet().getIssuer();
       JwtCheck check = issuer == null ? null : checks.get(issuer);
@@ -71,6 +71,17 @@ final class JwtIdentities {
     } catch (KeySourceException unreadable) {
       LOG.warn("the keys of an issuer cannot be read: {}", unreadable.getMessage());
       throw new ApiException(UNAVAILABLE, "the keys of the token's issuer cannot be read; try again");
+    }
+  }
+
+  /** With its claims read. The library stumbles over null, and over parts that a header lacks, where it should refuse them. */
+  private static SignedJWT parsed(String token) throws ParseException {
+    try {
+      SignedJWT jwt = SignedJWT.parse(token);
+      jwt.getJWTClaimsSet();
+      return jwt;
+    } catch (NullPointerException | IllegalArgumentException | ClassCastException malformed) {
+      throw new ParseException("a part of it is missing or of another type", 0);
     }
   }
 

@@ -110,6 +110,12 @@ final class JwtTest {
     bad.put("an encrypted one", TestIssuer.part(Map.of("alg", "dir", "enc", "A256GCM")) + "..a.b.c");
     bad.put("no JSON", "bm90.bm90.bm90");
     bad.put("a header that is a list", Base64URL.encode("[]") + "." + parts[1] + "." + parts[2]);
+    bad.put("a header that is null", Base64URL.encode("null") + "." + parts[1] + "." + parts[2]);
+    bad.put("a jwk that lacks a part", Base64URL.encode("""
+        {"alg": "RS256", "jwk": {"kty": "RSA", "n": "", "e": "", "oth": [{}]}}""") + "." + parts[1] + "." + parts[2]);
+    Map<String, Object> endless = new LinkedHashMap<>(good);
+    endless.put("exp", null);
+    bad.put("exp that is null", ISSUER.signedBy("RS256", Map.of("alg", "RS256", "kid", "rsa"), endless));
     bad.put("deep JSON", Base64URL.encode("[".repeat(5000)) + "." + parts[1] + "." + parts[2]);
     bad.put("a large one", parts[0] + "." + Base64URL.encode("x".repeat(4_000)) + "." + parts[2]);
     badClaims().forEach((why, claims) -> bad.put(why, ISSUER.token(claims)));
@@ -137,6 +143,7 @@ final class JwtTest {
     bad.put("empty sub", Map.of("sub", ""));
     bad.put("long sub", Map.of("sub", "s".repeat(129)));
     bad.put("sub that is a list", Map.of("sub", List.of("a")));
+    bad.put("null among the scopes", Map.of("scope", Arrays.asList("agwp:enqueue", null)));
     bad.put("scope that is a number", Map.of("scope", 5));
     return bad;
   }
