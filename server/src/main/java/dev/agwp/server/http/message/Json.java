@@ -82,7 +82,11 @@ public final class Json {
     }
   }
 
-  /** What stands at a place of a message, as the refusal of it shows it. */
+  /**
+   * What stands at a place of a message, as the refusal of it shows it.
+   *
+   * @throws ApiException {@code invalid_argument} when that is not well-formed
+   */
   static String shown(JsonParser message, JsonPointer place) throws IOException {
     try (JsonParser there = new FilteringParserDelegate(message, new JsonPointerBasedFilter(place), TokenFilter.Inclusion.ONLY_INCLUDE_ALL, false)) {
       return switch (there.nextToken()) {
@@ -91,6 +95,9 @@ public final class Json {
         case VALUE_STRING -> Quoted.text(there.getText());
         default -> Quoted.bare(there.getText());
       };
+    } catch (JsonProcessingException malformed) {
+      // A text may have been refused before it was read to its end.
+      throw refused(malformed);
     }
   }
 

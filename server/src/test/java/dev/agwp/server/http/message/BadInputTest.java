@@ -53,6 +53,7 @@ final class BadInputTest {
     rows.add(row("no body", ""));
     rows.add(row("a list", "[1]"));
     rows.add(row("JSON cut short", "{\"worker\": \"w\", \"outcome\": \"pas"));
+    rows.add(row("a raw control character in base64", completion("\"attestation\": {\"media_type\": \"a/b\", \"body\": \"YQ\u0001\"}")));
     rows.add(row("a key twice", completion("\"fencing_token\": 1, \"fencing_token\": 2")));
     rows.add(row("nesting of 2,000", completion("\"result\": " + "{\"a\":".repeat(2_000) + "1" + "}".repeat(2_000))));
     rows.add(row("a number of 2,000 digits", completion("\"fencing_token\": " + "1".repeat(2_000))));
