@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agwp.compat.model.Tlc.Checked;
 import dev.agwp.testing.Thorough;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** What the model in {@code spec/model/Claims.tla} says of claims, however calls are lost, repeated and late. */
@@ -15,30 +14,29 @@ final class ClaimsTest {
   void with_the_token_every_promise_about_claims_holds() {
     Checked checked = Tlc.check("Claims", "Claims", CLAIMS_MAX);
 
-    assertThat(checked.broken()).as(() -> steps(checked)).isNull();
-    assertThat(checked.states()).isGreaterThan(5_000);
+    checked.holds(5_000);
   }
 
   @Test
   void without_the_token_a_paused_worker_ends_the_job_of_its_restart() {
     Checked checked = Tlc.check("Claims", "ClaimsWithoutToken", CLAIMS_MAX);
 
-    assertThat(checked.broken()).isEqualTo("TheVerdictIsTheHolders");
-    assertThat(Tlc.read(Tlc.MODELS.resolve("README.md"))).as("the story that it tells").contains(steps(checked));
+    checked.breaks("TheVerdictIsTheHolders");
+    assertThat(Tlc.read(Tlc.MODELS.resolve("README.md"))).as("the story that it tells").contains(checked.story());
   }
 
   @Test
   void where_a_replica_reads_a_job_before_it_writes_it_two_claims_get_one_token() {
     Checked checked = Tlc.check("Claims", "ClaimsReadFirst", CLAIMS_MAX);
 
-    assertThat(checked.broken()).isEqualTo("EveryClaimHasAGreaterToken");
+    checked.breaks("EveryClaimHasAGreaterToken");
   }
 
   @Test
   void tokens_that_are_lifted_by_no_more_with_the_second_restore_are_given_twice() {
     Checked checked = Tlc.check("Restored", "Restored", "LiftOfSecond = 2");
 
-    assertThat(checked.broken()).isEqualTo("OnlyTheHolderIsHeard");
+    checked.breaks("OnlyTheHolderIsHeard");
   }
 
   @Test
@@ -46,11 +44,6 @@ final class ClaimsTest {
   void whoever_was_given_a_claim_since_the_backup_is_not_heard_after_a_restore() {
     Checked checked = Tlc.check("Restored", "Restored", "LiftOfSecond = 4");
 
-    assertThat(checked.broken()).as(() -> steps(checked)).isNull();
-    assertThat(checked.states()).isGreaterThan(30_000);
-  }
-
-  private static String steps(Checked checked) {
-    return checked.steps().stream().map(Step::toString).collect(Collectors.joining("\n"));
+    checked.holds(30_000);
   }
 }

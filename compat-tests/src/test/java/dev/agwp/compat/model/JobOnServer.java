@@ -1,5 +1,7 @@
 package dev.agwp.compat.model;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.agwp.sdk.AgwpClient;
 import dev.agwp.sdk.AgwpException;
 import dev.agwp.sdk.JobState;
@@ -22,7 +24,7 @@ import java.util.UUID;
 import org.awaitility.Awaitility;
 
 /** A job on a real server, to which happens what happened to the one of the model. */
-final class JobOnServer {
+final class JobOnServer implements OnServer {
   private static final int LONG_SECONDS = 3600;
   private static final int SOON_SECONDS = 10;
 
@@ -40,8 +42,8 @@ final class JobOnServer {
     jobId = seen.getJobId();
   }
 
-  /** Does on the server what the step says, and tells what came of it in the words of the model. */
-  String take(Step step) {
+  @Override
+  public String take(Step step) {
     // A life is a1, a2, ...: its worker is a.
     String worker = step.by().substring(0, 1);
     try {
@@ -65,8 +67,13 @@ final class JobOnServer {
     }
   }
 
+  @Override
+  public void isAsAfter(Step step, String steps) {
+    assertThat(step.row()).as(steps).containsAllEntriesOf(row());
+  }
+
   /** The row, as far as callers see it, in the words of the model. */
-  Map<String, String> row() {
+  private Map<String, String> row() {
     seen = client.getJob(jobId);
     return Map.of(
         "state", seen.getState().toString(),

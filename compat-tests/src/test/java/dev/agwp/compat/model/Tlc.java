@@ -1,5 +1,7 @@
 package dev.agwp.compat.model;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
 import dev.agwp.testing.Scratch;
@@ -10,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The checker of the models in {@code spec/model}. It is a process of its own, since it can run once in a JVM. */
@@ -29,33 +32,48 @@ final class Tlc {
    * What came of a check.
    *
    * @param broken the promise that does not hold; null when all do
-   * @param steps the shortest way to break it
+   * @param said all that TLC printed, with the shortest way to break it
    */
-  record Checked(String broken, int states, List<Step> steps) {}
+  record Checked(String broken, int states, String said) {
+    /** @param statesMin so that a model in which little can happen does not pass */
+    void holds(int statesMin) {
+      assertThat(broken).as(said).isNull();
+      assertThat(states).isGreaterThan(statesMin);
+    }
+
+    void breaks(String promise) {
+      assertThat(broken).as(said).isEqualTo(promise);
+    }
+
+    /** The way to break it, a line for each step, of a model that tells what happened last. */
+    String story() {
+      return Step.all(said).stream().map(Step::toString).collect(Collectors.joining("\n"));
+    }
+  }
 
   /**
    * Looks at all states that a module can come to.
    *
    * @param config the .cfg file beside it, by its name
-   * @param constant one that is set otherwise than in that file, as {@code ClaimsMax = 4}
+   * @param constants those that are set otherwise than in that file, as {@code ClaimsMax = 4}
    */
-  static Checked check(String module, String config, String constant) {
-    String said = run(module, config, constant, List.of()).output();
+  static Checked check(String module, String config, String... constants) {
+    String said = run(module, config, constants, List.of()).output();
     Matcher broken = BROKEN.matcher(said);
     Matcher states = STATES.matcher(said);
     boolean isBroken = broken.find();
     if (!isBroken && !said.contains(HOLDS) || !states.find()) {
       throw new AssertionError(said);
     }
-    return new Checked(isBroken ? broken.group(1) : null, Integer.parseInt(states.group(1)), isBroken ? Step.all(said) : List.of());
+    return new Checked(isBroken ? broken.group(1) : null, Integer.parseInt(states.group(1)), said);
   }
 
   /** Random behaviours of a module; the same ones each time. */
-  static List<List<Step>> behaviours(String module, String config, int count, int stepsMax) {
+  static List<List<Step>> behaviours(String module, String config, int count, int stepsMax, String... constants) {
     Path folder = Scratch.folder("agwp-behaviours");
     try {
-      run(module, config, "", List.of("-simulate", "num=" + count + ",file=" + folder.resolve("behaviour"), "-depth", String.valueOf(stepsMax),
-          "-seed", SEED)).orThrow();
+      run(module, config, constants, List.of("-simulate", "num=" + count + ",file=" + folder.resolve("behaviour"),
+          "-depth", String.valueOf(stepsMax), "-seed", SEED)).orThrow();
       try (Stream<Path> files = Files.list(folder)) {
         return files.sorted().map(Tlc::read).map(Step::all).toList();
       }
@@ -66,12 +84,10 @@ final class Tlc {
     }
   }
 
-  private static Finished run(String module, String config, String constant, List<String> options) {
+  private static Finished run(String module, String config, String[] constants, List<String> options) {
     Path folder = Scratch.folder("agwp-model");
     try {
-      String name = constant.split(" ")[0];
-      Path changed = Files.writeString(folder.resolve("model.cfg"),
-          read(MODELS.resolve(config + ".cfg")).replaceAll("(?m)^  " + name + " = .*$", "  " + constant));
+      Path changed = Files.writeString(folder.resolve("model.cfg"), with(constants, read(MODELS.resolve(config + ".cfg"))));
       List<String> java = Command.java("-cp", System.getProperty("java.class.path"), "-Djava.io.tmpdir=" + folder, "tlc2.TLC", "-nowarning",
           "-workers", ONE, "-metadir", folder.toString(), "-config", changed.toString());
       return Command.run(MODELS, Stream.of(java, options, List.of(module)).flatMap(List::stream).toList());
@@ -80,6 +96,16 @@ final class Tlc {
     } finally {
       Scratch.delete(folder);
     }
+  }
+
+  private static String with(String[] constants, String config) {
+    String changed = config;
+    for (String constant : constants) {
+      Pattern line = Pattern.compile("(?m)^  " + constant.split(" ")[0] + " = .*$");
+      assertThat(config).containsPattern(line);
+      changed = line.matcher(changed).replaceAll("  " + constant);
+    }
+    return changed;
   }
 
   static String read(Path file) {
