@@ -56,6 +56,7 @@
     <uplot.version>1.6.30</uplot.version>
     <junit.version>6.1.3</junit.version>
     <jqwik.version>1.10.1</jqwik.version>
+    <jazzer.version>0.30.0</jazzer.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.1</archunit.version>
     <awaitility.version>4.3.0</awaitility.version>

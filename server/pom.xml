@@ -514,6 +514,18 @@
       </properties>
     </profile>
     <profile>
+      <!-- For compat-tests/fuzz/run alone. -->
+      <id>fuzz</id>
+      <dependencies>
+        <dependency>
+          <groupId>com.code-intelligence</groupId>
+          <artifactId>jazzer</artifactId>
+          <version>${jazzer.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <!-- Of tests that are named, none is run apart. -->
       <id>named-tests</id>
       <activation>

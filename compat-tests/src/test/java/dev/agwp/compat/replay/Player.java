@@ -89,8 +89,8 @@ final class Player {
 
   private Played once(Exchange exchange, URI server) {
     Request request = exchange.request();
-    HttpRequest.Builder call = HttpRequest.newBuilder(URI.create(server + Template.text(request.path(), kept))).timeout(WITHIN);
-    request.headers().forEach((name, value) -> call.header(name, Template.text(value, kept)));
+    HttpRequest.Builder call = HttpRequest.newBuilder(URI.create(server + text(request.path()))).timeout(WITHIN);
+    request.headers().forEach((name, value) -> call.header(name, text(value)));
     if (exchange.as() != null) {
       call.header("Authorization", "Bearer " + credentials.getOrDefault(exchange.as(), exchange.as()));
     }
@@ -106,8 +106,13 @@ final class Player {
     }
   }
 
+  /** A path or a header with what was kept in it. */
+  String text(String template) {
+    return Template.text(template, kept);
+  }
+
   /** Null for a call without a body. */
-  private byte[] bytes(Exchange exchange) {
+  byte[] bytes(Exchange exchange) {
     Request request = exchange.request();
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     if (request.body() != null) {

@@ -28,6 +28,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** An issuer of JWTs with a key of each kind. Its tokens are put together by hand, since no library makes bad ones. */
 final class TestIssuer {
@@ -105,6 +107,13 @@ final class TestIssuer {
   String signedBy(String algorithm, Map<String, Object> header, Map<String, Object> claims) {
     String input = part(header) + "." + part(claims);
     return input + "." + Base64URL.encode(signature(algorithm, input));
+  }
+
+  /** With RS256, whatever the header says and whether or not these bytes are JSON. */
+  String signedAsItIs(String header, String claims) {
+    String input = Stream.of(header, claims).map(part -> Base64URL.encode(part.getBytes(StandardCharsets.ISO_8859_1)).toString())
+        .collect(Collectors.joining("."));
+    return input + "." + Base64URL.encode(signature("RS256", input));
   }
 
   private byte[] signature(String algorithm, String input) {

@@ -1,0 +1,166 @@
+package dev.agwp.compat.replay;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.agwp.compat.Postgres;
+import dev.agwp.compat.Releases;
+import dev.agwp.sdk.testing.HostedServer;
+import dev.agwp.spec.Contract.Operation;
+import dev.agwp.testing.Mutants;
+import dev.agwp.testing.Thorough;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Calls that the last release took are sent with some of their bytes changed, where the server is ready for the real one. */
+final class MutatedRequestsTest {
+  private static final long SEED = Long.getLong("seed", 1);
+  /** Of each operation in each format. */
+  private static final int CALLS = Thorough.ASKED ? 10 : 1;
+  private static final int ROUNDS = Thorough.ASKED ? 10 : 2;
+  private static final int BODY_BYTES_MAX = 4_096;
+  /** Above the longest wait that a call can ask for. */
+  private static final int ANSWER_MS_MAX = 90_000;
+  /** Of a request whose end may have been changed away: then the client says that no more comes. */
+  private static final int PATIENCE_MS = 200;
+  private static final String BELOW_500 = "HTTP/1\\.[01] [1-4]\\d\\d";
+  private static final String CLOSED = "closed";
+  private static final Pattern NOT_IN_A_TARGET = Pattern.compile("[^!-~]");
+
+  private final Corpus corpus = Corpus.read(Releases.released().get(Releases.released().size() - 1));
+  private final Player player = new Player(corpus.contract(), Map.of());
+  private final Mutants mutants = new Mutants(SEED);
+  private final Map<List<String>, Integer> mutated = new HashMap<>();
+  private final List<String> faults = new ArrayList<>();
+
+  @Test
+  void no_changed_request_is_left_waiting_or_is_the_fault_of_a_server_on_postgresql() throws IOException {
+    sendAll(Postgres.emptyDatabase());
+  }
+
+  @Test
+  @Thorough
+  void no_changed_request_is_left_waiting_or_is_the_fault_of_a_server_on_sqlite(@TempDir Path folder) throws IOException {
+    sendAll("jdbc:sqlite:" + folder.resolve("agwp.db"));
+  }
+
+  private void sendAll(String databaseUrl) throws IOException {
+    List<List<Exchange>> conversations = new ArrayList<>(corpus.conversations().values());
+    conversations.removeIf(conversation -> conversation.stream().anyMatch(exchange -> exchange.as() != null));
+    Collections.shuffle(conversations, new Random(SEED));
+    try (HostedServer server = HostedServer.start(databaseUrl)) {
+      for (List<Exchange> conversation : conversations) {
+        mutateOne(conversation, server.uri());
+      }
+    }
+    assertThat(faults).isEmpty();
+    assertThat(mutated.keySet()).map(kind -> kind.get(0)).containsAll(corpus.contract().operations().stream().map(Operation::id).toList());
+  }
+
+  /** Has the conversation up to a call of a kind that is still wanted. What comes after would find things otherwise than it expects. */
+  private void mutateOne(List<Exchange> conversation, URI server) throws IOException {
+    Exchange wanted = conversation.stream().filter(this::isWanted).findFirst().orElse(null);
+    if (wanted == null) {
+      return;
+    }
+    player.begin();
+    for (Exchange before : conversation.subList(0, conversation.indexOf(wanted))) {
+      // Nothing is waited for, and nothing is sure: earlier mutants may have done anything.
+      if (before.until() == null && player.play(before, server).answer().status() != before.answer().status()) {
+        return;
+      }
+    }
+    byte[] body = Objects.requireNonNullElse(player.bytes(wanted), new byte[0]);
+    if (body.length <= BODY_BYTES_MAX) {
+      mutated.merge(kind(wanted), 1, Integer::sum);
+      for (int i = 0; i < ROUNDS; i++) {
+        mutate(wanted.request(), new String(body, ISO_8859_1), server);
+      }
+    }
+  }
+
+  private boolean isWanted(Exchange exchange) {
+    return exchange.operation() != null && exchange.answer().status() < 300 && mutated.getOrDefault(kind(exchange), 0) < CALLS && !waits(exchange);
+  }
+
+  private static boolean waits(Exchange exchange) {
+    return (exchange.operation().equals("watchEvents") || exchange.request().toString().contains("wait_seconds"))
+        && !exchange.request().path().endsWith("wait_seconds=0");
+  }
+
+  private static List<String> kind(Exchange exchange) {
+    return List.of(exchange.operation(), String.valueOf(Player.PROTOBUF.equals(exchange.request().headers().get("Content-Type"))));
+  }
+
+  private void mutate(Exchange.Request request, String body, URI server) throws IOException {
+    String target = player.text(request.path());
+    if (!body.isEmpty()) {
+      sendWhole(onTheWire(request, target, mutant(body)), server);
+      sendWhole(onTheWire(request, target, mutant(body)), server);
+    }
+    String changed = NOT_IN_A_TARGET.matcher(mutant(target)).replaceAll(one -> "%%%02X".formatted((int) one.group().charAt(0)));
+    sendWhole(onTheWire(request, changed, body), server);
+    String broken = mutant(onTheWire(request, target, body));
+    judge(broken, send(broken, PATIENCE_MS, server), BELOW_500 + "|" + CLOSED);
+  }
+
+  private void sendWhole(String request, URI server) throws IOException {
+    judge(request, send(request, ANSWER_MS_MAX, server), BELOW_500);
+  }
+
+  private void judge(String request, String answer, String allowed) {
+    if (!answer.matches(allowed)) {
+      faults.add(answer + " to " + request);
+    }
+  }
+
+  private String mutant(String bytes) {
+    return new String(mutants.of(bytes.getBytes(ISO_8859_1)), ISO_8859_1);
+  }
+
+  private String onTheWire(Exchange.Request request, String target, String body) {
+    StringBuilder head = new StringBuilder(request.method() + " " + target + " HTTP/1.1\r\nHost: 127.0.0.1\r\n");
+    request.headers().forEach((name, value) -> head.append(name + ": " + player.text(value) + "\r\n"));
+    return head + "Content-Length: " + body.length() + "\r\n\r\n" + body;
+  }
+
+  /** The version and the status of the answer, or what came instead. */
+  private static String send(String request, int patienceMs, URI server) throws IOException {
+    try (Socket socket = new Socket(server.getHost(), server.getPort())) {
+      socket.getOutputStream().write(request.getBytes(ISO_8859_1));
+      String answer = status(socket, patienceMs);
+      if (answer == null && patienceMs < ANSWER_MS_MAX) {
+        socket.shutdownOutput();
+        answer = status(socket, ANSWER_MS_MAX);
+      }
+      return answer == null ? "nothing" : answer;
+    }
+  }
+
+  /** Null where nothing comes in time. */
+  private static String status(Socket socket, int withinMs) throws IOException {
+    socket.setSoTimeout(withinMs);
+    try {
+      String status = new String(socket.getInputStream().readNBytes("HTTP/1.1 200".length()), ISO_8859_1);
+      return status.isEmpty() ? CLOSED : status;
+    } catch (SocketTimeoutException silent) {
+      return null;
+    } catch (SocketException reset) {
+      return CLOSED;
+    }
+  }
+}
