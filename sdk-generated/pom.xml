@@ -8,7 +8,7 @@
     <version>1.7.0</version>
   </parent>
   <artifactId>agwp-sdk-generated</artifactId>
-  <name>AGWP SDKs for Python, TypeScript, Go and Kotlin</name>
+  <name>AGWP SDKs for Python, TypeScript, Go, Kotlin and Rust</name>
   <description>Turns the contract into installable packages. One folder a language; nothing generated is committed.</description>
 
   <dependencies>
@@ -129,6 +129,19 @@
               <configurationFile>${project.basedir}/kotlin/generator.yaml</configurationFile>
               <templateDirectory>${project.basedir}/kotlin/templates</templateDirectory>
               <output>${project.build.directory}/kotlin</output>
+            </configuration>
+          </execution>
+          <execution>
+            <id>rust</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>generate</goal>
+            </goals>
+            <configuration>
+              <generatorName>rust</generatorName>
+              <configurationFile>${project.basedir}/rust/generator.yaml</configurationFile>
+              <templateDirectory>${project.basedir}/rust/templates</templateDirectory>
+              <output>${project.build.directory}/rust</output>
             </configuration>
           </execution>
         </executions>

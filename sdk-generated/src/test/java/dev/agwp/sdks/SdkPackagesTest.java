@@ -36,7 +36,7 @@ final class SdkPackagesTest {
 
   @Test
   void there_is_an_sdk_for_each_language_promised() {
-    assertThat(sdks()).extracting(SdkFolder::language).contains("go", "kotlin", "python", "typescript");
+    assertThat(sdks()).extracting(SdkFolder::language).contains("go", "kotlin", "python", "rust", "typescript");
   }
 
   @ParameterizedTest

@@ -1,0 +1,182 @@
+use std::fmt;
+use std::ops::RangeInclusive;
+use std::sync::Arc;
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use crate::models::{Code, FieldError, Job, JobResult, Reason};
+
+const RETRY_AFTER_MAX: Duration = Duration::from_secs(10);
+
+/// Any error, as a handler or the source of a token may give it.
+pub type BoxError = Box<dyn std::error::Error + Send + Sync>;
+
+/// Why a call, or a worker, did not do what was asked. Its text says what to do, and never holds a token.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub enum Error {
+    /// The server refused the call. Decide by [`code`](Self::code) and [`reason`](Self::reason).
+    Refused(Box<Refusal>),
+    /// The server does not know the caller ([`Code::Unauthenticated`]), or does not let it do this ([`Code::PermissionDenied`]). Nothing was done,
+    /// and a repeat with the same token would be refused too.
+    AccessRefused(Box<Refusal>),
+    /// The caller does not hold the job, or not any more: stop working on it.
+    LostClaim(Box<Refusal>),
+    /// No answer came, or none of the contract, so whether the server did what was asked is not known: read the job.
+    NoAnswer(NoAnswer),
+    /// An argument or an option is wrong, and the text says which. Nothing was sent.
+    Invalid(String),
+    /// A worker that requires fencing met a server that does not say it checks fencing tokens: one before release 1.2.0. The jobs it gave were
+    /// handed back. Upgrade the servers, all of them, before the workers require it.
+    UnfencedServer,
+    /// A worker closed, but handlers or their last calls had not ended 30 seconds after they were cancelled. Their leases will run out.
+    NotDrained,
+}
+
+/// What the server said when it refused a call.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Refusal {
+    /// The kind of problem.
+    pub code: Code,
+    /// Why a call on a job, a lease or an integration was refused. `None` where none of them is why, and from servers before release 1.2.0.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reason: Option<Reason>,
+    /// The HTTP status, 400 to 599; 200 for one call of many, which is refused within an answer.
+    #[serde(skip, default = "within_an_answer")]
+    pub status: u16,
+    /// What was wrong and what to send instead, for people.
+    pub detail: String,
+    /// The fields at fault; empty where no field is.
+    #[serde(rename = "errors", default, skip_serializing_if = "Vec::is_empty")]
+    pub field_errors: Vec<FieldError>,
+    /// What the server's log calls the request. `None` for one call of many.
+    #[serde(skip)]
+    pub request_id: Option<String>,
+    /// How long the server asks to be left alone (`Retry-After`), in whole seconds.
+    #[serde(skip)]
+    pub retry_after: Option<Duration>,
+}
+
+fn within_an_answer() -> u16 {
+    200
+}
+
+/// Why no answer came; its text says what to check.
+#[derive(Clone, Debug)]
+pub struct NoAnswer {
+    detail: String,
+    cause: Option<Arc<dyn std::error::Error + Send + Sync>>,
+}
+
+impl Error {
+    /// What the server said, if it refused.
+    #[must_use]
+    pub fn refusal(&self) -> Option<&Refusal> {
+        match self {
+            Self::Refused(refusal) | Self::AccessRefused(refusal) | Self::LostClaim(refusal) => Some(refusal),
+            _ => None,
+        }
+    }
+
+    /// The kind of problem, if the server refused.
+    #[must_use]
+    pub fn code(&self) -> Option<&Code> {
+        self.refusal().map(|refusal| &refusal.code)
+    }
+
+    /// Why the server refused a call on a job, a lease or an integration.
+    #[must_use]
+    pub fn reason(&self) -> Option<&Reason> {
+        self.refusal()?.reason.as_ref()
+    }
+
+    /// Whether the same call may be answered later: no answer came, the server is in trouble, or it has too much to do. That does not make a
+    /// repeat safe; the documentation of each method says when it is.
+    #[must_use]
+    pub fn is_transient(&self) -> bool {
+        matches!(self, Self::NoAnswer(_)) || self.refusal().is_some_and(|refusal| refusal.status >= 500 || refusal.status == 429)
+    }
+
+    pub(crate) fn no_answer(detail: String, cause: Option<BoxError>) -> Self {
+        Self::NoAnswer(NoAnswer { detail, cause: cause.map(Arc::from) })
+    }
+
+    /// How long to wait at least before the call is made again.
+    pub(crate) fn pause(&self) -> Duration {
+        self.refusal().and_then(|refusal| refusal.retry_after).unwrap_or_default().min(RETRY_AFTER_MAX)
+    }
+
+    /// Whether the server has no such operation: there is none of this path, or none but those of a job with that name as its id.
+    pub(crate) fn is_of_no_operation(&self) -> bool {
+        self.refusal().is_some_and(|refusal| refusal.reason.is_none() && matches!(refusal.status, 404 | 405))
+    }
+}
+
+impl Refusal {
+    /// Whether the reason means that the claim is gone. A missing token, or an attestation that the queue does not take, is no loss.
+    pub(crate) fn is_loss(&self) -> bool {
+        self.reason.as_ref().is_none_or(|reason| *reason != Reason::FencingTokenRequired && !reason.as_str().starts_with("attestation_"))
+    }
+}
+
+impl JobResult {
+    /// What one call of many would have answered by itself.
+    ///
+    /// # Errors
+    ///
+    /// [`Error::LostClaim`] when the caller does not hold the job, or not any more, and [`Error::Refused`] when it was refused for another reason.
+    pub fn into_result(self) -> Result<Job, Error> {
+        let Some(refusal) = self.error else {
+            return self
+                .job
+                .map(|job| *job)
+                .ok_or_else(|| Error::no_answer("the result of one call of many has neither a job nor an error".into(), None));
+        };
+        let lost = matches!(refusal.code, Code::NotFound | Code::FailedPrecondition) && refusal.is_loss();
+        Err(if lost { Error::LostClaim(refusal) } else { Error::Refused(refusal) })
+    }
+}
+
+impl fmt::Display for Error {
+    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
+        to.write_str(match self {
+            Self::Refused(refusal) | Self::AccessRefused(refusal) | Self::LostClaim(refusal) => &refusal.detail,
+            Self::NoAnswer(none) => &none.detail,
+            Self::Invalid(detail) => detail,
+            Self::UnfencedServer => {
+                "the server does not say that it checks fencing tokens (fencing_enforced), as servers do from release 1.2.0 on; \
+                 what it gave was handed back. Upgrade the server, or work without require_fencing"
+            }
+            Self::NotDrained => "handlers or their last calls did not end within 30s after they were cancelled; their leases will run out",
+        })
+    }
+}
+
+impl fmt::Display for NoAnswer {
+    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
+        to.write_str(&self.detail)
+    }
+}
+
+impl std::error::Error for Error {
+    fn source(&self) -> Option<&(dyn std::error::Error + 'static)> {
+        match self {
+            Self::NoAnswer(NoAnswer { cause: Some(cause), .. }) => Some(cause.as_ref()),
+            _ => None,
+        }
+    }
+}
+
+/// An error and all that caused it, the innermost last.
+pub(crate) fn causes<'a>(error: &'a (dyn std::error::Error + 'static)) -> impl Iterator<Item = &'a (dyn std::error::Error + 'static)> {
+    std::iter::successors(Some(error), |each| each.source())
+}
+
+pub(crate) fn in_range<N: PartialOrd + fmt::Display>(name: &str, value: N, range: RangeInclusive<N>) -> Result<(), Error> {
+    if range.contains(&value) {
+        return Ok(());
+    }
+    Err(Error::Invalid(format!("{name} must be {}..{}, got {value}", range.start(), range.end())))
+}

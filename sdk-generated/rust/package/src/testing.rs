@@ -1,0 +1,138 @@
+//! A real server for the tests of your handlers.
+
+use std::ffi::OsString;
+use std::fs::{self, File};
+use std::io::{self, BufRead, BufReader, ErrorKind};
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, Stdio};
+use std::time::Duration;
+use std::{env, thread};
+
+use tokio::sync::oneshot;
+
+use crate::message::request_id;
+use crate::models::{EnqueueJobRequest, Job};
+use crate::{BoxError, ClaimedJob, Client, Error, Outcome, Worker};
+
+const JAR: &str = "AGWP_SERVER_JAR";
+const START_WITHIN: Duration = Duration::from_secs(60);
+
+/// `agwp-server` on a free port of this machine, with an empty SQLite file. Both are gone when this is dropped.
+#[derive(Debug)]
+pub struct TestServer {
+    url: String,
+    client: Client,
+    _process: Process,
+    // After the process, which has its files open.
+    _folder: Folder,
+}
+
+#[derive(Debug)]
+struct Process(Child);
+
+#[derive(Debug)]
+struct Folder(PathBuf);
+
+impl TestServer {
+    /// Starts the jar that the environment variable `AGWP_SERVER_JAR` names, with the `java` of the `PATH`; else `agwp-server` of the `PATH`. That
+    /// takes a second or two.
+    ///
+    /// # Errors
+    ///
+    /// When there is neither, or the server does not listen within 60 seconds. The text says what to do, or what the server said.
+    pub async fn start() -> io::Result<Self> {
+        let folder = Folder::new()?;
+        let log = folder.0.join("server.log");
+        let mut process = Process::start(env::var_os(JAR).filter(|jar| !jar.is_empty()), &folder.0, &log)?;
+        let Ok(Ok(url)) = tokio::time::timeout(START_WITHIN, process.url()).await else {
+            return Err(io::Error::other(format!("the server did not start; it said: {}", fs::read_to_string(log)?.trim())));
+        };
+        let client = Client::new(&url).map_err(io::Error::other)?;
+        Ok(Self { url, client, _process: process, _folder: folder })
+    }
+
+    /// Where it listens, for example `http://127.0.0.1:39211`.
+    #[must_use]
+    pub fn url(&self) -> &str {
+        &self.url
+    }
+
+    /// A client of it.
+    #[must_use]
+    pub fn client(&self) -> &Client {
+        &self.client
+    }
+
+    /// Enqueues a job, lets a worker run the handler for one attempt, and answers the job as the server has it then. The job must be due, and the
+    /// only one of its queue that is.
+    ///
+    /// # Errors
+    ///
+    /// When the server refuses the job. A handler that fails is no error here: see the job's `last_error`.
+    pub async fn attempt<F, E>(&self, request: EnqueueJobRequest, handler: impl Fn(ClaimedJob) -> F + Send + Sync + 'static) -> Result<Job, Error>
+    where
+        F: Future<Output = Result<Outcome, E>> + Send + 'static,
+        E: Into<BoxError>,
+    {
+        let job = self.client.enqueue_job(request).await?;
+        Worker::builder(&self.client, "test", [job.queue]).one_job_only().build()?.run(handler).await?;
+        self.client.get_job(job.job_id).await
+    }
+}
+
+impl Process {
+    fn start(jar: Option<OsString>, folder: &Path, log: &Path) -> io::Result<Self> {
+        let (mut command, if_missing) = match jar {
+            Some(jar) if !Path::new(&jar).is_file() => {
+                return Err(io::Error::new(ErrorKind::NotFound, format!("{JAR} names {}, which is no file", Path::new(&jar).display())));
+            }
+            Some(jar) => {
+                let mut java = Command::new("java");
+                // These make a short life cheap.
+                java.args(["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"]);
+                // A server that is killed leaves the library of SQLite where it has unpacked it.
+                java.arg(format!("-Djava.io.tmpdir={}", folder.display())).arg("-jar").arg(jar);
+                (java, format!("java is not on the PATH: install Java 17 or later to run {JAR}"))
+            }
+            None => (
+                Command::new("agwp-server"),
+                format!("no server for the test: set {JAR} to the path of agwp-server.jar, or put agwp-server on the PATH"),
+            ),
+        };
+        command.args(["serve", "--port", "0", "--db"]).arg(format!("jdbc:sqlite:{}", folder.join("agwp.db").display()));
+        let started = command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(File::create(log)?).spawn();
+        started.map(Self).map_err(|why| if why.kind() == ErrorKind::NotFound { io::Error::new(why.kind(), if_missing) } else { why })
+    }
+
+    /// The first address that the server prints. What it prints later is read too, so that it never waits for that.
+    fn url(&mut self) -> oneshot::Receiver<String> {
+        let (tell, url) = oneshot::channel();
+        let mut lines = BufReader::new(self.0.stdout.take().expect("it was piped")).lines().map_while(Result::ok);
+        thread::spawn(move || {
+            if let Some(url) = lines.find_map(|line| line.split_whitespace().find(|word| word.starts_with("http://")).map(str::to_owned)) {
+                tell.send(url).ok();
+            }
+            lines.for_each(drop);
+        });
+        url
+    }
+}
+
+impl Drop for Process {
+    fn drop(&mut self) {
+        self.0.kill().and_then(|()| self.0.wait()).ok();
+    }
+}
+
+impl Folder {
+    fn new() -> io::Result<Self> {
+        let path = env::temp_dir().join(format!("agwp-test-{}", request_id()));
+        fs::create_dir(&path).map(|()| Self(path))
+    }
+}
+
+impl Drop for Folder {
+    fn drop(&mut self) {
+        fs::remove_dir_all(&self.0).ok();
+    }
+}

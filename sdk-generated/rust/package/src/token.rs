@@ -1,0 +1,57 @@
+use std::fmt;
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use futures_core::future::BoxFuture;
+use hyper::header::HeaderValue;
+
+use crate::BoxError;
+
+const FORM: &str = "a token must be characters of A-Z a-z 0-9 . _ ~ + / - with = at its end";
+
+/// Where the bearer token of a request comes from.
+#[derive(Clone)]
+pub(crate) enum Token {
+    Fixed(String),
+    File(PathBuf),
+    Source(Arc<dyn Fn() -> BoxFuture<'static, Result<String, BoxError>> + Send + Sync>),
+}
+
+/// Why there is no token. What a source says may hold one, so it is the cause and not part of the text.
+pub(crate) struct NoToken(pub(crate) String, pub(crate) Option<BoxError>);
+
+impl Token {
+    /// The value of `Authorization` for a request that is sent now.
+    pub(crate) async fn header(&self) -> Result<HeaderValue, NoToken> {
+        match self {
+            Self::Fixed(token) => bearer(token).map_err(|form| NoToken(form.into(), None)),
+            Self::File(path) => {
+                let file = path.display();
+                let text = tokio::fs::read_to_string(path).await;
+                let text = text.map_err(|why| NoToken(format!("the token file {file} cannot be read: {why}"), None))?;
+                bearer(text.trim()).map_err(|form| NoToken(format!("the token file {file} holds none: {form}"), None))
+            }
+            Self::Source(source) => {
+                let token = source().await.map_err(|why| NoToken("the source of the token failed".into(), Some(why)))?;
+                bearer(&token).map_err(|form| NoToken(format!("the source of the token gave none: {form}"), None))
+            }
+        }
+    }
+}
+
+/// RFC 6750, 2.1.
+pub(crate) fn bearer(token: &str) -> Result<HeaderValue, &'static str> {
+    let characters = token.trim_end_matches('=');
+    if characters.is_empty() || !characters.chars().all(|each| each.is_ascii_alphanumeric() || "._~+/-".contains(each)) {
+        return Err(FORM);
+    }
+    let mut header = HeaderValue::try_from(format!("Bearer {token}")).map_err(|_| FORM)?;
+    header.set_sensitive(true);
+    Ok(header)
+}
+
+impl fmt::Debug for Token {
+    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
+        to.write_str("(hidden)")
+    }
+}

@@ -1,0 +1,198 @@
+//! Carries calls: typed errors, and repeats where they are safe.
+
+use std::time::Duration;
+use std::{fmt, io};
+
+use http_body_util::{BodyExt, Full};
+use hyper::body::Bytes;
+use hyper::header::{ACCEPT, AUTHORIZATION, CONTENT_LENGTH, CONTENT_TYPE, USER_AGENT};
+use hyper::{Method, Request, Response, StatusCode, Uri};
+use hyper_rustls::HttpsConnector;
+use hyper_util::client::legacy::connect::HttpConnector;
+use hyper_util::client::legacy::{Client as Pool, Error as PoolError};
+use hyper_util::rt::{TokioExecutor, TokioTimer};
+use rustls::ClientConfig;
+use serde_json::Value;
+
+use crate::call::Call;
+use crate::error::causes;
+use crate::message::random;
+use crate::token::{NoToken, Token};
+use crate::{BoxError, Code, Error, Reason, Refusal, trust};
+
+const FIRST_PAUSE: Duration = Duration::from_millis(100);
+const PAUSE_MAX: Duration = Duration::from_secs(10);
+const KEEP_ALIVE: Duration = Duration::from_secs(30);
+
+const NOT_REACHED: &str = "the connection was refused, or the host is not known; check the URL, and that the server runs";
+const NOT_TRUSTED: &str = "its certificate is not trusted, or is for another host; check the URL, or give the client the CA file of its authority";
+const NO_TLS: &str = "it does not speak TLS as this client does; check whether the URL should begin with http or https";
+const CHECK_THE_URL: &str = "; check that the URL names an AGWP server, and any proxy before it";
+
+pub(crate) struct Transport {
+    server: String,
+    token: Option<Token>,
+    connector: HttpsConnector<HttpConnector>,
+    pool: Pool<HttpsConnector<HttpConnector>, Full<Bytes>>,
+}
+
+/// A try that did not succeed.
+struct Failure {
+    error: Error,
+    fate: Fate,
+}
+
+/// What became of a try, which decides whether there is another.
+#[derive(PartialEq)]
+enum Fate {
+    /// The server did nothing.
+    NotDone,
+    /// The server may have done it.
+    NotKnown,
+    /// Another try would end the same.
+    Final,
+}
+
+impl Transport {
+    pub(crate) fn new(server: &str, token: Option<Token>, connect_timeout: Duration, tls: ClientConfig) -> Self {
+        let mut tcp = HttpConnector::new();
+        tcp.enforce_http(false);
+        tcp.set_nodelay(true);
+        tcp.set_keepalive(Some(KEEP_ALIVE));
+        tcp.set_connect_timeout(Some(connect_timeout));
+        Self::on(server.to_owned(), token, HttpsConnector::from((tcp, tls)))
+    }
+
+    pub(crate) fn with_own_connections(&self) -> Self {
+        Self::on(self.server.clone(), self.token.clone(), self.connector.clone())
+    }
+
+    fn on(server: String, token: Option<Token>, connector: HttpsConnector<HttpConnector>) -> Self {
+        let pool = Pool::builder(TokioExecutor::new()).pool_timer(TokioTimer::new()).build(connector.clone());
+        Self { server, token, connector, pool }
+    }
+
+    /// Answers the body of a success.
+    pub(crate) async fn tries(&self, call: &Call, accept: &'static str) -> Result<Bytes, Error> {
+        let patience = call.client.patience;
+        patience.check()?;
+        let address = Uri::try_from(self.server.clone() + &call.target()?);
+        let address = address.map_err(|why| Error::Invalid(format!("the arguments of the call make no URL: {why}")))?;
+        let allowed = patience.timeout.saturating_add(call.wait());
+        let mut tries = 1;
+        loop {
+            let failure = match tokio::time::timeout(allowed, self.once(call, &address, accept)).await {
+                Ok(Ok(answer)) if answer.status().is_success() => return Ok(answer.into_body()),
+                Ok(Ok(answer)) => self.refused(call, &answer),
+                Ok(Err(failure)) => failure,
+                Err(_) => self.unanswered(Fate::NotKnown, "it did not come within the time allowed", None),
+            };
+            let may_repeat = failure.fate == Fate::NotDone || failure.fate == Fate::NotKnown && call.is_safe_to_repeat();
+            if tries == patience.tries_max || !may_repeat {
+                return Err(failure.error);
+            }
+            // At random, so that many clients do not come back at once.
+            let bound = FIRST_PAUSE.saturating_mul(2_u32.saturating_pow(tries - 1));
+            tokio::time::sleep(up_to(bound.min(PAUSE_MAX)) + failure.error.pause()).await;
+            tries += 1;
+        }
+    }
+
+    /// A redirect is not followed: it is not of the contract, and could turn a POST into a GET.
+    async fn once(&self, call: &Call, address: &Uri, accept: &'static str) -> Result<Response<Bytes>, Failure> {
+        let mut request = Request::builder().method(&call.method).uri(address);
+        request = request.header(ACCEPT, accept).header(USER_AGENT, concat!("agwp-rust/", env!("CARGO_PKG_VERSION")));
+        if call.body.is_some() {
+            request = request.header(CONTENT_TYPE, "application/json");
+        } else if call.method != Method::GET {
+            // Some proxies refuse a POST that does not say how long it is.
+            request = request.header(CONTENT_LENGTH, 0);
+        }
+        if let Some(token) = &self.token {
+            let header = token.header().await.map_err(|NoToken(why, cause)| self.unanswered(Fate::Final, &why, cause))?;
+            request = request.header(AUTHORIZATION, header);
+        }
+        let request = request.body(Full::new(call.body.clone().unwrap_or_default())).expect("the address and the headers are checked");
+        let (head, body) = self.pool.request(request).await.map_err(|why| self.broken_off(why.into()))?.into_parts();
+        let body = body.collect().await.map_err(|why| self.broken_off(why.into()))?;
+        Ok(Response::from_parts(head, body.to_bytes()))
+    }
+
+    fn broken_off(&self, cause: BoxError) -> Failure {
+        let innermost = causes(&*cause).last().map(ToString::to_string).unwrap_or_default();
+        let is_of_kind = |kind| causes(&*cause).filter_map(|each| each.downcast_ref::<io::Error>()).any(|each| has_kind(each, kind));
+        let (fate, why) = if !cause.downcast_ref::<PoolError>().is_some_and(PoolError::is_connect) {
+            (Fate::NotKnown, innermost)
+        } else if causes(&*cause).any(trust::is_distrust) {
+            (Fate::Final, format!("{NOT_TRUSTED} ({innermost})"))
+        } else if is_of_kind(io::ErrorKind::InvalidData) {
+            (Fate::Final, format!("{NO_TLS} ({innermost})"))
+        } else if is_of_kind(io::ErrorKind::TimedOut) {
+            (Fate::NotDone, "no connection within the time allowed".to_owned())
+        } else {
+            (Fate::NotDone, format!("{NOT_REACHED} ({innermost})"))
+        };
+        self.unanswered(fate, &why, Some(cause))
+    }
+
+    fn unanswered(&self, fate: Fate, why: &str, cause: Option<BoxError>) -> Failure {
+        Failure { error: Error::no_answer(format!("no answer from {}: {why}", self.server), cause), fate }
+    }
+
+    fn refused(&self, call: &Call, answer: &Response<Bytes>) -> Failure {
+        let status = answer.status().as_u16();
+        let error = match (status, Box::new(self.refusal(answer))) {
+            _ if status < 400 => self.not_of_the_contract(&format_args!("status {status}")),
+            (401 | 403, refusal) => Error::AccessRefused(refusal),
+            (404 | 409, refusal) if call.of_holder && refusal.is_loss() => Error::LostClaim(refusal),
+            (_, refusal) => Error::Refused(refusal),
+        };
+        let fate = match answer.status() {
+            StatusCode::TOO_MANY_REQUESTS => Fate::NotDone,
+            // The database may have committed before its answer was lost.
+            StatusCode::SERVICE_UNAVAILABLE => Fate::NotKnown,
+            _ => Fate::Final,
+        };
+        Failure { error, fate }
+    }
+
+    /// Reads each part by itself: a proxy on the way may answer with a page, or with a problem, of its own.
+    fn refusal(&self, answer: &Response<Bytes>) -> Refusal {
+        let status = answer.status().as_u16();
+        let problem: Value = serde_json::from_slice(answer.body()).unwrap_or_default();
+        let text = |name| problem[name].as_str().filter(|text| !text.is_empty());
+        Refusal {
+            code: text("code").map_or(Code::Internal, Code::from),
+            reason: text("reason").map(Reason::from),
+            status,
+            detail: text("detail").map_or_else(|| format!("{} answered {status}{CHECK_THE_URL}", self.server), str::to_owned),
+            field_errors: serde_json::from_value(problem["errors"].clone()).unwrap_or_default(),
+            request_id: header(answer, "x-request-id").map(str::to_owned),
+            retry_after: header(answer, "retry-after").and_then(|seconds| seconds.parse().ok()).map(Duration::from_secs),
+        }
+    }
+
+    pub(crate) fn not_of_the_contract(&self, what: &dyn fmt::Display) -> Error {
+        Error::no_answer(format!("{} answered what is not of its contract: {what}{CHECK_THE_URL}", self.server), None)
+    }
+}
+
+fn header<'a>(answer: &'a Response<Bytes>, name: &str) -> Option<&'a str> {
+    answer.headers().get(name)?.to_str().ok()
+}
+
+/// Also of an error that this one wraps, which it does not give as its source.
+fn has_kind(error: &io::Error, kind: io::ErrorKind) -> bool {
+    error.kind() == kind || error.get_ref().and_then(|wrapped| wrapped.downcast_ref()).is_some_and(|wrapped| has_kind(wrapped, kind))
+}
+
+/// A random time from 0 to the bound.
+pub(crate) fn up_to(bound: Duration) -> Duration {
+    bound.mul_f64(f64::from(u32::from_le_bytes(random())) / f64::from(u32::MAX))
+}
+
+impl fmt::Debug for Transport {
+    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
+        to.debug_struct("Transport").field("server", &self.server).field("token", &self.token).finish_non_exhaustive()
+    }
+}

@@ -1,0 +1,268 @@
+//! The worker as its user sees it. Handlers run on the user's runtime; all that keeps their claims runs on a thread of its own (ADR-0054).
+
+mod claim;
+mod heartbeats;
+mod outcome;
+mod reports;
+mod session;
+mod shared;
+
+use std::fmt;
+use std::pin::pin;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use futures_util::FutureExt;
+use tokio::runtime::{self, Handle};
+use tokio::sync::{mpsc, oneshot, watch};
+use tracing::Instrument;
+
+pub use self::claim::{Cancellation, ClaimedJob};
+pub use self::outcome::{Outcome, Verdict};
+use self::session::{Handler, Phase, Session};
+use crate::error::{causes, in_range};
+use crate::models::Job;
+use crate::{BoxError, Client, Error};
+
+/// Claims jobs and runs a handler for each, heartbeats meanwhile and reports how it ended.
+///
+/// Each job is a task on the runtime that [`run`](Self::run) is awaited on. Claims, heartbeats and reports have a thread and connections of their
+/// own, so they go on while handlers block or keep every core busy.
+///
+/// A handler is *cancelled* as futures are: it is dropped where it awaits. That happens when its claim is lost, or when the worker closes and its
+/// grace is over; nothing is reported of it then. Work that does not await asks [`ClaimedJob::is_cancelled`].
+pub struct Worker(WorkerBuilder);
+
+/// Says how a [`Worker`] works.
+#[must_use = "build makes the worker"]
+pub struct WorkerBuilder {
+    client: Client,
+    options: Options,
+    on_event: Box<dyn FnMut(Event) + Send>,
+}
+
+#[derive(Debug)]
+struct Options {
+    label: String,
+    queues: Vec<String>,
+    lease_seconds: u32,
+    wait_seconds: u32,
+    concurrency: u32,
+    grace: Duration,
+    require_fencing: bool,
+    one_job_only: bool,
+}
+
+/// What a worker did, for logs and progress lines. The job is as it was when claimed.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub enum Event {
+    /// A job was claimed and its handler begins.
+    Claimed(Arc<Job>),
+    /// The server has taken the outcome.
+    Reported(Arc<Job>, Outcome),
+    /// The claim went back unused, since the worker closes.
+    Released(Arc<Job>),
+    /// The claim was lost, so the handler was stopped and nothing is reported; the text says why.
+    Lost(Arc<Job>, String),
+    /// No answer came to the outcome, so whether the server has it is not known; the lease will tell.
+    Unknown(Arc<Job>, Outcome),
+    /// The server could not be reached for a claim; the worker tries again.
+    Unavailable(Error),
+}
+
+impl Worker {
+    /// Begins a worker for 1 to 32 queues. The label names it beside others of the same principal, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`;
+    /// two that run at once need different ones.
+    pub fn builder(client: &Client, label: impl Into<String>, queues: impl IntoIterator<Item = impl Into<String>>) -> WorkerBuilder {
+        let options = Options {
+            label: label.into(),
+            queues: queues.into_iter().map(Into::into).collect(),
+            lease_seconds: 60,
+            wait_seconds: 20,
+            concurrency: 1,
+            grace: Duration::from_secs(10),
+            require_fencing: false,
+            one_job_only: false,
+        };
+        WorkerBuilder { client: client.clone(), options, on_event: Box::new(drop) }
+    }
+
+    /// As [`run_until`](Self::run_until), for as long as the future is kept.
+    ///
+    /// # Errors
+    ///
+    /// Those of [`run_until`](Self::run_until).
+    pub async fn run<F, E>(self, handler: impl Fn(ClaimedJob) -> F + Send + Sync + 'static) -> Result<(), Error>
+    where
+        F: Future<Output = Result<Outcome, E>> + Send + 'static,
+        E: Into<BoxError>,
+    {
+        self.run_until(handler, std::future::pending::<()>()).await
+    }
+
+    /// Claims and works until `stop` is ready, then closes: claims no more, gives its handlers the grace, cancels them and hands their claims back.
+    /// When this future is dropped the same happens without a grace, and with nobody waiting for it.
+    ///
+    /// The handler says how the attempt ended. Its error, or its panic, fails the attempt, to be tried again after the server's backoff.
+    ///
+    /// # Errors
+    ///
+    /// It closes by itself when the server refuses the claims ([`Error::Refused`]) or the token ([`Error::AccessRefused`]), and with
+    /// [`Error::UnfencedServer`] when fencing is required and the server does not check it. A server that cannot be reached is waited for.
+    /// [`Error::NotDrained`] says that handlers did not stop.
+    ///
+    /// # Panics
+    ///
+    /// Outside a runtime of tokio, and when the system gives no thread.
+    pub async fn run_until<F, E>(self, handler: impl Fn(ClaimedJob) -> F + Send + Sync + 'static, stop: impl IntoFuture) -> Result<(), Error>
+    where
+        F: Future<Output = Result<Outcome, E>> + Send + 'static,
+        E: Into<BoxError>,
+    {
+        let WorkerBuilder { client, options, mut on_event } = self.0;
+        let closer = CancelsWhenDropped(watch::Sender::new(Phase::Claiming));
+        let (events, mut told) = mpsc::unbounded_channel();
+        let mut ended = on_its_own_thread(Session::new(&client, options, on_this_runtime(handler), closer.0.clone(), events));
+        let mut stop = pin!(stop.into_future().map(drop).fuse());
+        loop {
+            tokio::select! {
+                // All events are told before the end, and none of them keeps the worker from closing.
+                biased;
+                () = &mut stop => Phase::Closing.begin(&closer.0),
+                Some(event) = told.recv() => on_event(event),
+                result = &mut ended => {
+                    std::iter::from_fn(|| told.try_recv().ok()).for_each(on_event);
+                    return result.expect("the thread of the worker does not panic");
+                }
+            }
+        }
+    }
+}
+
+fn on_this_runtime<F, E>(handler: impl Fn(ClaimedJob) -> F + Send + Sync + 'static) -> Handler
+where
+    F: Future<Output = Result<Outcome, E>> + Send + 'static,
+    E: Into<BoxError>,
+{
+    let (runtime, handler, parent) = (Handle::current(), Arc::new(handler), tracing::Span::current());
+    Box::new(move |job| {
+        let span = tracing::info_span!(parent: &parent, "job", job_id = job.id(), attempts = job.attempts());
+        let handler = Arc::clone(&handler);
+        // Called within the task: what it does before its future is the handler's too.
+        runtime.spawn(async move { handler(job).await.map_err(|error| with_causes(&error.into())) }.instrument(span))
+    })
+}
+
+fn with_causes(error: &BoxError) -> String {
+    causes(&**error).map(ToString::to_string).collect::<Vec<_>>().join(": ")
+}
+
+fn on_its_own_thread(session: Session) -> oneshot::Receiver<Result<(), Error>> {
+    let (end, ended) = oneshot::channel();
+    let work = move || {
+        let runtime = runtime::Builder::new_current_thread().enable_all().build().expect("the system gives what a runtime needs");
+        let result = runtime.block_on(session.run());
+        // Without waiting for the lookup of a host name, which cannot be broken off.
+        runtime.shutdown_background();
+        end.send(result).ok();
+    };
+    std::thread::Builder::new().name("agwp-worker".into()).spawn(work).expect("the system gives a thread");
+    ended
+}
+
+struct CancelsWhenDropped(watch::Sender<Phase>);
+
+impl Drop for CancelsWhenDropped {
+    fn drop(&mut self) {
+        Phase::Cancelling.begin(&self.0);
+    }
+}
+
+impl WorkerBuilder {
+    /// For how many seconds a claim is held without a heartbeat; one is sent at each third of it. 1..86400. Defaults to 60.
+    pub fn lease_seconds(mut self, seconds: u32) -> Self {
+        self.options.lease_seconds = seconds;
+        self
+    }
+
+    /// For how many seconds the server holds a claim open while there is no job. 0..60. Defaults to 20.
+    pub fn wait_seconds(mut self, seconds: u32) -> Self {
+        self.options.wait_seconds = seconds;
+        self
+    }
+
+    /// How many jobs run at once, each as a task of its own. 1..1000. Defaults to 1.
+    pub fn concurrency(mut self, jobs: u32) -> Self {
+        self.options.concurrency = jobs;
+        self
+    }
+
+    /// How long a worker that closes lets its handlers run before it cancels them. Defaults to 10 seconds.
+    pub fn grace(mut self, grace: Duration) -> Self {
+        self.options.grace = grace;
+        self
+    }
+
+    /// Works only on servers that say they check fencing tokens, which they do from release 1.2.0 on: on another the worker hands back what it was
+    /// given and ends with [`Error::UnfencedServer`]. Defaults to `false`: the token is sent anyhow.
+    pub fn require_fencing(mut self, required: bool) -> Self {
+        self.options.require_fencing = required;
+        self
+    }
+
+    /// Who hears what the worker does. It is called by the future of [`Worker::run`], one event after the other, and holds up no heartbeat.
+    /// Defaults to nobody.
+    pub fn on_event(mut self, listener: impl FnMut(Event) + Send + 'static) -> Self {
+        self.on_event = Box::new(listener);
+        self
+    }
+
+    /// For the test kit: it closes as its first handler begins, and waits for that as long as it takes.
+    pub(crate) fn one_job_only(mut self) -> Self {
+        self.options.one_job_only = true;
+        self.grace(Duration::MAX)
+    }
+
+    /// Makes the worker; [`Worker::run`] starts it.
+    ///
+    /// # Errors
+    ///
+    /// [`Error::Invalid`] when the label, a queue or an option is out of its range; the text says which.
+    pub fn build(self) -> Result<Worker, Error> {
+        let options = &self.options;
+        check_name("label", &options.label, ". _ : / @ -")?;
+        if !(1..=32).contains(&options.queues.len()) {
+            return Err(Error::Invalid(format!("there must be 1..32 queues, got {}", options.queues.len())));
+        }
+        options.queues.iter().try_for_each(|queue| check_name("a queue", queue, ". _ : -"))?;
+        in_range("lease_seconds", options.lease_seconds, 1..=86_400)?;
+        in_range("wait_seconds", options.wait_seconds, 0..=60)?;
+        in_range("concurrency", options.concurrency, 1..=1_000)?;
+        Ok(Worker(self))
+    }
+}
+
+fn check_name(what: &str, name: &str, signs: &str) -> Result<(), Error> {
+    if (1..=128).contains(&name.len()) && name.chars().all(|each| each.is_ascii_alphanumeric() || each != ' ' && signs.contains(each)) {
+        return Ok(());
+    }
+    Err(Error::Invalid(format!("{what} must be 1..128 characters of A-Z a-z 0-9 {signs}, got {name:?}")))
+}
+
+/// No lock of the worker is held while code of its user runs, so none is poisoned in the middle of a change.
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+impl fmt::Debug for Worker {
+    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
+        to.debug_struct("Worker").field("client", &self.0.client).field("options", &self.0.options).finish_non_exhaustive()
+    }
+}
+
+impl fmt::Debug for WorkerBuilder {
+    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
+        to.debug_struct("WorkerBuilder").field("client", &self.client).field("options", &self.options).finish_non_exhaustive()
+    }
+}

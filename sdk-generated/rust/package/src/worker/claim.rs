@@ -1,0 +1,187 @@
+use std::sync::{Arc, Mutex};
+use std::time::Duration;
+
+use serde::Deserialize;
+use tokio::sync::watch;
+use tokio::time::Instant;
+
+use super::lock;
+use super::outcome::{TEXT_CHARS_MAX, cut, unless_empty};
+use crate::Error;
+use crate::error::in_range;
+use crate::models::{HeartbeatJobRequest, Job};
+
+/// A job that this worker holds. A clone is cheap.
+///
+/// Give one to work that goes on when the handler is dropped, such as that of `spawn_blocking`: it can ask [`is_cancelled`](Self::is_cancelled)
+/// then, and a worker that closes keeps the claim until the last clone is gone, 30 seconds at most.
+#[derive(Clone, Debug)]
+pub struct ClaimedJob {
+    claim: Arc<Claim>,
+    /// Also tells the worker, by being dropped, that this clone is.
+    cancellation: watch::Receiver<Option<Cancellation>>,
+}
+
+/// Why the work on a job is to stop.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Cancellation {
+    /// Somebody else may work on the job: touch nothing outside any more.
+    ClaimLost,
+    /// The worker closes and its grace is over. The claim is handed back once the work has stopped.
+    WorkerClosed,
+}
+
+impl ClaimedJob {
+    /// The job as it was when claimed.
+    #[must_use]
+    pub fn job(&self) -> &Job {
+        &self.claim.job
+    }
+
+    /// Names the job.
+    #[must_use]
+    pub fn id(&self) -> &str {
+        &self.job().job_id
+    }
+
+    /// What to do, as a type of yours or a `serde_json::Value`. A job without a payload has an empty object.
+    ///
+    /// # Errors
+    ///
+    /// When it is not what the type asks for. No later attempt will read it either: consider [`Outcome::dead`](crate::Outcome::dead).
+    pub fn payload<'a, T: Deserialize<'a>>(&'a self) -> serde_json::Result<T> {
+        self.job().payload.as_ref().map_or_else(|| serde_json::from_str("{}"), |payload| payload.parse())
+    }
+
+    /// Which claim of the job this is, counted from 1.
+    #[must_use]
+    pub fn attempts(&self) -> u64 {
+        self.job().attempts
+    }
+
+    /// The number of this claim, 1 to 4294967295: larger than that of every earlier claim of the job. The worker sends it with every call; give it
+    /// to every store you write to for the job, so that a paused worker cannot write over what its successor wrote.
+    #[must_use]
+    pub fn fencing_token(&self) -> u64 {
+        self.claim.fencing_token()
+    }
+
+    /// Says how far the work is, 0 to 100 percent, and what it is doing, for people, at most 4096 characters; empty leaves the last message. It is
+    /// sent with the next heartbeat.
+    ///
+    /// # Errors
+    ///
+    /// [`Error::Invalid`] when an argument is out of its range. Nothing changes then.
+    pub fn progress(&self, percent: u8, message: impl Into<String>) -> Result<(), Error> {
+        let message = message.into();
+        in_range("percent", percent, 0..=100)?;
+        if cut(&message) != message {
+            return Err(Error::Invalid(format!("the message must be at most {TEXT_CHARS_MAX} characters")));
+        }
+        let heartbeat = &mut lock(&self.claim.now).heartbeat;
+        heartbeat.progress = Some(percent.into());
+        heartbeat.status_message = unless_empty(message).or(heartbeat.status_message.take());
+        Ok(())
+    }
+
+    /// Whether the work is to stop. What the handler returns after that is not reported.
+    #[must_use]
+    pub fn is_cancelled(&self) -> bool {
+        self.cancellation().is_some()
+    }
+
+    /// Why the work is to stop; `None` while it is not.
+    #[must_use]
+    pub fn cancellation(&self) -> Option<Cancellation> {
+        *self.cancellation.borrow()
+    }
+
+    /// Waits until the work is to stop: for a task that the handler has spawned, since the handler itself is dropped then. For a job that ends
+    /// without being cancelled it waits for ever.
+    pub async fn cancelled(&self) -> Cancellation {
+        let mut cancellation = self.cancellation.clone();
+        let why = cancellation.wait_for(Option::is_some).await.ok().and_then(|why| *why);
+        why.expect("the claim, which this holds, keeps the sender")
+    }
+}
+
+/// One claim, from when it was given until it is ended or lost. When the server cannot be reached it is kept until its lease has run out by this
+/// machine's own monotonic clock, since until then nobody else gets the job.
+#[derive(Debug)]
+pub(super) struct Claim {
+    pub(super) job: Arc<Job>,
+    cancellation: watch::Sender<Option<Cancellation>>,
+    now: Mutex<Now>,
+}
+
+#[derive(Debug)]
+struct Now {
+    state: State,
+    lease_ends: Instant,
+    heartbeat: HeartbeatJobRequest,
+}
+
+#[derive(Debug)]
+enum State {
+    Held,
+    /// The answer to its report tells whether it is lost; heartbeats only keep it until then.
+    Ending,
+    Lost(String),
+}
+
+impl Claim {
+    pub(super) fn new(job: Job, label: &str, lease: Duration) -> Self {
+        let heartbeat = HeartbeatJobRequest::new(label).fencing_token(job.attempts).lease_seconds(lease.as_secs() as i32);
+        let now = Now { state: State::Held, lease_ends: Instant::now() + lease, heartbeat };
+        Self { job: Arc::new(job), cancellation: watch::Sender::new(None), now: Mutex::new(now) }
+    }
+
+    pub(super) fn fencing_token(&self) -> u64 {
+        self.job.attempts
+    }
+
+    pub(super) fn for_handler(self: &Arc<Self>) -> ClaimedJob {
+        ClaimedJob { claim: Arc::clone(self), cancellation: self.cancellation.subscribe() }
+    }
+
+    /// Waits until no [`ClaimedJob`] of it is left.
+    pub(super) async fn let_go(&self) {
+        self.cancellation.closed().await;
+    }
+
+    pub(super) fn heartbeat(&self) -> HeartbeatJobRequest {
+        lock(&self.now).heartbeat.clone()
+    }
+
+    pub(super) fn lease_left(&self) -> Duration {
+        lock(&self.now).lease_ends.saturating_duration_since(Instant::now())
+    }
+
+    pub(super) fn keep_until(&self, lease_ends: Instant) {
+        lock(&self.now).lease_ends = lease_ends;
+    }
+
+    pub(super) fn cancel(&self, why: Cancellation) {
+        self.cancellation.send_modify(|now| *now = now.filter(|before| *before == Cancellation::ClaimLost).or(Some(why)));
+    }
+
+    pub(super) fn lose(&self, why: String) {
+        let mut now = lock(&self.now);
+        // A heartbeat that crosses the report finds the claim ended: that is no loss.
+        if matches!(now.state, State::Held) {
+            now.state = State::Lost(why);
+            self.cancel(Cancellation::ClaimLost);
+        }
+    }
+
+    /// Says that the claim is about to be reported or released. Fails, and says why, when it was lost before: nothing is to be sent then.
+    pub(super) fn begin_end(&self) -> Result<(), String> {
+        let mut now = lock(&self.now);
+        if let State::Lost(why) = &now.state {
+            return Err(why.clone());
+        }
+        now.state = State::Ending;
+        Ok(())
+    }
+}

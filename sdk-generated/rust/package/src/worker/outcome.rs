@@ -1,0 +1,126 @@
+use std::time::Duration;
+
+use crate::Object;
+use crate::models::{Attestation, CompleteJobRequest, FailJobRequest, JobOutcome};
+
+/// The longest summary or message that the contract takes, in characters.
+pub(super) const TEXT_CHARS_MAX: usize = 4096;
+
+/// How an attempt ended: with a verdict, which completes the job, or without one, which fails the attempt.
+///
+/// A summary and a message are for people, at most 4096 characters, and may be empty. A reason is a word for programs, 1 to 256 characters. An
+/// outcome that the server refuses fails the attempt with the reason `outcome_refused`.
+#[derive(Clone, Debug, PartialEq)]
+#[must_use = "a handler returns its outcome"]
+pub struct Outcome(pub(super) Report);
+
+/// An outcome with a verdict, to which evidence can be added. `into()` makes the [`Outcome`].
+#[derive(Clone, Debug, PartialEq)]
+#[must_use = "a handler returns its outcome"]
+pub struct Verdict(CompleteJobRequest);
+
+/// Without what the worker adds: its label, the token, and what it is ready to do next.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) enum Report {
+    Completion(CompleteJobRequest),
+    Failure(FailJobRequest),
+}
+
+impl Outcome {
+    /// The validation ran to its end and found nothing wrong. [`Verdict::passed`] takes evidence too.
+    pub fn passed(summary: impl Into<String>) -> Self {
+        Verdict::passed(summary).into()
+    }
+
+    /// The validation ran to its end and found something wrong. [`Verdict::failed`] takes evidence too.
+    pub fn failed(summary: impl Into<String>) -> Self {
+        Verdict::failed(summary).into()
+    }
+
+    /// There is no verdict, and the job is to be tried again after the server's backoff.
+    pub fn retry(reason: impl Into<String>, message: impl Into<String>) -> Self {
+        Self(Report::Failure(failure(reason.into(), message.into())))
+    }
+
+    /// As [`retry`](Self::retry), with the time until the next attempt instead of the server's backoff: 0 to a year, rounded up to whole seconds.
+    pub fn retry_after(reason: impl Into<String>, message: impl Into<String>, delay: Duration) -> Self {
+        let seconds = delay.as_nanos().div_ceil(1_000_000_000).try_into().unwrap_or(i32::MAX);
+        Self(Report::Failure(failure(reason.into(), message.into()).retry_delay_seconds(seconds)))
+    }
+
+    /// There is no verdict and never will be one: the job ends dead.
+    pub fn dead(reason: impl Into<String>, message: impl Into<String>) -> Self {
+        Self(Report::Failure(failure(reason.into(), message.into()).terminal(true)))
+    }
+
+    /// Passed or failed; `None` without a verdict.
+    #[must_use]
+    pub fn verdict(&self) -> Option<&JobOutcome> {
+        match &self.0 {
+            Report::Completion(request) => Some(&request.outcome),
+            Report::Failure(_) => None,
+        }
+    }
+
+    /// The summary or the message; empty when there is none.
+    #[must_use]
+    pub fn text(&self) -> &str {
+        let (Report::Completion(CompleteJobRequest { summary: text, .. }) | Report::Failure(FailJobRequest { message: text, .. })) = &self.0;
+        text.as_deref().unwrap_or_default()
+    }
+}
+
+impl Verdict {
+    /// The validation ran to its end and found nothing wrong.
+    pub fn passed(summary: impl Into<String>) -> Self {
+        Self::new(JobOutcome::Passed, summary.into())
+    }
+
+    /// The validation ran to its end and found something wrong.
+    pub fn failed(summary: impl Into<String>) -> Self {
+        Self::new(JobOutcome::Failed, summary.into())
+    }
+
+    fn new(outcome: JobOutcome, summary: String) -> Self {
+        Self(CompleteJobRequest { summary: unless_empty(summary), ..CompleteJobRequest::new("", outcome) })
+    }
+
+    /// Adds the evidence: its media type, for example `application/vnd.in-toto+json`, and 1 byte to 1 MiB, stored byte for byte.
+    pub fn attestation(self, media_type: impl Into<String>, body: impl Into<Vec<u8>>) -> Self {
+        Self(self.0.attestation(Attestation::new(media_type, body)))
+    }
+
+    /// Adds what was found, for programs: at most 256 KiB as JSON.
+    pub fn result(self, result: impl Into<Object>) -> Self {
+        Self(self.0.result(result))
+    }
+
+    /// Adds where the log is, an http or https URL of at most 2048 characters.
+    pub fn log_url(self, url: impl Into<String>) -> Self {
+        Self(self.0.log_url(url))
+    }
+}
+
+impl From<Verdict> for Outcome {
+    fn from(verdict: Verdict) -> Self {
+        Self(Report::Completion(verdict.0))
+    }
+}
+
+fn failure(reason: String, message: String) -> FailJobRequest {
+    FailJobRequest { message: unless_empty(message), ..FailJobRequest::new("").reason(reason) }
+}
+
+pub(super) fn unless_empty(text: String) -> Option<String> {
+    (!text.is_empty()).then_some(text)
+}
+
+/// Shortens a text to what the contract takes. It counts UTF-16 units, the largest count that any server makes of the characters.
+pub(super) fn cut(text: &str) -> &str {
+    let mut units = 0;
+    let too_many = text.char_indices().find(|(_, character)| {
+        units += character.len_utf16();
+        units > TEXT_CHARS_MAX
+    });
+    too_many.map_or(text, |(at, _)| &text[..at])
+}

@@ -1,0 +1,284 @@
+use std::any::Any;
+use std::sync::Arc;
+use std::time::Duration;
+
+use futures_util::future::join_all;
+use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc, watch};
+use tokio::task::JoinHandle;
+use tokio::time::{Instant, sleep, sleep_until, timeout};
+
+use super::claim::{Cancellation, Claim, ClaimedJob};
+use super::heartbeats::{Heartbeats, Kept};
+use super::outcome::{Outcome, cut};
+use super::reports::{Fate, Reports};
+use super::{Event, Options};
+use crate::message::request_id;
+use crate::models::{ClaimJobRequest, ClaimNext, Job};
+use crate::transport::up_to;
+use crate::{Client, Error};
+
+const JOBS_PER_CLAIM_MAX: usize = 100;
+const UNAVAILABLE_PAUSE_MAX: Duration = Duration::from_secs(5);
+/// From one claim that brought nothing to the next: a worker that does not let the server wait must not keep it busy.
+const EMPTY_CLAIMS_APART_MIN: Duration = Duration::from_millis(100);
+const RELEASE_WITHIN: Duration = Duration::from_secs(30);
+
+/// Starts the handler of a job, on the runtime of the user. Its error comes as a text.
+pub(super) type Handler = Box<dyn Fn(ClaimedJob) -> JoinHandle<Result<Outcome, String>> + Send + Sync>;
+
+/// What a worker is at. It only goes forward.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Phase {
+    Claiming,
+    /// Handlers have their grace.
+    Closing,
+    Cancelling,
+}
+
+impl Phase {
+    pub(super) fn begin(self, phase: &watch::Sender<Phase>) {
+        phase.send_modify(|now| *now = self.max(*now));
+    }
+}
+
+/// One run of a worker, on its own thread.
+pub(super) struct Session {
+    client: Client,
+    options: Options,
+    lease: Duration,
+    handler: Handler,
+    heartbeats: Arc<Heartbeats>,
+    reports: Reports,
+    /// A permit for each job that may yet be claimed.
+    slots: Arc<Semaphore>,
+    phase: watch::Sender<Phase>,
+    events: mpsc::UnboundedSender<Event>,
+}
+
+/// A job that the worker was given.
+struct Received {
+    job: Job,
+    /// Whether its claim may be much older than the answer.
+    late: bool,
+}
+
+impl Session {
+    pub(super) fn new(
+        client: &Client,
+        options: Options,
+        handler: Handler,
+        phase: watch::Sender<Phase>,
+        events: mpsc::UnboundedSender<Event>,
+    ) -> Self {
+        let client = client.with_own_connections();
+        let lease = Duration::from_secs(options.lease_seconds.into());
+        let heartbeats = Arc::new(Heartbeats::new(client.clone(), lease));
+        let reports = Reports::new(&client, &options.label, lease);
+        let slots = Arc::new(Semaphore::new(options.concurrency as usize));
+        Self { client, options, lease, handler, heartbeats, reports, slots, phase, events }
+    }
+
+    pub(super) async fn run(self) -> Result<(), Error> {
+        let this = Arc::new(self);
+        tokio::spawn(Arc::clone(&this.heartbeats).run());
+        let mut claimed = Ok(());
+        let work = async {
+            claimed = this.claim_until_closed().await;
+            Phase::Closing.begin(&this.phase);
+            this.slots.acquire_many(this.options.concurrency).await.ok();
+        };
+        let drained = tokio::select! {
+            () = work => Ok(()),
+            () = this.overdue() => Err(Error::NotDrained),
+        };
+        claimed.and(drained)
+    }
+
+    /// Cancels the handlers when their grace is over, and ends when they should have been handed back.
+    async fn overdue(&self) {
+        self.reached(Phase::Closing).await;
+        timeout(self.options.grace, self.reached(Phase::Cancelling)).await.ok();
+        Phase::Cancelling.begin(&self.phase);
+        sleep(RELEASE_WITHIN).await;
+    }
+
+    async fn claim_until_closed(self: &Arc<Self>) -> Result<(), Error> {
+        while let Some(slots) = self.until_closed(self.free_slots()).await {
+            let sent = Instant::now();
+            let jobs = self.claim(self.request(request_id(), self.options.wait_seconds, slots.len()), sent).await?;
+            if jobs.is_empty() {
+                sleep_until(sent + EMPTY_CLAIMS_APART_MIN).await;
+            }
+            for (job, slot) in jobs.into_iter().zip(slots) {
+                tokio::spawn(Arc::clone(self).fill(slot, job));
+            }
+        }
+        Ok(())
+    }
+
+    /// Waits for one, and takes all that are free.
+    async fn free_slots(&self) -> Vec<OwnedSemaphorePermit> {
+        let first = Arc::clone(&self.slots).acquire_owned().await.ok();
+        first.into_iter().chain(std::iter::from_fn(|| Arc::clone(&self.slots).try_acquire_owned().ok())).take(JOBS_PER_CLAIM_MAX).collect()
+    }
+
+    fn request(&self, request_id: String, wait_seconds: u32, jobs_max: usize) -> ClaimJobRequest {
+        ClaimJobRequest::new(&self.options.queues, &self.options.label)
+            .lease_seconds(self.options.lease_seconds as i32)
+            .wait_seconds(wait_seconds as i32)
+            .max_jobs(jobs_max as i32)
+            .request_id(request_id)
+    }
+
+    /// Repeats one claim until it is answered: an answer that was lost must not strand the jobs in it. They may have been given as early as `sent`.
+    /// It answers no jobs when the worker closes.
+    async fn claim(&self, request: ClaimJobRequest, sent: Instant) -> Result<Vec<Received>, Error> {
+        let late_after = Duration::from_secs(request.wait_seconds.unwrap_or(0).unsigned_abs().into()) + self.lease / 3;
+        while let Some(answer) = self.until_closed(self.client.claim_job(request.clone())).await {
+            match answer {
+                Ok(answer) if self.options.require_fencing && answer.fencing_enforced != Some(true) => {
+                    self.hand_back(answer.jobs).await;
+                    return Err(Error::UnfencedServer);
+                }
+                Ok(answer) => return Ok(answer.jobs.into_iter().map(|job| Received { job, late: sent.elapsed() > late_after }).collect()),
+                Err(error) if error.is_transient() => {
+                    let pause = error.pause() + up_to(UNAVAILABLE_PAUSE_MAX);
+                    tracing::warn!(%error, "no claim got through, trying again");
+                    self.tell(Event::Unavailable(error));
+                    self.until_closed(sleep(pause)).await;
+                }
+                Err(refused) => return Err(refused),
+            }
+        }
+        // The claim that was broken off may have been given jobs. Asked again under its id the server names them.
+        match self.client.claim_job(request.wait_seconds(0)).await {
+            Ok(answer) => self.hand_back(answer.jobs).await,
+            Err(error) => tracing::debug!(%error, "could not ask for the jobs of the last claim, their leases will run out"),
+        }
+        Ok(Vec::new())
+    }
+
+    async fn hand_back(&self, jobs: Vec<Job>) {
+        join_all(jobs.into_iter().map(|job| self.release(self.keep(Received { job, late: false })))).await;
+    }
+
+    fn keep(&self, received: Received) -> Kept {
+        let first_heartbeat_in = if received.late { Duration::ZERO } else { self.lease / 3 };
+        self.heartbeats.keep(Claim::new(received.job, &self.options.label, self.lease), first_heartbeat_in)
+    }
+
+    /// Works on a job, and on each that comes with the answer to a report.
+    async fn fill(self: Arc<Self>, _slot: OwnedSemaphorePermit, first: Received) {
+        let mut next = Some(first);
+        while let Some(received) = next {
+            next = self.work(self.keep(received)).await;
+        }
+    }
+
+    async fn work(&self, claim: Kept) -> Option<Received> {
+        // The answer and the closing may have crossed.
+        let outcome = if self.is_claiming() { self.handle(&claim).await } else { None };
+        let Some(outcome) = outcome else {
+            self.release(claim).await;
+            return None;
+        };
+        if let Err(why) = claim.begin_end() {
+            self.tell(Event::Lost(Arc::clone(&claim.job), why));
+            return None;
+        }
+        self.report(claim, outcome).await
+    }
+
+    /// The worker's boundary: whatever a handler does ends its attempt, never this program, and never in silence. `None` when it was cancelled.
+    async fn handle(&self, claim: &Arc<Claim>) -> Option<Outcome> {
+        self.tell(Event::Claimed(Arc::clone(&claim.job)));
+        if self.options.one_job_only {
+            Phase::Closing.begin(&self.phase);
+        }
+        let job = claim.for_handler();
+        let mut handler = (self.handler)(job.clone());
+        let why = tokio::select! {
+            biased;
+            why = job.cancelled() => why,
+            ended = &mut handler => return match ended {
+                Ok(Ok(outcome)) => Some(outcome),
+                Ok(Err(error)) => Some(failed(claim, &error)),
+                // Without a panic its runtime was shut down.
+                Err(aborted) => aborted.try_into_panic().ok().map(|panic| failed(claim, &format!("panic: {}", text_of(&*panic)))),
+            },
+            () = self.reached(Phase::Cancelling) => Cancellation::WorkerClosed,
+        };
+        drop(job);
+        claim.cancel(why);
+        handler.abort();
+        handler.await.ok();
+        if why == Cancellation::WorkerClosed {
+            // Handed back any earlier, the job would be worked on twice at once.
+            claim.let_go().await;
+        }
+        None
+    }
+
+    /// Takes the next job with the answer, unless the worker closes.
+    async fn report(&self, claim: Kept, outcome: Outcome) -> Option<Received> {
+        let next_id = self.is_claiming().then(request_id);
+        let next = next_id.as_ref().map(|id| ClaimNext::new(&self.options.queues).lease_seconds(self.options.lease_seconds as i32).request_id(id));
+        let sent = Instant::now();
+        let fate = self.reports.report(&claim, &outcome, next).await;
+        let job = Arc::clone(&claim.job);
+        drop(claim);
+        self.tell(match fate {
+            Fate::Answered(_) | Fate::Taken => Event::Reported(job, outcome),
+            Fate::Lost => Event::Lost(job, "the server refused its outcome: the claim was lost before".into()),
+            Fate::Unknown => Event::Unknown(job, outcome),
+        });
+        if let Fate::Answered(next) = fate {
+            return next.map(|job| Received { job: *job, late: sent.elapsed() > self.lease / 3 });
+        }
+        // Nobody heard the answer: ask under the same id, which claims a job if the report did not. A refusal the next claim will hear too.
+        self.claim(self.request(next_id?, 0, 1), sent).await.ok()?.pop()
+    }
+
+    async fn release(&self, claim: Kept) {
+        let job = Arc::clone(&claim.job);
+        if let Err(why) = claim.begin_end() {
+            return self.tell(Event::Lost(job, why));
+        }
+        match self.reports.release(&claim).await {
+            Fate::Answered(_) | Fate::Taken => self.tell(Event::Released(job)),
+            Fate::Lost => self.tell(Event::Lost(job, "the server refused the release: the claim was lost before".into())),
+            Fate::Unknown => tracing::warn!(job_id = job.job_id, "no answer to the release, the lease will run out"),
+        }
+    }
+
+    fn is_claiming(&self) -> bool {
+        *self.phase.borrow() == Phase::Claiming
+    }
+
+    async fn reached(&self, phase: Phase) {
+        self.phase.subscribe().wait_for(|now| *now >= phase).await.ok();
+    }
+
+    /// `None` when the worker closes first.
+    async fn until_closed<T>(&self, work: impl IntoFuture<Output = T>) -> Option<T> {
+        tokio::select! {
+            biased;
+            () = self.reached(Phase::Closing) => None,
+            done = work => Some(done),
+        }
+    }
+
+    /// Nobody hears it once the future of the worker is dropped.
+    fn tell(&self, event: Event) {
+        self.events.send(event).ok();
+    }
+}
+
+fn failed(claim: &Claim, error: &str) -> Outcome {
+    tracing::warn!(job_id = claim.job.job_id, error, "the handler failed");
+    Outcome::retry("handler_failed", cut(error))
+}
+
+fn text_of(panic: &(dyn Any + Send)) -> &str {
+    panic.downcast_ref::<String>().map(String::as_str).or(panic.downcast_ref().copied()).unwrap_or("of another type than text")
+}

@@ -1,0 +1,86 @@
+use std::{env, fs};
+
+use agwp::{Client, Error};
+
+use crate::support::Fault::Answer;
+use crate::support::{Proxy, a_name, given};
+
+fn tokens(proxy: &Proxy) -> Vec<String> {
+    proxy
+        .seen()
+        .iter()
+        .filter_map(|request| Some(request.head.lines().find_map(|line| line.strip_prefix("authorization: Bearer "))?.into()))
+        .collect()
+}
+
+#[tokio::test]
+async fn a_refused_token_is_not_sent_again_and_is_shown_nowhere() {
+    let proxy = Proxy::with(&[Answer("401 Unauthorized")]);
+    let builder = Client::builder(&proxy.url).token("secret");
+    let client = builder.clone().build().unwrap();
+
+    let error = client.list_queues().await.unwrap_err();
+
+    assert!(matches!(error, Error::AccessRefused(_)));
+    assert_eq!(tokens(&proxy), ["secret"]);
+    let malformed = Client::builder(&proxy.url).token("a secret").build().unwrap_err();
+    assert!(!format!("{builder:?} {client:?} {error:?} {malformed:?}").contains("secret"));
+}
+
+#[tokio::test]
+async fn a_changed_token_file_is_used_from_the_next_request_on() {
+    let (proxy, file) = (Proxy::with(&[]), env::temp_dir().join(a_name()));
+    let client = Client::builder(&proxy.url).token_file(&file).build().unwrap();
+
+    for token in ["first\n", "second"] {
+        fs::write(&file, token).unwrap();
+        client.list_queues().await.ok();
+    }
+    fs::remove_file(&file).unwrap();
+    let error = client.list_queues().await.unwrap_err();
+
+    assert_eq!(tokens(&proxy), ["first", "second"]);
+    assert!(error.to_string().contains(&format!("the token file {} cannot be read", file.display())), "{error}");
+}
+
+#[tokio::test]
+async fn the_source_of_a_token_is_asked_and_its_failure_is_the_cause() {
+    let proxy = Proxy::with(&[]);
+    let giving = Client::builder(&proxy.url).token_source(|| async { Ok("given".into()) }).build().unwrap();
+    let failing = Client::builder(&proxy.url).token_source(|| async { Err("the vault is sealed".into()) }).build().unwrap();
+
+    giving.list_queues().await.ok();
+    let error = failing.list_queues().await.unwrap_err();
+
+    assert_eq!(tokens(&proxy), ["given"]);
+    assert_eq!(std::error::Error::source(&error).unwrap().to_string(), "the vault is sealed");
+}
+
+#[test]
+fn a_token_goes_readable_to_another_machine_only_when_that_is_allowed() {
+    let with_token = |server| Client::builder(server).token("t");
+
+    assert!(with_token("http://jobs.example").build().unwrap_err().to_string().ends_with("use https, or insecure_token"));
+    with_token("http://jobs.example").insecure_token(true).build().unwrap();
+    for safe in ["https://jobs.example", "http://localhost:1", "http://127.0.0.1:1", "http://[::1]:1"] {
+        with_token(safe).build().unwrap();
+    }
+}
+
+#[tokio::test]
+async fn a_server_of_an_authority_of_ones_own_is_trusted_only_with_its_file() {
+    let builder = Client::builder(given("AGWP_TLS_SERVER"));
+
+    let distrusted = builder.clone().build().unwrap().list_queues().await.unwrap_err();
+    builder.clone().ca_file(given("AGWP_TLS_CA")).build().unwrap().list_queues().await.unwrap();
+
+    assert!(distrusted.to_string().contains("give the client the CA file of its authority"), "{distrusted}");
+    assert!(builder.ca_file("Cargo.toml").build().unwrap_err().to_string().contains("holds no certificate"));
+}
+
+#[tokio::test]
+async fn https_to_a_server_without_tls_says_so() {
+    let error = Client::new(given("AGWP_SERVER").replace("http:", "https:")).unwrap().list_queues().await.unwrap_err();
+
+    assert!(error.to_string().contains("check whether the URL should begin with http or https"), "{error}");
+}

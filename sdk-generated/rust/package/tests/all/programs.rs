@@ -1,0 +1,45 @@
+//! The README is run: its programs that end as tests of the documentation, the others here.
+
+use std::env;
+use std::process::{Command, Stdio};
+
+use agwp::models::EnqueueJobRequest;
+use serde_json::json;
+
+use crate::support::{a_name, client};
+
+#[test]
+fn what_the_readme_does_not_run_is_a_file_that_is_run() {
+    let files = [include_str!("../../examples/worker.rs"), include_str!("your_handler.rs")];
+    let snippets: Vec<_> = include_str!("../../README.md").split("```").filter_map(|block| block.strip_prefix("rust,no_run\n")).collect();
+
+    assert_eq!(snippets.len(), files.len());
+    for (snippet, file) in snippets.into_iter().zip(files) {
+        assert!(file.ends_with(snippet), "the README must have\n{file}");
+    }
+}
+
+#[tokio::test]
+async fn the_worker_of_the_readme_does_a_job_and_ends_at_ctrl_c() {
+    let program = env::current_exe().unwrap().parent().unwrap().with_file_name("examples").join("worker");
+    let job = client().enqueue_job(EnqueueJobRequest::new("validate").payload(json!({"path": "rustfmt.toml"}))).await.unwrap();
+    let mut worker = Command::new(program).spawn().unwrap();
+
+    let job = client().get_job(job.job_id).wait_seconds(60).await;
+    Command::new("kill").args(["-INT", &worker.id().to_string()]).status().unwrap();
+
+    assert!(worker.wait().unwrap().success());
+    assert_eq!(job.unwrap().summary.as_deref(), Some("2 lines"));
+}
+
+/// In a process of its own, since it is about the environment.
+#[test]
+fn without_a_server_the_test_kit_says_what_to_do() {
+    for (jar, told) in [("", "set AGWP_SERVER_JAR to the path of agwp-server.jar, or put"), ("none.jar", "names none.jar, which is no file")] {
+        let mut test = Command::new(env::current_exe().unwrap());
+        let ended = test.arg("your_handler::").env("AGWP_SERVER_JAR", jar).env("PATH", a_name()).stdin(Stdio::null()).output().unwrap();
+
+        let output = String::from_utf8_lossy(&ended.stdout);
+        assert!(output.contains(told), "{output}");
+    }
+}

@@ -1,0 +1,141 @@
+//! What is Rust's own in the worker.
+
+use std::future::pending;
+use std::sync::Arc;
+use std::time::Duration;
+
+use agwp::models::{Job, JobState};
+use agwp::{BoxError, Cancellation, ClaimedJob, Client, Error, Event, Outcome, Worker, WorkerBuilder};
+use tokio::sync::mpsc::{UnboundedReceiver, unbounded_channel};
+use tokio::sync::{Notify, oneshot};
+
+use crate::support::Fault::Answer;
+use crate::support::{Proxy, a_job, client, within};
+
+type Handled = Result<Outcome, BoxError>;
+
+fn a_worker(client: &Client, job: &Job) -> (WorkerBuilder, UnboundedReceiver<Event>) {
+    let (tell, events) = unbounded_channel();
+    let worker = Worker::builder(client, "w", [&job.queue]).lease_seconds(3).grace(Duration::ZERO);
+    (worker.on_event(move |event| drop(tell.send(event))), events)
+}
+
+/// The first event after `Claimed`.
+async fn end_of_attempt(events: &mut UnboundedReceiver<Event>) -> Event {
+    assert!(matches!(within(events.recv()).await, Some(Event::Claimed(_))));
+    within(events.recv()).await.unwrap()
+}
+
+/// The runtime of a test has one thread, so the handler blocks all of it.
+#[tokio::test]
+async fn a_handler_that_blocks_its_runtime_for_longer_than_the_lease_keeps_the_claim() {
+    let (job, proxy) = (a_job().await, Proxy::with(&[]));
+    let (worker, mut events) = a_worker(&proxy.client(), &job);
+    let handler = move |_| {
+        proxy.await_heartbeats(4);
+        async { Handled::Ok(Outcome::passed("at last")) }
+    };
+
+    worker.build().unwrap().run_until(handler, end_of_attempt(&mut events)).await.unwrap();
+
+    let job = client().get_job(&job.job_id).await.unwrap();
+    assert_eq!((job.attempts, job.summary.as_deref()), (1, Some("at last")));
+}
+
+#[tokio::test]
+async fn a_panic_fails_the_attempt_and_says_what_it_was() {
+    async fn handler(job: ClaimedJob) -> Handled {
+        panic!("attempt {} {}", job.attempts(), "é".repeat(5_000))
+    }
+    let job = a_job().await;
+    let (worker, mut events) = a_worker(&client(), &job);
+
+    worker.build().unwrap().run_until(handler, end_of_attempt(&mut events)).await.unwrap();
+
+    let error = client().get_job(&job.job_id).await.unwrap().last_error.unwrap();
+    assert_eq!(error.reason, "handler_failed");
+    assert!(error.message.unwrap().starts_with("panic: attempt 1 é"));
+}
+
+#[tokio::test]
+async fn a_handler_whose_claim_is_lost_is_dropped_and_its_tasks_are_told() {
+    let job = a_job().await;
+    let (worker, mut events) = a_worker(&client(), &job);
+    let (tell, mut told) = unbounded_channel();
+    let handler = move |job: ClaimedJob| {
+        let (tell, of_task) = (tell.clone(), job.clone());
+        async move {
+            let (_alive, dropped) = oneshot::channel::<()>();
+            tokio::spawn(async move { tell.send((of_task.cancelled().await, dropped.await.is_err())) });
+            client().cancel_job(job.id()).await?;
+            pending::<Handled>().await
+        }
+    };
+    let lost = async { assert!(matches!(end_of_attempt(&mut events).await, Event::Lost(..))) };
+
+    worker.build().unwrap().run_until(handler, lost).await.unwrap();
+
+    assert_eq!(within(told.recv()).await, Some((Cancellation::ClaimLost, true)));
+}
+
+#[tokio::test]
+async fn a_worker_that_closes_keeps_the_claim_until_blocking_work_lets_go_of_the_job() {
+    let (job, proxy) = (a_job().await, Proxy::with(&[]));
+    let (worker, _) = a_worker(&proxy.client(), &job);
+    let (began, seeing) = (Arc::new(Notify::new()), proxy.clone());
+    let begins = Arc::clone(&began);
+    let (tell, mut told) = unbounded_channel();
+    let handler = move |job: ClaimedJob| {
+        let (proxy, tell) = (seeing.clone(), tell.clone());
+        begins.notify_one();
+        tokio::task::spawn_blocking(move || {
+            proxy.await_heartbeats(2);
+            tell.send(job.cancellation()).unwrap();
+            Outcome::passed("too late")
+        })
+    };
+
+    within(worker.build().unwrap().run_until(handler, began.notified())).await.unwrap();
+
+    assert_eq!(told.try_recv(), Ok(Some(Cancellation::WorkerClosed)));
+    assert_eq!(client().get_job(&job.job_id).await.unwrap().state, JobState::Queued);
+}
+
+#[tokio::test]
+async fn a_worker_whose_future_is_dropped_hands_its_claims_back() {
+    let job = a_job().await;
+    let before = client().watch_events().wait_seconds(0).await.unwrap().last_seq;
+    let (worker, mut events) = a_worker(&client(), &job);
+
+    tokio::select! {
+        ended = worker.grace(Duration::MAX).build().unwrap().run(|_| pending::<Handled>()) => panic!("{ended:?}"),
+        _claimed = events.recv() => {}
+    }
+
+    let released = client().watch_events().job_id(&job.job_id).kinds("job_released").after(before).wait_seconds(60).await.unwrap();
+    assert_eq!(released.events.len(), 1);
+}
+
+#[tokio::test]
+async fn a_worker_that_is_refused_ends_and_says_so() {
+    let worker = Worker::builder(&Proxy::with(&[Answer("403 Forbidden")]).client(), "w", ["q"]).build().unwrap();
+
+    let ended = within(worker.run(|_| pending::<Handled>())).await;
+
+    assert!(matches!(ended, Err(Error::AccessRefused(_))), "{ended:?}");
+}
+
+#[test]
+fn an_option_out_of_its_range_is_named() {
+    let worker = |label, queue| Worker::builder(&client(), label, [queue]);
+    for (wrong, told) in [
+        (worker("a b", "q"), r#"label must be 1..128 characters of A-Z a-z 0-9 . _ : / @ -, got "a b""#),
+        (worker("w", "a/b"), r#"a queue must be 1..128 characters of A-Z a-z 0-9 . _ : -, got "a/b""#),
+        (Worker::builder(&client(), "w", ["q"; 33]), "there must be 1..32 queues, got 33"),
+        (worker("w", "q").lease_seconds(0), "lease_seconds must be 1..86400, got 0"),
+        (worker("w", "q").wait_seconds(61), "wait_seconds must be 0..60, got 61"),
+        (worker("w", "q").concurrency(1_001), "concurrency must be 1..1000, got 1001"),
+    ] {
+        assert_eq!(wrong.build().unwrap_err().to_string(), told);
+    }
+}
