@@ -1,6 +1,5 @@
 //! A real server for the tests of your handlers.
 
-use std::ffi::OsString;
 use std::fs::{self, File};
 use std::io::{self, BufRead, BufReader, ErrorKind};
 use std::path::{Path, PathBuf};
@@ -15,9 +14,13 @@ use crate::models::{EnqueueJobRequest, Job};
 use crate::{BoxError, ClaimedJob, Client, Error, Outcome, Worker};
 
 const JAR: &str = "AGWP_SERVER_JAR";
-const START_WITHIN: Duration = Duration::from_secs(60);
+const START_WITHIN: Duration = Duration::from_secs(120);
 
-/// `agwp-server` on a free port of this machine, with an empty SQLite file. Both are gone when this is dropped.
+const NO_SERVER: &str = "no server to test with: set AGWP_SERVER_JAR to the path of agwp-server.jar, or put agwp-server on the PATH";
+const NO_JAVA: &str = "AGWP_SERVER_JAR needs Java 17 or later: set JAVA_HOME to its folder, or unset that and put java on the PATH";
+
+/// `agwp-server` on a free port of this machine, with an empty SQLite file. Both are gone when this is dropped, which one in a `static`
+/// never is.
 #[derive(Debug)]
 pub struct TestServer {
     url: String,
@@ -34,18 +37,27 @@ struct Process(Child);
 struct Folder(PathBuf);
 
 impl TestServer {
-    /// Starts the jar that the environment variable `AGWP_SERVER_JAR` names, with the `java` of the `PATH`; else `agwp-server` of the `PATH`. That
-    /// takes a second or two.
+    /// Starts the jar that the environment variable `AGWP_SERVER_JAR` names, with the Java of `JAVA_HOME` or the `PATH`; else `agwp-server` of the
+    /// `PATH` (a script there must `exec` it). That takes seconds.
     ///
     /// # Errors
     ///
-    /// When there is neither, or the server does not listen within 60 seconds. The text says what to do, or what the server said.
+    /// When there is neither, or the server does not listen within 2 minutes. The text says what to do, or what the server said.
     pub async fn start() -> io::Result<Self> {
+        Self::start_with(&[]).await
+    }
+
+    /// As [`start`](Self::start), with more options of `agwp-server serve`, for example `--require-fencing`.
+    ///
+    /// # Errors
+    ///
+    /// Those of [`start`](Self::start).
+    pub async fn start_with(options: &[&str]) -> io::Result<Self> {
         let folder = Folder::new()?;
         let log = folder.0.join("server.log");
-        let mut process = Process::start(env::var_os(JAR).filter(|jar| !jar.is_empty()), &folder.0, &log)?;
+        let mut process = Process::start(options, &folder.0, &log)?;
         let Ok(Ok(url)) = tokio::time::timeout(START_WITHIN, process.url()).await else {
-            return Err(io::Error::other(format!("the server did not start; it said: {}", fs::read_to_string(log)?.trim())));
+            return Err(io::Error::other(format!("agwp-server did not start; it said: {}", fs::read_to_string(log)?.trim())));
         };
         let client = Client::new(&url).map_err(io::Error::other)?;
         Ok(Self { url, client, _process: process, _folder: folder })
@@ -81,25 +93,12 @@ impl TestServer {
 }
 
 impl Process {
-    fn start(jar: Option<OsString>, folder: &Path, log: &Path) -> io::Result<Self> {
-        let (mut command, if_missing) = match jar {
-            Some(jar) if !Path::new(&jar).is_file() => {
-                return Err(io::Error::new(ErrorKind::NotFound, format!("{JAR} names {}, which is no file", Path::new(&jar).display())));
-            }
-            Some(jar) => {
-                let mut java = Command::new("java");
-                // These make a short life cheap.
-                java.args(["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"]);
-                // A server that is killed leaves the library of SQLite where it has unpacked it.
-                java.arg(format!("-Djava.io.tmpdir={}", folder.display())).arg("-jar").arg(jar);
-                (java, format!("java is not on the PATH: install Java 17 or later to run {JAR}"))
-            }
-            None => (
-                Command::new("agwp-server"),
-                format!("no server for the test: set {JAR} to the path of agwp-server.jar, or put agwp-server on the PATH"),
-            ),
+    fn start(options: &[&str], folder: &Path, log: &Path) -> io::Result<Self> {
+        let (mut command, if_missing) = match variable(JAR) {
+            Some(jar) => (java(&jar, folder)?, NO_JAVA),
+            None => (Command::new("agwp-server"), NO_SERVER),
         };
-        command.args(["serve", "--port", "0", "--db"]).arg(format!("jdbc:sqlite:{}", folder.join("agwp.db").display()));
+        command.args(["serve", "--port", "0", "--db"]).arg(format!("jdbc:sqlite:{}", folder.join("agwp.db").display())).args(options);
         let started = command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(File::create(log)?).spawn();
         started.map(Self).map_err(|why| if why.kind() == ErrorKind::NotFound { io::Error::new(why.kind(), if_missing) } else { why })
     }
@@ -116,6 +115,20 @@ impl Process {
         });
         url
     }
+}
+
+fn java(jar: &Path, folder: &Path) -> io::Result<Command> {
+    if !jar.is_file() {
+        return Err(io::Error::new(ErrorKind::NotFound, format!("{JAR} must be the path of agwp-server.jar, got {}", jar.display())));
+    }
+    let mut java = Command::new(variable("JAVA_HOME").map_or("java".into(), |home| home.join("bin").join("java")));
+    // The first two make a short life cheap. The third has what the server unpacks removed with the folder.
+    java.args(["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", &format!("-Djava.io.tmpdir={}", folder.display()), "-jar"]).arg(jar);
+    Ok(java)
+}
+
+fn variable(name: &str) -> Option<PathBuf> {
+    env::var_os(name).filter(|path| !path.is_empty()).map(PathBuf::from)
 }
 
 impl Drop for Process {

@@ -26,7 +26,7 @@ const KEEP_ALIVE: Duration = Duration::from_secs(30);
 
 const NOT_REACHED: &str = "the connection was refused, or the host is not known; check the URL, and that the server runs";
 const NOT_TRUSTED: &str = "its certificate is not trusted, or is for another host; check the URL, or give the client the CA file of its authority";
-const NO_TLS: &str = "it does not speak TLS as this client does; check whether the URL should begin with http or https";
+const BROKE: &str = "the connection broke; if it always does, check whether the URL needs http or https, and any proxy before the server";
 const CHECK_THE_URL: &str = "; check that the URL names an AGWP server, and any proxy before it";
 
 pub(crate) struct Transport {
@@ -120,14 +120,16 @@ impl Transport {
 
     fn broken_off(&self, cause: BoxError) -> Failure {
         let innermost = causes(&*cause).last().map(ToString::to_string).unwrap_or_default();
-        let is_of_kind = |kind| causes(&*cause).filter_map(|each| each.downcast_ref::<io::Error>()).any(|each| has_kind(each, kind));
+        let timed_out = causes(&*cause).filter_map(|each| each.downcast_ref::<io::Error>()).any(|each| each.kind() == io::ErrorKind::TimedOut);
+        // What fails before it comes as an error of the connector's own.
+        let in_handshake = cause.source().is_some_and(|source| source.is::<io::Error>());
         let (fate, why) = if !cause.downcast_ref::<PoolError>().is_some_and(PoolError::is_connect) {
-            (Fate::NotKnown, innermost)
+            (Fate::NotKnown, format!("{BROKE} ({innermost})"))
         } else if causes(&*cause).any(trust::is_distrust) {
             (Fate::Final, format!("{NOT_TRUSTED} ({innermost})"))
-        } else if is_of_kind(io::ErrorKind::InvalidData) {
-            (Fate::Final, format!("{NO_TLS} ({innermost})"))
-        } else if is_of_kind(io::ErrorKind::TimedOut) {
+        } else if in_handshake {
+            (Fate::NotDone, format!("{BROKE} ({innermost})"))
+        } else if timed_out {
             (Fate::NotDone, "no connection within the time allowed".to_owned())
         } else {
             (Fate::NotDone, format!("{NOT_REACHED} ({innermost})"))
@@ -179,11 +181,6 @@ impl Transport {
 
 fn header<'a>(answer: &'a Response<Bytes>, name: &str) -> Option<&'a str> {
     answer.headers().get(name)?.to_str().ok()
-}
-
-/// Also of an error that this one wraps, which it does not give as its source.
-fn has_kind(error: &io::Error, kind: io::ErrorKind) -> bool {
-    error.kind() == kind || error.get_ref().and_then(|wrapped| wrapped.downcast_ref()).is_some_and(|wrapped| has_kind(wrapped, kind))
 }
 
 /// A random time from 0 to the bound.

@@ -82,5 +82,5 @@ async fn a_server_of_an_authority_of_ones_own_is_trusted_only_with_its_file() {
 async fn https_to_a_server_without_tls_says_so() {
     let error = Client::new(given("AGWP_SERVER").replace("http:", "https:")).unwrap().list_queues().await.unwrap_err();
 
-    assert!(error.to_string().contains("check whether the URL should begin with http or https"), "{error}");
+    assert!(error.to_string().contains("check whether the URL needs http or https"), "{error}");
 }

@@ -4,6 +4,7 @@ use std::env;
 use std::process::{Command, Stdio};
 
 use agwp::models::EnqueueJobRequest;
+use agwp::testing::TestServer;
 use serde_json::json;
 
 use crate::support::{a_name, client};
@@ -35,11 +36,20 @@ async fn the_worker_of_the_readme_does_a_job_and_ends_at_ctrl_c() {
 /// In a process of its own, since it is about the environment.
 #[test]
 fn without_a_server_the_test_kit_says_what_to_do() {
-    for (jar, told) in [("", "set AGWP_SERVER_JAR to the path of agwp-server.jar, or put"), ("none.jar", "names none.jar, which is no file")] {
+    for (jar, told) in
+        [("", "set AGWP_SERVER_JAR to the path of agwp-server.jar, or put"), ("none.jar", "must be the path of agwp-server.jar, got none.jar")]
+    {
         let mut test = Command::new(env::current_exe().unwrap());
         let ended = test.arg("your_handler::").env("AGWP_SERVER_JAR", jar).env("PATH", a_name()).stdin(Stdio::null()).output().unwrap();
 
         let output = String::from_utf8_lossy(&ended.stdout);
         assert!(output.contains(told), "{output}");
     }
+}
+
+#[tokio::test]
+async fn a_server_that_does_not_start_is_quoted() {
+    let error = TestServer::start_with(&["--no-such-option"]).await.unwrap_err().to_string();
+
+    assert!(error.starts_with("agwp-server did not start; it said: ") && error.contains("--no-such-option"), "{error}");
 }
