@@ -1,0 +1,80 @@
+package dev.agwp.spec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.agwp.testing.Command;
+import dev.agwp.testing.Command.Finished;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code spec/set-version}, on a copy of the files that have the version of today. */
+final class SetVersionTest {
+  private static final String TODAY = Contract.load().version();
+  private static final String NEXT = "99.88.77";
+  private static final Path SCRIPT = Path.of("spec/set-version");
+  /** What tells of releases that were, and is right for ever. */
+  private static final Pattern HISTORY = Pattern.compile("spec/released/.*|spec/CHANGELOG\\.md|.*/results/.*|.*\\.(pb|png)");
+  /** A version that is declared within three lines of our name, or is in the name of a package of ours. */
+  private static final Pattern STATED = Pattern
+      .compile("(?i)(agwp(.*\\n){0,3}.*version\\W{1,5}|agwp[\\w./-]*(-|==|[@ :]v?))" + Pattern.quote(TODAY) + "\\b");
+
+  @TempDir
+  private Path copy;
+  private List<Path> files;
+
+  @BeforeEach
+  void copyTheFiles() throws IOException {
+    Command.installed("perl", "perl");
+    files = Repository.files().stream().filter(file -> !HISTORY.matcher(file.toString()).matches())
+        .filter(file -> file.equals(SCRIPT) || Repository.read(file).contains(TODAY)).toList();
+    for (Path file : files) {
+      Files.createDirectories(copy.resolve(file).getParent());
+      Files.copy(Repository.ROOT.resolve(file), copy.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
+    }
+  }
+
+  @Test
+  void one_command_sets_the_version_everywhere() throws IOException {
+    setVersion(NEXT).orThrow();
+
+    List<String> forgotten = new ArrayList<>();
+    for (Path file : files) {
+      STATED.matcher(Files.readString(copy.resolve(file))).results().forEach(place -> forgotten.add(file + ": " + place.group()));
+    }
+    assertThat(forgotten).as("write @VERSION@ or ${project.version} there, or teach spec/set-version the place").isEmpty();
+    assertThat(STATED.matcher(Repository.read(Path.of("pom.xml"))).find()).isTrue();
+  }
+
+  @Test
+  void what_only_has_the_same_number_stays() throws IOException {
+    String library = "<groupId>org.other</groupId>\n<artifactId>other</artifactId>\n<version>" + TODAY + "</version>\n";
+    Files.writeString(copy.resolve("pom.xml"), Repository.read(Path.of("pom.xml")) + library);
+
+    setVersion(NEXT).orThrow();
+
+    assertThat(copy.resolve("pom.xml")).content().containsOnlyOnce(NEXT).endsWith(library);
+    assertThat(copy.resolve("spec/openapi.yaml"))
+        .hasContent(Contract.load().yaml().replaceFirst("  version: " + TODAY, "  version: " + NEXT));
+  }
+
+  @Test
+  void a_version_that_a_registry_would_refuse_changes_nothing() {
+    Finished refused = setVersion("1.8");
+
+    assertThat(refused.status()).isEqualTo(2);
+    assertThat(refused.output()).contains("MAJOR.MINOR.PATCH");
+    assertThat(copy.resolve("pom.xml")).hasSameBinaryContentAs(Repository.ROOT.resolve("pom.xml"));
+  }
+
+  private Finished setVersion(String version) {
+    return Command.run(copy, List.of(copy.resolve(SCRIPT).toString(), version));
+  }
+}
