@@ -1,6 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd"
+         child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.agwp</groupId>
   <artifactId>agwp</artifactId>
@@ -8,6 +9,24 @@
   <packaging>pom</packaging>
   <name>AGWP</name>
   <description>Job claims with leases, contract first.</description>
+  <url>https://agwp.dev</url>
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0</url>
+    </license>
+  </licenses>
+  <developers>
+    <developer>
+      <name>The maintainers of AGWP</name>
+      <url>https://agwp.dev</url>
+    </developer>
+  </developers>
+  <!-- Maven Central demands one, and the repository has no public place yet: see sdk-generated/publishing.md. -->
+  <scm child.scm.connection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
+    <connection>scm:git:https://agwp.example/agwp.git</connection>
+    <url>https://agwp.example/agwp</url>
+  </scm>
 
   <modules>
     <module>spec</module>
@@ -69,6 +88,10 @@
 
     <!-- Tags of tests that are not run. -->
     <tests.left.out>thorough</tests.left.out>
+    <!-- How much of publishing is tried; the profiles below say less and more. An Extent of PackageSdks, and phases for the SDK for Java. -->
+    <sdks.extent>DRY_RUN</sdks.extent>
+    <dry.run.phase>verify</dry.run.phase>
+    <release.phase>none</release.phase>
   </properties>
 
   <dependencyManagement>
@@ -218,6 +241,63 @@
         <plugin>
           <artifactId>maven-shade-plugin</artifactId>
           <version>3.6.2</version>
+        </plugin>
+        <plugin>
+          <!-- This and the next two make what Maven Central takes beside a jar, in the modules that name them. -->
+          <artifactId>maven-source-plugin</artifactId>
+          <version>3.4.0</version>
+          <executions>
+            <execution>
+              <id>central</id>
+              <phase>${dry.run.phase}</phase>
+              <goals>
+                <goal>jar-no-fork</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <version>3.12.0</version>
+          <configuration>
+            <doclint>all,-missing</doclint>
+            <locale>en</locale>
+            <legacyMode>true</legacyMode>
+            <detectOfflineLinks>false</detectOfflineLinks>
+            <bottom>AGWP ${project.version}, under the Apache License 2.0</bottom>
+            <quiet>true</quiet>
+            <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+          </configuration>
+          <executions>
+            <execution>
+              <id>central</id>
+              <phase>${release.phase}</phase>
+              <goals>
+                <goal>jar</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <!-- A pom with no parent and nothing of the build. -->
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>flatten-maven-plugin</artifactId>
+          <version>1.8.0</version>
+          <configuration>
+            <flattenMode>ossrh</flattenMode>
+            <outputDirectory>${project.build.directory}</outputDirectory>
+            <flattenedPomFilename>${project.build.finalName}.pom</flattenedPomFilename>
+            <updatePomFile>false</updatePomFile>
+          </configuration>
+          <executions>
+            <execution>
+              <id>central</id>
+              <phase>${dry.run.phase}</phase>
+              <goals>
+                <goal>flatten</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
@@ -396,6 +476,33 @@
       </activation>
       <properties>
         <tests.left.out>none</tests.left.out>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Who wants the packages to use them does not wait for what checks and describes them. -->
+      <id>packages-alone</id>
+      <activation>
+        <property>
+          <name>skipTests</name>
+        </property>
+      </activation>
+      <properties>
+        <sdks.extent>PACKAGES</sdks.extent>
+        <dry.run.phase>none</dry.run.phase>
+      </properties>
+    </profile>
+    <profile>
+      <!-- mvn -DskipTests -Pdist verify: all that a release hands out. After the profile above, so that this one counts. -->
+      <id>dist</id>
+      <activation>
+        <property>
+          <name>thorough</name>
+        </property>
+      </activation>
+      <properties>
+        <sdks.extent>RELEASE</sdks.extent>
+        <dry.run.phase>verify</dry.run.phase>
+        <release.phase>verify</release.phase>
       </properties>
     </profile>
   </profiles>

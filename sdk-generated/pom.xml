@@ -161,6 +161,8 @@
               <arguments>
                 <argument>${project.basedir}</argument>
                 <argument>${project.version}</argument>
+                <argument>${project.build.outputTimestamp}</argument>
+                <argument>${sdks.extent}</argument>
               </arguments>
             </configuration>
           </execution>

@@ -14,6 +14,16 @@
       <url>https://www.apache.org/licenses/LICENSE-2.0</url>
     </license>
   </licenses>
+  <developers>
+    <developer>
+      <name>The maintainers of AGWP</name>
+      <url>https://agwp.dev</url>
+    </developer>
+  </developers>
+  <scm>
+    <connection>scm:git:https://agwp.example/agwp.git</connection>
+    <url>https://agwp.example/agwp</url>
+  </scm>
 
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -151,6 +161,80 @@
         <version>3.5.1</version>
         <configuration>
           <outputDirectory>${project.basedir}/../dist</outputDirectory>
+        </configuration>
+        <executions>
+          <execution>
+            <!-- Of reference= in sdk.properties: Maven Central wants the pages under this name. -->
+            <id>javadoc</id>
+            <configuration>
+              <classesDirectory>${project.basedir}/../reference/kotlin</classesDirectory>
+              <classifier>javadoc</classifier>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-source-plugin</artifactId>
+        <version>3.4.0</version>
+        <configuration>
+          <outputDirectory>${project.basedir}/../dist</outputDirectory>
+        </configuration>
+        <executions>
+          <execution>
+            <goals>
+              <goal>jar-no-fork</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- The pom that is published, with nothing of the build. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.8.0</version>
+        <configuration>
+          <flattenMode>ossrh</flattenMode>
+          <pomElements>
+            <profiles>remove</profiles>
+          </pomElements>
+          <outputDirectory>${project.basedir}/../dist</outputDirectory>
+          <flattenedPomFilename>${project.build.finalName}.pom</flattenedPomFilename>
+          <updatePomFile>false</updatePomFile>
+        </configuration>
+        <executions>
+          <execution>
+            <phase>package</phase>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-maven-plugin</artifactId>
+        <version>2.9.3</version>
+        <configuration>
+          <outputDirectory>${project.basedir}</outputDirectory>
+          <outputName>sbom.cdx</outputName>
+          <outputFormat>json</outputFormat>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.jetbrains.dokka</groupId>
+        <artifactId>dokka-maven-plugin</artifactId>
+        <version>2.2.0</version>
+        <configuration>
+          <outputDir>${project.basedir}/../reference/kotlin</outputDir>
+          <!-- Else the pages differ with what other sites answer. -->
+          <offlineMode>true</offlineMode>
+          <failOnWarning>true</failOnWarning>
+          <pluginsConfiguration>
+            <org.jetbrains.dokka.base.DokkaBase>
+              <!-- Its own has the year of the build. -->
+              <footerMessage>AGWP ${project.version}, under the Apache License 2.0</footerMessage>
+            </org.jetbrains.dokka.base.DokkaBase>
+          </pluginsConfiguration>
         </configuration>
       </plugin>
       <plugin>

@@ -1,4 +1,8 @@
-/** The public surface: what is not named here is not part of the package. */
+/**
+ * The public surface: what is not named here is not part of the package.
+ *
+ * @module sdk
+ */
 export * from './portable.js';
 export { UnfencedServer } from './errors.js';
 export { Outcome } from './outcome.js';

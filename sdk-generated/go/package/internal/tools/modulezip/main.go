@@ -3,6 +3,7 @@
 //
 //	agwp.dev/go/@v/list, vVERSION.info, vVERSION.mod, vVERSION.zip
 //	agwp.dev/go@vVERSION.zip    the same archive, to unpack for a replace directive
+//	agwp.dev/go/index.html      what https://agwp.dev/go must answer, so that the go command finds the rest
 package main
 
 import (
@@ -20,6 +21,16 @@ import (
 )
 
 const module = "agwp.dev/go"
+
+// It names a module proxy and no repository, since the generated code is in none.
+const importPage = `<!DOCTYPE html>
+<html lang="en">
+<meta charset="utf-8">
+<meta name="go-import" content="agwp.dev/go mod https://agwp.dev/modules">
+<title>AGWP for Go</title>
+<p><code>go get agwp.dev/go</code>, and read the <a href="https://pkg.go.dev/agwp.dev/go">reference</a>.
+</html>
+`
 
 var semver = regexp.MustCompile(`^[0-9]+\.[0-9]+\.[0-9]+(-[0-9A-Za-z.-]+)?$`)
 
@@ -56,6 +67,7 @@ func run() error {
 		module + "/@v/" + version + ".mod":  mod,
 		module + "/@v/" + version + ".info": []byte(info),
 		module + "/@v/list":                 []byte(version + "\n"),
+		module + "/index.html":              []byte(importPage),
 	} {
 		path := filepath.Join(os.Args[1], filepath.FromSlash(name))
 		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
@@ -75,8 +87,8 @@ func pack(files fs.FS, prefix string) ([]byte, error) {
 		if err != nil || path == "." {
 			return err
 		}
-		// What the generator and the build leave behind starts with a dot or is in build.
-		if strings.HasPrefix(entry.Name(), ".") || path == "build" {
+		// What the generator and the build leave behind starts with a dot, is in build or is the SBOM.
+		if strings.HasPrefix(entry.Name(), ".") || path == "build" || path == "sbom.cdx.json" {
 			if entry.IsDir() {
 				return fs.SkipDir
 			}
