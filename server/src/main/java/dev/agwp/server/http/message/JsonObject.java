@@ -42,7 +42,8 @@ public final class JsonObject {
     }
     String text = write(object);
     if (text.getBytes(StandardCharsets.UTF_8).length > BYTES_MAX) {
-      throw new ApiException(PAYLOAD_TOO_LARGE, field + " must be at most " + BYTES_MAX + " bytes of JSON; keep what is larger elsewhere, and send its address")
+      throw new ApiException(PAYLOAD_TOO_LARGE,
+          field + " must be at most " + BYTES_MAX + " bytes of JSON; keep what is larger elsewhere, and send its address")
           .at(field);
     }
     return text;
