@@ -45,16 +45,16 @@ function hear(): void {
     aheadMs = Math.max(aheadMs, told.nowMs - performance.now());
     aliveMs = told.nowMs;
     token = told.token;
-    if (told.id === undefined) {
-      continue;
+    told.ended.forEach((id) => claims.delete(id));
+    if (told.held !== undefined) {
+      keep(told.held);
     }
-    if (told.held === undefined) {
-      claims.delete(told.id);
-      continue;
-    }
-    const claim = claims.get(told.id) ?? { held: told.held, leaseEndsMs: -Infinity, againMs: -Infinity };
-    claims.set(told.id, Object.assign(claim, { held: told.held, leaseEndsMs: Math.max(claim.leaseEndsMs, told.held.leaseEndsMs) }));
   }
+}
+
+function keep(held: Held): void {
+  const claim = claims.get(held.id) ?? { held, leaseEndsMs: -Infinity, againMs: -Infinity };
+  claims.set(held.id, Object.assign(claim, { held, leaseEndsMs: Math.max(claim.leaseEndsMs, held.leaseEndsMs) }));
 }
 
 // Only now: most threads never need the client, and to load it takes longer than to start them.

@@ -18,16 +18,17 @@ export interface Start {
 
 /** A claim as the thread knows it. All times are of the event loop's clock. */
 export interface Held {
+  readonly id: number;
   readonly jobId: string;
   readonly heartbeat: HeartbeatJobRequest;
   readonly leaseEndsMs: number;
 }
 
-/** To the thread: the event loop was alive at `nowMs`, and what has become of a claim, which has ended where `held` is absent. */
+/** To the thread: the event loop was alive at `nowMs`, which claims have ended since the last message, and how one stands. */
 export interface Told {
   readonly nowMs: number;
   readonly token: string | undefined;
-  readonly id?: number;
+  readonly ended: readonly number[];
   readonly held?: Held;
 }
 
@@ -41,6 +42,7 @@ export type Found = { readonly id: number } & ({ readonly sentMs: number } | { r
 export class StandIn {
   readonly #ids = new Map<Claim, number>();
   readonly #claims = new Map<number, Claim>();
+  readonly #ended: number[] = [];
   #lastId = 0;
   #begun = false;
   #running: { thread: Thread; port: MessagePort; pulse: NodeJS.Timeout } | undefined;
@@ -58,7 +60,7 @@ export class StandIn {
     const id = this.#ids.get(claim) ?? ++this.#lastId;
     this.#ids.set(claim, id);
     this.#claims.set(id, claim);
-    this.#tell(id, { jobId: claim.job.jobId, heartbeat: claim.heartbeat(), leaseEndsMs });
+    this.#tell({ id, jobId: claim.job.jobId, heartbeat: claim.heartbeat(), leaseEndsMs });
   }
 
   forget(claim: Claim): void {
@@ -66,7 +68,8 @@ export class StandIn {
     if (id !== undefined) {
       this.#ids.delete(claim);
       this.#claims.delete(id);
-      this.#tell(id);
+      // With the next message, since each costs time. A heartbeat for a job that has ended is refused and does no harm.
+      this.#ended.push(id);
     }
   }
 
@@ -90,8 +93,9 @@ export class StandIn {
     this.#running = undefined;
   }
 
-  #tell(id?: number, held?: Held): void {
-    this.#running?.port.postMessage({ nowMs: performance.now(), token: this.connection.bearer.latest(), id, held } satisfies Told);
+  #tell(held?: Held): void {
+    const ended = this.#ended.splice(0);
+    this.#running?.port.postMessage({ nowMs: performance.now(), token: this.connection.bearer.latest(), ended, held } satisfies Told);
   }
 
   #begin(): void {
