@@ -78,7 +78,8 @@ final class BusyServerConformanceTest extends DrivenWorker {
 
     awaitHeartbeats(jobId, 2);
 
-    assertThat(waited(heartbeats(jobId))).isLessThan(Duration.ofSeconds(4));
+    // Of the four seconds that were left it needs some to get through.
+    assertThat(waited(heartbeats(jobId))).isLessThan(Duration.ofMillis(3_500));
     assertKeptToItsEnd(jobId);
   }
 

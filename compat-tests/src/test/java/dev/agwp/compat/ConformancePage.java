@@ -30,8 +30,8 @@ final class ConformancePage {
   private static final String HEAD = """
       # What each language has
 
-      Each row is a test of [the conformance suite](../compat-tests/drivers.md), with a real worker process and a real server; `yes` is a test that passed.
-      The run writes this page, and fails when it says otherwise.
+      Each row is a test of [the conformance suite](../compat-tests/drivers.md), with a real worker process and a real server;
+      `yes` is a test that passed. The run writes this page, and fails when it says otherwise.
       """;
 
   private ConformancePage() {}
