@@ -26,7 +26,7 @@ final class PublishingTest {
   private static final Path OF_JAVA = MODULE.resolveSibling("sdk-java/target");
   private static final String VERSION = System.getProperty("agwp.version");
   private static final Pattern OPERATION = Pattern.compile("(?m)^      operationId: (\\w+)$");
-  private static final Pattern NAME_OF_A_MEMBER = Pattern.compile("(?i)(?:id|href)=\"(?:[^\"]*[.#/])?([a-z_-]+)(?:\"|\\(|\\.html)");
+  private static final Pattern ANCHOR = Pattern.compile("(?i)(?:id|href)=\"(?:[^\"]*[.#/])?(?!html)([a-z_-]+)(?:\"|\\(|\\.html)");
 
   static List<SdkFolder> sdks() {
     return SdkFolder.all(MODULE);
@@ -72,7 +72,7 @@ final class PublishingTest {
     Set<String> members = new HashSet<>();
     try (Stream<Path> files = Files.walk(pages)) {
       for (Path page : files.filter(PublishingTest::isServed).toList()) {
-        NAME_OF_A_MEMBER.matcher(Files.readString(page)).results().forEach(member -> members.add(plain(member.group(1))));
+        ANCHOR.matcher(Files.readString(page)).results().forEach(member -> members.add(plain(member.group(1))));
       }
     }
     List<String> operations = OPERATION.matcher(Contract.load().yaml()).results().map(operation -> plain(operation.group(1))).toList();
