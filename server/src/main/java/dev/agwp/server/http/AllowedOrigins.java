@@ -16,7 +16,7 @@ import org.glassfish.grizzly.http.util.Header;
 import org.glassfish.grizzly.http.util.HttpStatus;
 
 /**
- * The origins whose pages a browser lets call the API (CORS, ADR-0057). Not a filter of Jersey, which has no part in the refusal of a body that
+ * The origins whose pages a browser lets call the API (CORS, ADR-0056). Not a filter of Jersey, which has no part in the refusal of a body that
  * is too large or of a call too many: a page must be able to read those too.
  */
 public final class AllowedOrigins {

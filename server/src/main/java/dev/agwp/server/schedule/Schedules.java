@@ -10,7 +10,7 @@ import dev.agwp.server.audit.AuditMapper;
 import dev.agwp.server.caller.Caller;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.http.message.Json;
-import dev.agwp.server.http.message.PageToken;
+import dev.agwp.server.http.page.PageToken;
 import dev.agwp.server.job.EnqueueJob;
 import dev.agwp.server.job.graph.JobGraph;
 import dev.agwp.server.message.EnqueueJobRequest;

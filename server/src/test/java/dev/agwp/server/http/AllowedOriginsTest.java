@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a server says to browsers (ADR-0057). What Chromium makes of it, the tests of the SDK for TypeScript show. */
+/** What a server says to browsers (ADR-0056). What Chromium makes of it, the tests of the SDK for TypeScript show. */
 final class AllowedOriginsTest {
   private static final String APP = "https://app.example";
   private static final AllowedOrigins LISTED = AllowedOrigins.of(List.of(APP, " HTTP://Local.Example:80", "http://[::1]:5173"));

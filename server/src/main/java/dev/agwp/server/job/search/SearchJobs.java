@@ -3,9 +3,9 @@ package dev.agwp.server.job.search;
 import static dev.agwp.server.problem.ErrorCode.INVALID_ARGUMENT;
 
 import dev.agwp.server.caller.Caller;
-import dev.agwp.server.http.message.Page;
-import dev.agwp.server.http.message.PageToken;
 import dev.agwp.server.http.message.Timestamps;
+import dev.agwp.server.http.page.Page;
+import dev.agwp.server.http.page.PageToken;
 import dev.agwp.server.job.store.Holder;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;

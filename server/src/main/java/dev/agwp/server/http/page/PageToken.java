@@ -1,4 +1,4 @@
-package dev.agwp.server.http.message;
+package dev.agwp.server.http.page;
 
 import static dev.agwp.server.problem.ErrorCode.INVALID_ARGUMENT;
 

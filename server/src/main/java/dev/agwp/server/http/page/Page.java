@@ -1,4 +1,4 @@
-package dev.agwp.server.http.message;
+package dev.agwp.server.http.page;
 
 import java.util.List;
 
