@@ -479,6 +479,19 @@
       </properties>
     </profile>
     <profile>
+      <!-- CI makes all that a registry takes, which a developer need not wait for. Before the next profile, so that that one counts. -->
+      <id>ci</id>
+      <activation>
+        <property>
+          <name>env.CI</name>
+        </property>
+      </activation>
+      <properties>
+        <sdks.extent>RELEASE</sdks.extent>
+        <release.phase>verify</release.phase>
+      </properties>
+    </profile>
+    <profile>
       <!-- Who wants the packages to use them does not wait for what checks and describes them. -->
       <id>packages-alone</id>
       <activation>
@@ -489,6 +502,7 @@
       <properties>
         <sdks.extent>PACKAGES</sdks.extent>
         <dry.run.phase>none</dry.run.phase>
+        <release.phase>none</release.phase>
       </properties>
     </profile>
     <profile>
