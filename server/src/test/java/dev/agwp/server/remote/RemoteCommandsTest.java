@@ -180,7 +180,8 @@ final class RemoteCommandsTest {
     another.start();
     assertThat(here("queues", "--server", "http://127.0.0.1:" + another.getAddress().getPort()).err()).contains("not as an AGWP server does");
     another.stop(0);
-    assertThat(call("queues", "pause", "typo").err()).contains("typo. See agwp-server");
+    assertThat(call("queues", "pause", "typo").err()).contains(
+        "typo; check the name, or enqueue a job there first. See agwp-server");
     assertThat(call("queues", "--server", "http://127.0.0.1:1", "pause", "typo").err()).startsWith("Give --server after pause");
     assertThat(api.get("/v1/queues/typo").status()).isEqualTo(404);
     Path token = Files.writeString(folder.resolve("token"), "agwp_wrong_one");
