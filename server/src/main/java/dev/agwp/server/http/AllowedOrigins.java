@@ -78,13 +78,14 @@ public final class AllowedOrigins {
   }
 
   /**
-   * A browser sends some POSTs of any page without asking, and only keeps the answer from it. So what is no read is refused here.
+   * A browser sends some POSTs of any page without asking, and only keeps the answer from it. So what is no read is refused here, on
+   * whatever path: there are more ways to write that of an operation than with {@code /v1/} at its start.
    *
    * @return null where the request may go on
    */
   ApiException refusal(Request request) {
     boolean reads = request.getMethod() == Method.GET || request.getMethod() == Method.HEAD;
-    if (!applyTo(request) || reads || isListed(request) || !isOfAnotherOrigin(request)) {
+    if (origins.isEmpty() || reads || isListed(request) || !isOfAnotherOrigin(request)) {
       return null;
     }
     return new ApiException(PERMISSION_DENIED, "pages of this origin may not call this server; its operator can name it with --allow-origin");

@@ -82,6 +82,12 @@ final class AllowedOriginsTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"/v1;x/jobs/none/cancel", "/%761/jobs/none/cancel", "/ui/../v1/jobs/none/cancel"})
+  void a_page_of_another_origin_is_refused_however_it_writes_the_path(String path) {
+    ErrorLeakTest.assertProblem(ask(server, "POST " + path, from("https://other.example") + bearer), 403, "permission_denied");
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"", "Origin: http://agwp\r\n", "Origin: https://proxy.example\r\nSec-Fetch-Site: same-origin\r\n"})
   void programs_and_the_dashboard_need_not_be_listed(String headers) {
     assertThat(enqueue(server, headers + bearer)).startsWith("HTTP/1.1 201").contains("\r\nVary: Origin\r\n")
