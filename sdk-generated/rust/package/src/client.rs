@@ -163,12 +163,13 @@ impl Patience {
 }
 
 fn address(server: &str) -> Result<Uri, Error> {
-    let address = server.parse::<Uri>().ok();
-    if address.as_ref().and_then(Uri::authority).is_some_and(|authority| authority.as_str().contains('@')) {
+    if server.contains('@') {
         // Not quoted: it may hold a password, which every later error would show.
         return Err(Error::Invalid("the URL of the server must hold no user or password; say who calls by a token".into()));
     }
+    let address = server.parse::<Uri>().ok();
     address
+        .filter(|address| address.authority().is_some_and(|authority| authority.port().is_some() || authority.as_str() == authority.host()))
         .filter(|address| matches!(address.scheme_str(), Some("http" | "https")) && address.host().is_some_and(|host| !host.is_empty()))
         .filter(|_| !server.contains(['?', '#']))
         .ok_or_else(|| Error::Invalid(format!("the server must be an http or https URL such as http://127.0.0.1:8080, got {server:?}")))

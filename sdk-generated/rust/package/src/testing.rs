@@ -80,7 +80,8 @@ impl TestServer {
     ///
     /// # Errors
     ///
-    /// When the server refuses the job. A handler that fails is no error here: see the job's `last_error`.
+    /// When the server refuses the job, and [`Error::Invalid`] when another ran in its place. A handler that fails is no error here: see the job's
+    /// `last_error`.
     pub async fn attempt<F, E>(&self, request: EnqueueJobRequest, handler: impl Fn(ClaimedJob) -> F + Send + Sync + 'static) -> Result<Job, Error>
     where
         F: Future<Output = Result<Outcome, E>> + Send + 'static,
@@ -88,7 +89,11 @@ impl TestServer {
     {
         let job = self.client.enqueue_job(request).await?;
         Worker::builder(&self.client, "test", [job.queue]).one_job_only().build()?.run(handler).await?;
-        self.client.get_job(job.job_id).await
+        let after = self.client.get_job(job.job_id).await?;
+        if after.attempts == job.attempts {
+            return Err(Error::Invalid(format!("another job of {} ran in place of this one; give each attempt a queue of its own", after.queue)));
+        }
+        Ok(after)
     }
 }
 

@@ -59,7 +59,7 @@ struct Options {
 pub enum Event {
     /// A job was claimed and its handler begins.
     Claimed(Arc<Job>),
-    /// The server has taken the outcome.
+    /// The server has taken the outcome: the handler's, or the failure that says why it refused that.
     Reported(Arc<Job>, Outcome),
     /// The claim went back unused, since the worker closes.
     Released(Arc<Job>),

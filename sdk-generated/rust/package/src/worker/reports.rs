@@ -43,8 +43,8 @@ impl Reports {
         Self { client: client.clone(), label: label.to_owned(), lease, completions, failures }
     }
 
-    /// Tells the outcome, and with it what the worker is ready to do next.
-    pub(super) async fn report(&self, claim: &Claim, outcome: &Outcome, next: Option<ClaimNext>) -> Fate {
+    /// Tells the outcome, and with it what the worker is ready to do next. One that the server refuses is replaced by a failure that says so.
+    pub(super) async fn report(&self, claim: &Claim, outcome: &mut Outcome, next: Option<ClaimNext>) -> Fate {
         let job_id = &claim.job.job_id;
         let error = match self.send(claim, outcome.clone(), next.clone()).await {
             Ok(fate) => return fate,
@@ -57,8 +57,8 @@ impl Reports {
         };
         // The outcome itself was refused, for example a summary that is too long. Silence would leave the job to its lease.
         tracing::warn!(job_id, %error, "the outcome was refused");
-        let instead = Outcome::retry("outcome_refused", cut(&format!("the outcome was refused: {error}")));
-        self.send(claim, instead, next).await.unwrap_or_else(|error| {
+        *outcome = Outcome::retry("outcome_refused", cut(&format!("the outcome was refused: {error}")));
+        self.send(claim, outcome.clone(), next).await.unwrap_or_else(|error| {
             tracing::warn!(job_id, %error, "that an outcome was refused was refused too");
             Fate::Unknown
         })

@@ -220,11 +220,11 @@ impl Session {
     }
 
     /// Takes the next job with the answer, unless the worker closes.
-    async fn report(&self, claim: Kept, outcome: Outcome) -> Option<Received> {
+    async fn report(&self, claim: Kept, mut outcome: Outcome) -> Option<Received> {
         let next_id = self.is_claiming().then(request_id);
         let next = next_id.as_ref().map(|id| ClaimNext::new(&self.options.queues).lease_seconds(self.options.lease_seconds as i32).request_id(id));
         let sent = Instant::now();
-        let fate = self.reports.report(&claim, &outcome, next).await;
+        let fate = self.reports.report(&claim, &mut outcome, next).await;
         let job = Arc::clone(&claim.job);
         drop(claim);
         self.tell(match fate {

@@ -4,7 +4,7 @@ use std::future::pending;
 use std::sync::Arc;
 use std::time::Duration;
 
-use agwp::models::{Job, JobState};
+use agwp::models::{EnqueueJobRequest, Job, JobState};
 use agwp::{BoxError, Cancellation, ClaimedJob, Client, Error, Event, Outcome, Worker, WorkerBuilder};
 use tokio::sync::mpsc::{UnboundedReceiver, unbounded_channel};
 use tokio::sync::{Notify, oneshot};
@@ -138,4 +138,35 @@ fn an_option_out_of_its_range_is_named() {
     ] {
         assert_eq!(wrong.build().unwrap_err().to_string(), told);
     }
+}
+
+#[tokio::test]
+async fn of_an_outcome_that_was_refused_the_listener_hears_the_failure() {
+    let job = a_job().await;
+    let (worker, mut events) = a_worker(&client(), &job);
+    let handler = |_| async { Handled::Ok(Outcome::passed("x".repeat(5_000))) };
+    let heard = async {
+        let event = end_of_attempt(&mut events).await;
+        assert!(matches!(&event, Event::Reported(_, outcome) if format!("{outcome:?}").contains("outcome_refused")), "{event:?}");
+    };
+
+    worker.build().unwrap().run_until(handler, heard).await.unwrap();
+}
+
+#[test]
+fn a_server_with_a_wrong_port_or_a_password_is_refused_and_no_password_shown() {
+    for server in ["http://h:99999", "http://h:80x", "http://u:secret@h", "http://u:se#secret@h"] {
+        assert!(matches!(Client::new(server), Err(Error::Invalid(why)) if !why.contains("secret")), "{server}");
+    }
+    assert!(Client::new("http://[::1]").is_ok() && Client::new("http://[::1]:8080/behind").is_ok());
+}
+
+#[tokio::test]
+async fn the_test_kit_tells_when_another_job_ran_in_place_of_the_one_given() {
+    let server = agwp::testing::TestServer::start().await.unwrap();
+    server.client().enqueue_job(EnqueueJobRequest::new("q")).await.unwrap();
+
+    let attempt = server.attempt(EnqueueJobRequest::new("q"), |_| async { Handled::Ok(Outcome::passed("")) }).await;
+
+    assert!(matches!(attempt, Err(Error::Invalid(why)) if why.contains("a queue of its own")));
 }
