@@ -16,7 +16,8 @@ final class ClientOptions {
     if (server.getHost() == null || !List.of("http", "https").contains(String.valueOf(server.getScheme()))) {
       throw new IllegalArgumentException("the server must be an http or https URL such as http://127.0.0.1:8080, got " + server);
     }
-    return server;
+    // A user and a password were never sent, and errors would show them.
+    return server.getRawUserInfo() == null ? server : URI.create(server.toString().replace(server.getRawUserInfo() + "@", ""));
   }
 
   static int tries(int tries) {

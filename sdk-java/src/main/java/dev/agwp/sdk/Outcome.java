@@ -1,5 +1,6 @@
 package dev.agwp.sdk;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.agwp.sdk.model.Attestation;
 import dev.agwp.sdk.model.CompleteJobRequest;
 import dev.agwp.sdk.model.FailJobRequest;
@@ -44,7 +45,7 @@ public final class Outcome {
    * @param delay before the next attempt, whole seconds up to a year; null leaves it to the server's backoff
    */
   public static Outcome retry(String reason, @Nullable String message, @Nullable Duration delay) {
-    Integer delaySeconds = delay == null ? null : Math.toIntExact(delay.toSeconds());
+    Integer delaySeconds = delay == null ? null : (int) Math.max(Integer.MIN_VALUE, Math.min(delay.toSeconds(), Integer.MAX_VALUE));
     return new Outcome(null, new FailJobRequest().reason(reason).message(message).retryDelaySeconds(delaySeconds));
   }
 
@@ -66,8 +67,20 @@ public final class Outcome {
     return this;
   }
 
-  /** Adds what was found, for programs: at most 256 KiB as JSON. @throws IllegalStateException when there is no verdict */
+  /**
+   * Adds what was found, for programs: at most 256 KiB as JSON.
+   *
+   * @throws IllegalStateException when there is no verdict
+   * @throws IllegalArgumentException when it cannot be written as JSON
+   */
   public Outcome withResult(Map<String, @Nullable Object> result) {
+    try {
+      // Now, as the handler's own failure: the worker would take it for a server that does not answer.
+      Transport.JSON.writeValueAsBytes(result);
+    } catch (JsonProcessingException unwritable) {
+      throw new IllegalArgumentException("the result cannot be written as JSON; give maps, lists, texts and numbers: " + unwritable.getMessage(),
+          unwritable);
+    }
     verdict().result(result);
     return this;
   }

@@ -322,7 +322,7 @@ public final class Worker implements AutoCloseable {
     stopClaiming();
     handlers.shutdown();
     try {
-      if (!handlers.awaitTermination(grace.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!handlers.awaitTermination(TimeUnit.MILLISECONDS.convert(grace), TimeUnit.MILLISECONDS)) {
         drain();
         handlers.awaitTermination(RELEASE_WITHIN_SECONDS, TimeUnit.SECONDS);
       }

@@ -1,6 +1,7 @@
 package dev.agwp.sdk;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.agwp.sdk.model.EnqueueJobRequest;
@@ -8,7 +9,9 @@ import dev.agwp.sdk.testing.ServerProcess;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +26,28 @@ final class WorkerOptionsTest {
     assertThatThrownBy(() -> good.leaseSeconds(1).concurrency(0).handler(job -> null)).hasMessageContaining("concurrency must be 1..1000");
     assertThatThrownBy(() -> Worker.builder(client, "a|b", List.of("q")).handler(job -> null)).hasMessageContaining("label");
     assertThatThrownBy(() -> Worker.builder(client, "w", List.of("a b")).handler(job -> null)).hasMessageContaining("queue");
+  }
+
+  @Test
+  void a_result_that_is_no_json_is_refused_as_it_is_given() {
+    assertThatThrownBy(() -> Outcome.passed(null).withResult(Map.of("found", new Object()))).isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("cannot be written as JSON").hasMessageContaining("found");
+  }
+
+  @Test
+  void times_without_end_overflow_nowhere() {
+    Duration forEver = ChronoUnit.FOREVER.getDuration();
+    AgwpClient client = AgwpClient.builder(URI.create("http://127.0.0.1:1")).build();
+
+    assertThat(Outcome.retry("later", null, forEver).failure().getRetryDelaySeconds()).isEqualTo(Integer.MAX_VALUE);
+    assertThatNoException().isThrownBy(Worker.builder(client, "w", List.of("q")).grace(forEver).handler(job -> null)::close);
+  }
+
+  @Test
+  void a_password_in_the_url_is_in_no_error() {
+    AgwpClient client = AgwpClient.builder(URI.create("http://me:secret@127.0.0.1:1")).triesMax(1).build();
+
+    assertThatThrownBy(() -> client.getJob("j")).hasMessageContaining("http://127.0.0.1:1").hasMessageNotContaining("secret");
   }
 
   @Test
