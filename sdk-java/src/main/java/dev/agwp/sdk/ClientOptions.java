@@ -13,10 +13,11 @@ final class ClientOptions {
   private ClientOptions() {}
 
   static URI server(URI server) {
-    if (server.getHost() == null || !List.of("http", "https").contains(String.valueOf(server.getScheme()))) {
-      throw new IllegalArgumentException("the server must be an http or https URL such as http://127.0.0.1:8080, got " + server);
-    }
     // A user and a password were never sent, and errors would show them.
+    if (server.getHost() == null || !List.of("http", "https").contains(String.valueOf(server.getScheme()))) {
+      throw new IllegalArgumentException(
+          "the server must be an http or https URL such as http://127.0.0.1:8080, got " + server.toString().replaceFirst("[^/]*@", ""));
+    }
     return server.getRawUserInfo() == null ? server : URI.create(server.toString().replace(server.getRawUserInfo() + "@", ""));
   }
 

@@ -48,6 +48,9 @@ final class WorkerOptionsTest {
     AgwpClient client = AgwpClient.builder(URI.create("http://me:secret@127.0.0.1:1")).triesMax(1).build();
 
     assertThatThrownBy(() -> client.getJob("j")).hasMessageContaining("http://127.0.0.1:1").hasMessageNotContaining("secret");
+    for (String wrong : List.of("htp://me:secret@host", "http://me:a#secret@host", "me:secret@host:8080")) {
+      assertThatThrownBy(() -> AgwpClient.builder(URI.create(wrong))).hasMessageContaining("host").hasMessageNotContaining("secret");
+    }
   }
 
   @Test
