@@ -1,6 +1,5 @@
 package dev.agwp.server.operations;
 
-import dev.agwp.server.queue.DepthRow;
 import dev.agwp.server.queue.QueueLoad;
 import java.util.List;
 import java.util.Objects;
@@ -22,18 +21,17 @@ final class QueueSeries {
     }
     head(DEPTH, "Jobs of a queue by state", text);
     for (QueueLoad load : loads) {
-      DepthRow depth = load.depth();
-      String series = DEPTH + "{queue=\"" + escaped(depth.queue());
-      line(series, "\",state=\"cancelled\"} ", depth.cancelled(), text);
-      line(series, "\",state=\"claimed\"} ", depth.claimed(), text);
-      line(series, "\",state=\"dead\"} ", depth.dead(), text);
-      line(series, "\",state=\"queued\"} ", depth.queued(), text);
-      line(series, "\",state=\"succeeded\"} ", depth.succeeded(), text);
+      String series = DEPTH + "{queue=\"" + escaped(load.queue());
+      line(series, "\",state=\"cancelled\"} ", load.cancelled(), text);
+      line(series, "\",state=\"claimed\"} ", load.claimed(), text);
+      line(series, "\",state=\"dead\"} ", load.dead(), text);
+      line(series, "\",state=\"queued\"} ", load.queued(), text);
+      line(series, "\",state=\"succeeded\"} ", load.succeeded(), text);
     }
     head(AGE, "Since when the oldest claimable job of a queue could have been claimed", text);
     for (QueueLoad load : loads) {
       // A queue with nothing to claim keeps nobody waiting; a gap in the series would hide that from an alert.
-      line(AGE + "{queue=\"" + escaped(load.depth().queue()), "\"} ", Objects.requireNonNullElse(load.oldestClaimableAgeSeconds(), 0L), text);
+      line(AGE + "{queue=\"" + escaped(load.queue()), "\"} ", Objects.requireNonNullElse(load.oldestClaimableAgeSeconds(), 0L), text);
     }
   }
 
@@ -41,8 +39,8 @@ final class QueueSeries {
     text.append("# HELP ").append(gauge).append(' ').append(help).append("\n# TYPE ").append(gauge).append(" gauge\n");
   }
 
-  private static void line(String upToQueue, String afterQueue, double value, StringBuilder text) {
-    text.append(upToQueue).append(afterQueue).append(value).append('\n');
+  private static void line(String upToQueue, String afterQueue, long value, StringBuilder text) {
+    text.append(upToQueue).append(afterQueue).append(value).append(".0\n");
   }
 
   /** The contract lets no such character into a name; a SQL prompt does. */

@@ -1,6 +1,9 @@
 package dev.agwp.server.queue;
 
+import dev.agwp.server.message.QueueDepth;
 import dev.agwp.server.storage.Transaction;
+import dev.agwp.server.storage.values.Columns;
+import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,26 +11,55 @@ import java.util.Map;
 /**
  * What is in a queue, as against what it is set to.
  *
- * @param oldestClaimableAgeSeconds null where nothing can be claimed
+ * @param jobs in any state
+ * @param ageMs how long the oldest claimable job has been claimable; null where nothing can be claimed
  */
-public record QueueLoad(DepthRow depth, Long oldestClaimableAgeSeconds) {
+public record QueueLoad(String queue, long jobs, long succeeded, long dead, long cancelled, long claimed, Long ageMs) {
   private static final long MS_PER_SECOND = 1000;
+  /** To look into so few takes no longer than to ask for the quicker way. */
+  private static final int FEW_QUEUES = 20;
+
+  /** @param row the columns of {@code loadsByWalk} in QueueMapper.xml, which are in the order of this record */
+  public QueueLoad(Columns row) throws SQLException {
+    this(row.text(), row.count(), row.count(), row.count(), row.count(), row.count(), row.int64());
+  }
 
   /** One for each name. They must be in the database's order. */
   static List<QueueLoad> of(Transaction tx, List<String> names) {
     if (names.isEmpty()) {
       return List.of();
     }
-    Map<String, DepthRow> told = new HashMap<>();
-    QueueMapper.of(tx).depths(names.get(0), names.get(names.size() - 1)).forEach(depth -> told.put(depth.queue(), depth));
-    List<DepthRow> depths = names.stream().map(name -> told.computeIfAbsent(name, DepthRow::empty)).toList();
-
-    // In most of a thousand queues nothing waits.
-    String[] alive = depths.stream().filter(depth -> !depth.haveAllEnded()).map(DepthRow::queue).toArray(String[]::new);
-    Map<String, Long> ages = new HashMap<>();
-    if (alive.length > 0) {
-      QueueMapper.of(tx).oldestClaimable(alive).forEach(age -> ages.put(age.queue(), Math.max(0, age.ageMs()) / MS_PER_SECOND));
+    QueueMapper queues = QueueMapper.of(tx);
+    String first = names.get(0);
+    String last = names.get(names.size() - 1);
+    boolean walk = names.size() > FEW_QUEUES && queues.isWalkQuicker(first, last);
+    Map<String, QueueLoad> sums = new HashMap<>();
+    for (QueueLoad part : walk ? queues.loadsByWalk(first, last) : queues.loadsByLook(first, last)) {
+      sums.merge(part.queue, part, QueueLoad::plus);
     }
-    return depths.stream().map(depth -> new QueueLoad(depth, ages.get(depth.queue()))).toList();
+    return names.stream().map(name -> sums.computeIfAbsent(name, QueueLoad::empty)).toList();
+  }
+
+  private static QueueLoad empty(String queue) {
+    return new QueueLoad(queue, 0, 0, 0, 0, 0, null);
+  }
+
+  private QueueLoad plus(QueueLoad other) {
+    Long older = ageMs == null || other.ageMs != null && other.ageMs > ageMs ? other.ageMs : ageMs;
+    return new QueueLoad(
+        queue, jobs + other.jobs, succeeded + other.succeeded, dead + other.dead, cancelled + other.cancelled, claimed + other.claimed, older);
+  }
+
+  public long queued() {
+    return jobs - claimed - succeeded - dead - cancelled;
+  }
+
+  /** Null where nothing can be claimed. */
+  public Long oldestClaimableAgeSeconds() {
+    return ageMs == null ? null : ageMs / MS_PER_SECOND;
+  }
+
+  QueueDepth depth() {
+    return new QueueDepth().queued(queued()).claimed(claimed).succeeded(succeeded).dead(dead).cancelled(cancelled);
   }
 }

@@ -37,12 +37,15 @@ public interface QueueMapper {
 
   List<String> names(@Param("queuesMax") int queuesMax);
 
-  /** None for a queue that never had a job. */
-  List<DepthRow> depths(@Param("first") String firstName, @Param("last") String lastName);
+  boolean isWalkQuicker(@Param("first") String firstName, @Param("last") String lastName);
+
+  /** Parts, which are to be added; none for a queue that never had a job. */
+  List<QueueLoad> loadsByWalk(@Param("first") String firstName, @Param("last") String lastName);
+
+  /** The same sums as {@link #loadsByWalk}. */
+  List<QueueLoad> loadsByLook(@Param("first") String firstName, @Param("last") String lastName);
 
   int addEnded(@Param("changesMax") int changesMax);
-
-  List<AgeRow> oldestClaimable(@Param("names") String[] names);
 
   List<String> claimableAmong(@Param("names") Collection<String> names);
 

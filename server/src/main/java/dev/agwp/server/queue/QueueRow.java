@@ -49,7 +49,7 @@ public record QueueRow(
         .nonRetryableReasons(nonRetryableReasons)
         .maxAttempts(maxAttempts)
         .deadLetterQueue(deadLetterQueue)
-        .depth(load.depth().toMessage())
+        .depth(load.depth())
         .oldestClaimableAgeSeconds(load.oldestClaimableAgeSeconds());
   }
 }

@@ -15,7 +15,7 @@
     retry_delay, retry_delay_max, non_retryable_reasons, max_attempts, dead_letter_queue, retry_jitter_percent
   </sql>
 
-  <resultMap id="depthRow" type="dev.agwp.server.queue.DepthRow" autoMapping="false">
+  <resultMap id="queueLoad" type="dev.agwp.server.queue.QueueLoad" autoMapping="false">
     <constructor>
       <arg column="queue" javaType="dev.agwp.server.storage.values.Columns" typeHandler="dev.agwp.server.storage.values.Columns$Handler"/>
     </constructor>
@@ -108,25 +108,99 @@
   </select>
 
   <!--
-    Of the queues from the first to the last name, as of one moment. Triggers count all jobs and those that have ended; only where others are
-    left does job_by_state count those that are claimed. A range, since what is not added up yet has no index: each of its rows would be held
-    against each name.
+    What is in the queues from the first to the last name, as of one moment, in several rows a queue that are to be added. Triggers count all jobs
+    and those that have ended. How many of the others are claimed, and since when one could be, is found in one of two ways (ADR-0034).
+    A range, since what is not added up yet has no index: each of its rows would be held against each name.
   -->
-  <select id="depths" resultMap="depthRow">
-    select queue, jobs,
-           case when jobs = succeeded + dead + cancelled then 0
-                else (select count(*) from job where job.queue = counted.queue and state = 'claimed') end as claimed,
-           succeeded, dead, cancelled
+  <sql id="counted">
+    select queue, jobs, succeeded, dead, cancelled from job_count_now where queue between #{first} and #{last}
+  </sql>
+
+  <sql id="now">(select now_ms from clock)</sql>
+
+  <sql id="claimable_since">
+    case when state = 'queued' and run_at &lt;= <include refid="now"/> and blocked is null then run_at
+         when state = 'claimed' and lease_expires_at &lt;= <include refid="now"/> and attempts_used &lt; max_attempts then lease_expires_at end
+  </sql>
+
+  <!-- Of rows with a queue, a state and since when they can be claimed. -->
+  <sql id="load_of_jobs">
+    select queue, 0, 0, 0, 0, count(*) filter (where state = 'claimed'), <include refid="now"/> - min(since)
+  </sql>
+
+  <!-- Whether the first way is the quicker: a look into one queue costs about as much as twenty jobs of a walk. -->
+  <select id="isWalkQuicker" resultType="boolean">
+    select coalesce(sum(jobs - succeeded - dead - cancelled), 0) &lt; 20 * count(*) filter (where queue between #{first} and #{last})
+      from job_count
+     where jobs &gt; succeeded + dead + cancelled
+  </select>
+
+  <!-- Few jobs in many queues: one walk of job_claim_order and one of job_due. A job that is in neither waits for other jobs. -->
+  <select id="loadsByWalk" resultMap="queueLoad">
+    with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms),
+    due as materialized (
+      select queue, state, <include refid="claimable_since"/> as since from job where due_at is not null and not claimable order by due_at
+    )
+    select queue, jobs, succeeded, dead, cancelled, 0 as claimed, cast(null as bigint) as age_ms from (<include refid="counted"/>) as counted
+     union all
+    <include refid="load_of_jobs"/>
       from (
-        select queue,
-               coalesce(cast(sum(jobs) filter (where state = 'all') as bigint), 0) as jobs,
-               coalesce(cast(sum(jobs) filter (where state = 'succeeded') as bigint), 0) as succeeded,
-               coalesce(cast(sum(jobs) filter (where state = 'dead') as bigint), 0) as dead,
-               coalesce(cast(sum(jobs) filter (where state = 'cancelled') as bigint), 0) as cancelled
-          from job_ended_now
-         where queue between #{first} and #{last}
-         group by queue
-      ) as counted
+        select queue, state, <include refid="claimable_since"/> as since
+          from job
+         where claimable and queue between #{first} and #{last}
+         order by queue, priority desc, run_at
+      ) as offered
+     group by queue
+     union all
+    <include refid="load_of_jobs"/> from due where queue between #{first} and #{last} group by queue
+  </select>
+
+  <sql id="is_alive" databaseId="postgresql">= any (array(select queue from alive))</sql>
+  <sql id="is_alive" databaseId="sqlite">in (select queue from alive)</sql>
+
+  <!-- Not "queued", or job_by_state would fit, in which all that wait would be read. -->
+  <sql id="waits_in_tier">
+    job.queue = tier.queue and claimable and state &lt;&gt; 'claimed' and run_at &lt;= <include refid="now"/>
+  </sql>
+
+  <!--
+    Any number of jobs: a look into each queue in which not all have ended. The oldest that waits is the first of its priority in job_claim_order, or
+    has just come due. From the hundredth priority on all jobs are read, which is quicker where each has its own.
+  -->
+  <select id="loadsByLook" resultMap="queueLoad">
+    with recursive clock as materialized (select <include refid="dialect.now_ms"/> as now_ms),
+    counted as materialized (<include refid="counted"/>),
+    alive as materialized (select distinct queue from counted where jobs &lt;&gt; succeeded + dead + cancelled),
+    tier (queue, priority, place) as (
+      select queue, (select priority from job where job.queue = alive.queue and claimable order by priority desc limit 1), 1 from alive
+       union all
+      select queue,
+             (select priority from job where job.queue = tier.queue and claimable and job.priority &lt; tier.priority order by priority desc limit 1),
+             place + 1
+        from tier
+       where priority is not null and place &lt; 100
+    ),
+    due as materialized (
+      select queue, state, <include refid="claimable_since"/> as since from job where due_at &lt;= <include refid="now"/> order by due_at
+    )
+    select queue, jobs, succeeded, dead, cancelled, 0 as claimed, cast(null as bigint) as age_ms from counted
+     union all
+    <include refid="load_of_jobs"/>
+      from (
+        select queue, state, <include refid="claimable_since"/> as since
+          from job
+         where queue <include refid="is_alive"/> and state = 'claimed'
+         union all
+        select queue, state, since from due where state = 'queued' and queue between #{first} and #{last}
+         union all
+        select queue, 'queued',
+               case when place &lt; 100
+                 then (select run_at from job where <include refid="waits_in_tier"/> and job.priority = tier.priority order by run_at limit 1)
+                 else (select min(run_at) from job where <include refid="waits_in_tier"/> and job.priority &lt;= tier.priority) end
+          from tier
+         where priority is not null
+      ) as told
+     group by queue
   </select>
 
   <!-- Adds up what has ended since; how many changes that were. Others may be at it: each takes what is free, and adds in one order. -->
@@ -141,24 +215,6 @@
           on conflict (queue, state) do update set jobs = job_ended.jobs + excluded.jobs
     )
     select count(*) from taken
-  </select>
-
-  <!-- When the oldest claimable job of each queue became claimable, as an age in milliseconds. -->
-  <select id="oldestClaimable" resultType="dev.agwp.server.queue.AgeRow">
-    with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms)
-    select queue, (select now_ms from clock) - min(since) as age_ms
-      from (
-        select queue, run_at as since
-          from job
-         where queue <include refid="dialect.is_among_names"/>
-           and state = 'queued' and run_at &lt;= (select now_ms from clock) and blocked is null
-         union all
-        select queue, lease_expires_at
-          from job
-         where queue <include refid="dialect.is_among_names"/>
-           and state = 'claimed' and lease_expires_at &lt;= (select now_ms from clock) and attempts_used &lt; max_attempts
-      ) as waiting
-     group by queue
   </select>
 
   <!-- Which of these queues a claim could take something from, as far as claimable knows. -->

@@ -30,13 +30,17 @@ final class EndedCountsTest {
   private static final String COUNTED = "select queue, state, count(*) from job where state in ('succeeded', 'dead', 'cancelled') "
       + "group by queue, state union all select queue, 'all', count(*) from job group by queue";
   private static final String TOLD = "select queue, state, sum(jobs) from job_ended_now group by queue, state having sum(jobs) <> 0";
+  private static final String COUNTED_BY_QUEUE = "select queue, count(*), count(*) filter (where state = 'succeeded'), "
+      + "count(*) filter (where state = 'dead'), count(*) filter (where state = 'cancelled') from job group by queue";
+  private static final String TOLD_BY_QUEUE = "select queue, sum(jobs), sum(succeeded), sum(dead), sum(cancelled) from job_count_now group by queue";
 
   @EveryDatabase
   void at_every_moment_as_many_jobs_have_ended_as_counting_tells(TestDatabase database) throws InterruptedException, ExecutionException {
     List<Api> servers = database.isPostgresql() ? List.of(database.serve(), database.serve()) : List.of(database.serve());
     ExecutorService threads = Executors.newFixedThreadPool(CALLERS);
     // Both in one statement, which sees one moment.
-    String differences = "select count(*) from (" + COUNTED + " except " + TOLD + ") as missing";
+    String differences = "select (select count(*) from (" + COUNTED + " except " + TOLD + ") as missing) "
+        + "+ (select count(*) from (" + COUNTED_BY_QUEUE + " except " + TOLD_BY_QUEUE + ") as missing)";
     try {
       List<Future<?>> callers = IntStream.range(0, CALLERS)
           .<Future<?>>mapToObj(i -> threads.submit(() -> work(database, servers.get(i % servers.size()), "w" + i, new Random(i)))).toList();
@@ -192,9 +196,29 @@ final class EndedCountsTest {
         .isEqualTo("{\"queued\":3,\"claimed\":1,\"succeeded\":0,\"dead\":0,\"cancelled\":0}");
   }
 
+  @EveryDatabase
+  void what_was_counted_by_state_before_an_upgrade_is_counted_by_queue_after_it(TestDatabase database) throws IOException {
+    Api api = database.serve();
+    api.call("complete", api.aClaimedJob("w"), "w").ok();
+    api.call("fail", api.aClaimedJob("w"), "w", "\"terminal\": true").ok();
+    IntStream.range(0, 2).forEach(i -> api.cancel(api.aQueuedJob()).ok());
+    api.aQueuedJob();
+    await().until(() -> database.number("select count(*) from job_ended_change") == 0);
+    database.change("delete from job_count");
+
+    database.change(Stream.of(script(database, "0030_queue_counts_expand.sql").split("\n\n")).filter(part -> part.startsWith("insert into job_count"))
+        .findFirst().orElseThrow());
+
+    assertThat(api.get("/v1/queues/q").ok().get("depth").toString())
+        .isEqualTo("{\"queued\":1,\"claimed\":0,\"succeeded\":1,\"dead\":1,\"cancelled\":2}");
+  }
+
   private static void migrate(TestDatabase database, String file) throws IOException {
+    Stream.of(script(database, file).split(";\\s*")).forEach(database::change);
+  }
+
+  private static String script(TestDatabase database, String file) throws IOException {
     String kind = database.isPostgresql() ? "postgresql" : "sqlite";
-    String statements = Files.readString(Path.of("src/main/resources/dev/agwp/server/storage/migrations", kind, file));
-    Stream.of(statements.split(";\\s*")).forEach(database::change);
+    return Files.readString(Path.of("src/main/resources/dev/agwp/server/storage/migrations", kind, file));
   }
 }

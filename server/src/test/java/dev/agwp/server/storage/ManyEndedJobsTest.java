@@ -41,19 +41,13 @@ final class ManyEndedJobsTest {
     String waits = api.post("/v1/jobs", "{\"queue\": \"q7\"}").ok().get("job_id").asText();
     settle(database);
 
-    HotStatement depths = ofQueues(database, "depths", Map.of("first", "q0", "last", "q999"));
-    HotStatement ages =
-        ofQueues(database, "oldestClaimable", Map.of("names", IntStream.range(0, QUEUES).mapToObj(i -> "q" + i).toArray(String[]::new)));
-    for (HotStatement hot : List.of(depths, ages)) {
+    for (HotStatement loads : List.of(ofAllQueues(database, "loadsByWalk"), ofAllQueues(database, "loadsByLook"))) {
       if (database.isPostgresql()) {
-        assertThat(hot.rowsRead()).as(hot.id()).isLessThanOrEqualTo(2);
+        assertThat(loads.rowsRead()).as(loads.id()).isLessThanOrEqualTo(2);
+        assertThat(loads.scans()).as("only the queue in which a job waits is looked at").isLessThanOrEqualTo(5);
       } else {
-        assertThat(hot.explained("explain query plan ")).as(hot.id())
-            .anyMatch(step -> step.matches("SEARCH job USING .*INDEX job_by_state \\(queue=\\? AND state=\\?\\)"));
+        assertOnlyIndexesOfLiveJobsAreRead(loads);
       }
-    }
-    if (database.isPostgresql()) {
-      assertThat(depths.scans()).as("only the queue in which a job waits is looked at").isEqualTo(1);
     }
     assertThat(api.get("/v1/queues/q7").ok().get("depth").toString())
         .isEqualTo("{\"queued\":1,\"claimed\":0,\"succeeded\":" + JOBS / QUEUES + ",\"dead\":0,\"cancelled\":0}");
@@ -62,16 +56,35 @@ final class ManyEndedJobsTest {
     assertThat(api.get("/metrics").text().lines().filter(line -> line.startsWith("agwp_queue_depth{"))).hasSize(5 * QUEUES);
     if (TIMED) {
       time(database, api, "all succeeded");
-      addToEachQueue(database, "dead");
-      addToEachQueue(database, "cancelled");
+      database.change(oneInEachQueue("dead").replace("'succeeded'", "'dead'"));
+      database.change(oneInEachQueue("cancelled").replace("'succeeded'", "'cancelled'"));
       time(database, api, "and a dead and a cancelled one in each queue");
-      addToEachQueue(database, "queued");
+      database.change(waiting(oneInEachQueue("queued")));
       time(database, api, "and one that waits in each queue");
     }
   }
 
-  private static HotStatement ofQueues(TestDatabase database, String statement, Map<String, Object> parameters) {
-    return new HotStatement(database.url(), "dev.agwp.server.queue.QueueMapper." + statement, parameters, List.of("job"));
+  @Test
+  void the_depth_and_the_oldest_of_a_backlog_are_told_without_reading_it() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      database.change(waiting(ROWS).replace("% " + QUEUES, "% 1").replace("0, n, 5", "n % 3, n, 5"));
+      database.change("vacuum analyze job");
+
+      assertThat(ofAllQueues(database, "loadsByLook").rowsRead()).as("two for each priority").isLessThanOrEqualTo(2 * 3);
+    }
+  }
+
+  private static void assertOnlyIndexesOfLiveJobsAreRead(HotStatement loads) throws SQLException {
+    assertThat(loads.explained("explain query plan ")).as(loads.id()).filteredOn(step -> step.matches("(SEARCH|SCAN) job\\b.*")).isNotEmpty()
+        .allMatch(step -> step.matches(".*INDEX (job_claim_order \\(queue.*|job_due.*|job_by_state \\(queue=\\? AND state=\\?\\))"));
+  }
+
+  private static HotStatement ofAllQueues(TestDatabase database, String statement) {
+    return new HotStatement(database.url(), "dev.agwp.server.queue.QueueMapper." + statement, Map.of("first", "q0", "last", "q999"), List.of("job"));
+  }
+
+  private static String waiting(String rows) {
+    return rows.replace("'succeeded', 1 = 0", "'queued', 1 = 1");
   }
 
   /** All ended in one instant here; a server at work has those of a second to add up. */
@@ -80,8 +93,8 @@ final class ManyEndedJobsTest {
     database.change(database.isPostgresql() ? "vacuum analyze" : "analyze job");
   }
 
-  private static void addToEachQueue(TestDatabase database, String state) {
-    database.change(ROWS.replace("n < " + JOBS, "n < " + QUEUES).replace("'j'", "'" + state + "'").replace("'succeeded'", "'" + state + "'"));
+  private static String oneInEachQueue(String idPrefix) {
+    return ROWS.replace("n < " + JOBS, "n < " + QUEUES).replace("'j'", "'" + idPrefix + "'");
   }
 
   private static void time(TestDatabase database, Api api, String what) {

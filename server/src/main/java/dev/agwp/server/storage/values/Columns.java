@@ -23,8 +23,13 @@ public final class Columns {
   }
 
   public Integer int32() throws SQLException {
-    int number = row.getInt(++read);
-    return row.wasNull() ? null : number;
+    // Most are null, which this finds with one call into SQLite, not two.
+    return row.getObject(++read) instanceof Number number ? number.intValue() : null;
+  }
+
+  /** Of a column that is never null. */
+  public long count() throws SQLException {
+    return row.getLong(++read);
   }
 
   /** Of a column that is never null. */
