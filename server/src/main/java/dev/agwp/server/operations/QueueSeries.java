@@ -11,6 +11,8 @@ import java.util.Objects;
 final class QueueSeries {
   private static final String DEPTH = "agwp_queue_depth";
   private static final String AGE = "agwp_queue_oldest_claimable_age_seconds";
+  /** With a short name. */
+  private static final int CHARS_OF_A_QUEUE = 400;
 
   private QueueSeries() {}
 
@@ -19,6 +21,7 @@ final class QueueSeries {
     if (loads.isEmpty()) {
       return;
     }
+    text.ensureCapacity(text.length() + CHARS_OF_A_QUEUE * loads.size());
     head(DEPTH, "Jobs of a queue by state", text);
     for (QueueLoad load : loads) {
       String series = DEPTH + "{queue=\"" + escaped(load.queue());

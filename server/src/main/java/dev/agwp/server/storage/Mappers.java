@@ -1,5 +1,6 @@
 package dev.agwp.server.storage;
 
+import dev.agwp.server.storage.values.ColumnsInOrder;
 import dev.agwp.server.storage.values.JsonRows;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,10 +10,17 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ibatis.builder.xml.XMLMapperBuilder;
 import org.apache.ibatis.datasource.unpooled.UnpooledDataSource;
+import org.apache.ibatis.executor.Executor;
+import org.apache.ibatis.executor.parameter.ParameterHandler;
+import org.apache.ibatis.executor.resultset.ResultSetHandler;
 import org.apache.ibatis.io.Resources;
+import org.apache.ibatis.mapping.BoundSql;
 import org.apache.ibatis.mapping.Environment;
+import org.apache.ibatis.mapping.MappedStatement;
 import org.apache.ibatis.session.Configuration;
 import org.apache.ibatis.session.LocalCacheScope;
+import org.apache.ibatis.session.ResultHandler;
+import org.apache.ibatis.session.RowBounds;
 import org.apache.ibatis.session.SqlSessionFactory;
 import org.apache.ibatis.session.SqlSessionFactoryBuilder;
 import org.apache.ibatis.transaction.jdbc.JdbcTransactionFactory;
@@ -24,6 +32,19 @@ final class Mappers {
 
   private record Read(DatabaseKind kind, List<Class<?>> mappers) {}
 
+  private static final class ReadingColumnsInOrder extends Configuration {
+    ReadingColumnsInOrder(Environment environment) {
+      super(environment);
+    }
+
+    @Override
+    @SuppressWarnings("rawtypes")
+    public ResultSetHandler newResultSetHandler(
+        Executor executor, MappedStatement statement, RowBounds bounds, ParameterHandler parameters, ResultHandler each, BoundSql sql) {
+      return ColumnsInOrder.of(statement).orElseGet(() -> super.newResultSetHandler(executor, statement, bounds, parameters, each, sql));
+    }
+  }
+
   private Mappers() {}
 
   /** Makes sessions on connections that it is given. */
@@ -34,7 +55,7 @@ final class Mappers {
   private static SqlSessionFactory read(Read what) {
     // The data source is asked for by nobody.
     Environment environment = new Environment(what.kind().name(), new JdbcTransactionFactory(), new UnpooledDataSource());
-    Configuration configuration = new Configuration(environment);
+    Configuration configuration = new ReadingColumnsInOrder(environment);
     configuration.setDatabaseId(what.kind().databaseId());
     // Statements are logged by a name of their own: the debug level of this server is one line a request.
     configuration.setLogPrefix("sql.");

@@ -3,9 +3,10 @@
 <mapper namespace="dev.agwp.server.operations.SizeMapper">
 
   <select id="sizes" resultType="dev.agwp.server.operations.SizeRow" databaseId="postgresql">
-    select relname as name, pg_total_relation_size(relid) as bytes, n_dead_tup as dead_rows, cast(null as bigint) as free_bytes
-      from pg_stat_user_tables
-     where schemaname = current_schema()
+    select relname as name, pg_total_relation_size(oid) as bytes, pg_stat_get_dead_tuples(oid) as dead_rows, cast(null as bigint) as free_bytes
+      from pg_class
+     where relkind = 'r'
+       and relnamespace = (select oid from pg_namespace where nspname = current_schema())
      order by relname
   </select>
 

@@ -2,24 +2,12 @@
 <!DOCTYPE mapper PUBLIC "-//mybatis.org//DTD Mapper 3.0//EN" "https://mybatis.org/dtd/mybatis-3-mapper.dtd">
 <mapper namespace="dev.agwp.server.queue.QueueMapper">
 
-  <!-- Rows read their columns themselves, in order: MyBatis would look each up by its name, and dashboards ask for a thousand queues at once. -->
-  <resultMap id="queueRow" type="dev.agwp.server.queue.QueueRow" autoMapping="false">
-    <constructor>
-      <arg column="name" javaType="dev.agwp.server.storage.values.Columns" typeHandler="dev.agwp.server.storage.values.Columns$Handler"/>
-    </constructor>
-  </resultMap>
-
+  <!-- QueueRow reads them in this order. -->
   <sql id="columns">
     name, paused, require_fencing, attestation, retain_succeeded, retain_dead, retain_cancelled, retain_attestations,
     concurrency_limit, concurrency_limit_per_key, rate_limit, rate_limit_period_seconds,
     retry_delay, retry_delay_max, non_retryable_reasons, max_attempts, dead_letter_queue, retry_jitter_percent
   </sql>
-
-  <resultMap id="queueLoad" type="dev.agwp.server.queue.QueueLoad" autoMapping="false">
-    <constructor>
-      <arg column="queue" javaType="dev.agwp.server.storage.values.Columns" typeHandler="dev.agwp.server.storage.values.Columns$Handler"/>
-    </constructor>
-  </resultMap>
 
   <!-- A queue exists from its first job, or from when it is said what its jobs must carry. -->
   <insert id="ensure">
@@ -86,13 +74,13 @@
        and claimed_at &lt;= (select <include refid="dialect.now_ms"/> - rate_limit_period_seconds * 1000 from queue where name = #{queue})
   </delete>
 
-  <select id="find" resultMap="queueRow">
+  <select id="find" resultType="dev.agwp.server.queue.QueueRow">
     select <include refid="columns"/>
       from queue
      where name = #{name}
   </select>
 
-  <select id="list" resultMap="queueRow">
+  <select id="list" resultType="dev.agwp.server.queue.QueueRow">
     select <include refid="columns"/>
       from queue
      where name &gt; #{afterName}
@@ -125,7 +113,7 @@
 
   <!-- Of rows with a queue, a state and since when they can be claimed. -->
   <sql id="load_of_jobs">
-    select queue, 0, 0, 0, 0, count(*) filter (where state = 'claimed'), <include refid="now"/> - min(since)
+    select queue, null, null, null, null, count(*) filter (where state = 'claimed'), <include refid="now"/> - min(since)
   </sql>
 
   <!-- Whether the first way is the quicker: a look into one queue costs about as much as twenty jobs of a walk. -->
@@ -136,12 +124,13 @@
   </select>
 
   <!-- Few jobs in many queues: one walk of job_claim_order and one of job_due. A job that is in neither waits for other jobs. -->
-  <select id="loadsByWalk" resultMap="queueLoad">
+  <select id="loadsByWalk" resultType="dev.agwp.server.queue.QueueLoad">
     with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms),
     due as materialized (
       select queue, state, <include refid="claimable_since"/> as since from job where due_at is not null and not claimable order by due_at
     )
-    select queue, jobs, succeeded, dead, cancelled, 0 as claimed, cast(null as bigint) as age_ms from (<include refid="counted"/>) as counted
+    select queue, jobs, succeeded, dead, cancelled, cast(null as bigint) as claimed, cast(null as bigint) as age_ms
+      from (<include refid="counted"/>) as counted
      union all
     <include refid="load_of_jobs"/>
       from (
@@ -167,7 +156,7 @@
     Any number of jobs: a look into each queue in which not all have ended. The oldest that waits is the first of its priority in job_claim_order, or
     has just come due. From the hundredth priority on all jobs are read, which is quicker where each has its own.
   -->
-  <select id="loadsByLook" resultMap="queueLoad">
+  <select id="loadsByLook" resultType="dev.agwp.server.queue.QueueLoad">
     with recursive clock as materialized (select <include refid="dialect.now_ms"/> as now_ms),
     counted as materialized (<include refid="counted"/>),
     alive as materialized (select distinct queue from counted where jobs &lt;&gt; succeeded + dead + cancelled),
@@ -183,7 +172,7 @@
     due as materialized (
       select queue, state, <include refid="claimable_since"/> as since from job where due_at &lt;= <include refid="now"/> order by due_at
     )
-    select queue, jobs, succeeded, dead, cancelled, 0 as claimed, cast(null as bigint) as age_ms from counted
+    select queue, jobs, succeeded, dead, cancelled, cast(null as bigint) as claimed, cast(null as bigint) as age_ms from counted
      union all
     <include refid="load_of_jobs"/>
       from (

@@ -74,6 +74,28 @@ final class ManyEndedJobsTest {
     }
   }
 
+  @Test
+  void sqlite_needs_no_statistics_to_leave_the_jobs_that_ended_alone() throws SQLException {
+    try (TestDatabase database = TestDatabase.sqlite()) {
+      assertOnlyIndexesOfLiveJobsAreRead(ofAllQueues(database, "loadsByWalk"));
+      assertOnlyIndexesOfLiveJobsAreRead(ofAllQueues(database, "loadsByLook"));
+    }
+  }
+
+  @Test
+  void postgresql_leaves_the_jobs_that_ended_alone_though_all_waited_when_it_last_looked() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      database.change("alter table job set (autovacuum_enabled = false)");
+      database.change(waiting(ROWS).replace("n < " + JOBS, "n < 5000"));
+      database.change("analyze job");
+      database.change("update job set state = 'succeeded', claimable = false where seq > 1");
+      database.change("vacuum job");
+
+      assertThat(ofAllQueues(database, "loadsByWalk").rowsRead()).isEqualTo(1);
+      assertThat(ofAllQueues(database, "loadsByLook").rowsRead()).isLessThanOrEqualTo(2);
+    }
+  }
+
   private static void assertOnlyIndexesOfLiveJobsAreRead(HotStatement loads) throws SQLException {
     assertThat(loads.explained("explain query plan ")).as(loads.id()).filteredOn(step -> step.matches("(SEARCH|SCAN) job\\b.*")).isNotEmpty()
         .allMatch(step -> step.matches(".*INDEX (job_claim_order \\(queue.*|job_due.*|job_by_state \\(queue=\\? AND state=\\?\\))"));

@@ -1,20 +1,23 @@
 package dev.agwp.server.storage.values;
 
+import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import org.apache.ibatis.type.ObjectTypeHandler;
 
-/** The columns of a row, read one after the other from the first. Each is null where the database has none. */
+/** The columns of a row, read one after the other from the first ({@link ColumnsInOrder}). Each is null where the database has none. */
 public final class Columns {
   private final ResultSet row;
   private int read;
 
-  private Columns(ResultSet row) {
+  Columns(ResultSet row) {
     this.row = row;
   }
 
+  /** Of a column of text or JSON. */
   public String text() throws SQLException {
-    return row.getString(++read);
+    // For getString the driver of SQLite calls back into Java, to make a buffer.
+    byte[] text = row.getBytes(++read);
+    return text == null ? null : new String(text, StandardCharsets.UTF_8);
   }
 
   public Long int64() throws SQLException {
@@ -27,7 +30,7 @@ public final class Columns {
     return row.getObject(++read) instanceof Number number ? number.intValue() : null;
   }
 
-  /** Of a column that is never null. */
+  /** 0 where the database has none. */
   public long count() throws SQLException {
     return row.getLong(++read);
   }
@@ -35,13 +38,5 @@ public final class Columns {
   /** Of a column that is never null. */
   public boolean bool() throws SQLException {
     return row.getBoolean(++read);
-  }
-
-  /** Hands a constructor the whole row, whichever column its result map names. */
-  public static final class Handler extends ObjectTypeHandler {
-    @Override
-    public Columns getNullableResult(ResultSet row, String column) {
-      return new Columns(row);
-    }
   }
 }

@@ -59,7 +59,7 @@
   </select>
 
   <!-- No row: it has ended, or is to be kept or run. -->
-  <select id="cancel" resultMap="dev.agwp.server.job.store.JobMapper.job" affectData="true" flushCache="true">
+  <select id="cancel" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
     with <include refid="dev.agwp.server.job.store.JobMapper.clock"/>
     update job
        set state = 'cancelled',

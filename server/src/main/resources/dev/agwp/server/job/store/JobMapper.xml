@@ -6,19 +6,13 @@
 -->
 <mapper namespace="dev.agwp.server.job.store.JobMapper">
 
+  <!-- JobRow reads them in this order. -->
   <sql id="columns">
     seq, job_id, queue, state, payload, priority, attempts, max_attempts, claimed_by, lease_expires_at, run_at, created_at,
     updated_at, finished_at, outcome, summary, result, error_reason, error_message, error_at, progress, status_message,
     unique_key, subject_digest, attestation_digest, log_url, claim_request_id, claim_position, attestation_key_id,
     concurrency_key, traceparent, case when claimed_number = attempts then claimed_at end as claimed_at, measured_ms, labels, options
   </sql>
-
-  <!-- JobRow reads them itself, in that order: MyBatis would look each up by its name, for each row. -->
-  <resultMap id="job" type="dev.agwp.server.job.store.JobRow" autoMapping="false">
-    <constructor>
-      <arg column="seq" javaType="dev.agwp.server.storage.values.Columns" typeHandler="dev.agwp.server.storage.values.Columns$Handler"/>
-    </constructor>
-  </resultMap>
 
   <!-- SQLite compiles a statement anew for each call where its limit is a bare parameter. -->
   <sql id="jobs_max">cast(#{jobsMax} as bigint)</sql>
@@ -65,7 +59,7 @@
   </select>
 
   <!-- Stores jobs, in their order. No row for one: a job with its unique_key is alive on the queue. -->
-  <select id="enqueue" resultMap="job" affectData="true" flushCache="true">
+  <select id="enqueue" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
     with <include refid="clock"/>,
     start as materialized (
       select value, now_ms, coalesce(cast(value->>'run_at' as bigint), now_ms) as start_at, value->'options'->'after' is not null as waits
@@ -85,7 +79,7 @@
     returning <include refid="columns"/>
   </select>
 
-  <select id="findLiveByUniqueKey" resultMap="job">
+  <select id="findLiveByUniqueKey" resultType="dev.agwp.server.job.store.JobRow">
     select <include refid="columns"/>
       from job
      where queue = #{queue}
@@ -240,7 +234,7 @@
   </sql>
 
   <!-- Takes jobs of one queue, as most workers want: a text that does not vary, which MyBatis need not build anew (ADR-0029). -->
-  <select id="claim" resultMap="job" affectData="true" flushCache="true">
+  <select id="claim" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
     with <include refid="clock"/>,
     candidate as materialized (
       <include refid="first_of_queue"/>
@@ -249,7 +243,7 @@
   </select>
 
   <!-- The same for requests that name several queues. -->
-  <select id="claimFromAny" resultMap="job" affectData="true" flushCache="true">
+  <select id="claimFromAny" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
     with <include refid="clock"/>,
     candidate as materialized (
       <foreach collection="queues" item="queue" separator=" union all "><include refid="first_of_queue"/></foreach>
@@ -262,7 +256,7 @@
     ends in whatever way (ADR-0048). A job that is given to the next one after its lease ran out was counted before. Of the first jobs in claim order
     those stay that are not too many together: who got none for that reason asks again.
   -->
-  <select id="claimLimited" resultMap="job" affectData="true" flushCache="true">
+  <select id="claimLimited" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
     with <include refid="clock"/>,
     room as materialized (
       select name,
@@ -348,7 +342,7 @@
   </select>
 
   <!-- What claim requests were already given and their holders still hold. By an outer join, which has one order only (ADR-0023). -->
-  <select id="findClaimed" resultMap="job">
+  <select id="findClaimed" resultType="dev.agwp.server.job.store.JobRow">
     with request as materialized (
       select value->>'holder' as holder, value->>'request_id' as request_id
         from <include refid="dialect.rows"/>
@@ -368,7 +362,7 @@
     Gives claims a new lease. No row: the caller does not hold the job. due_at stays, unless the new lease ends before it or the
     old one was already found to have run out.
   -->
-  <select id="heartbeat" resultMap="job" affectData="true" flushCache="true">
+  <select id="heartbeat" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
     with call as materialized (
       select <include refid="held_seq"/>,
              cast(value->>'lease_seconds' as bigint) * 1000 as lease_ms,
@@ -399,7 +393,7 @@
     (subject_digest is null or stated_subjects like '%' || subject_digest || '%') and attempts = coalesce(stated_attempts, attempts)
   </sql>
 
-  <select id="complete" resultMap="job" affectData="true" flushCache="true">
+  <select id="complete" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
     with call as materialized (
       select <include refid="held_seq"/>,
              value->>'outcome' as new_outcome,
@@ -461,7 +455,7 @@
                                                       (select retry_jitter_percent from queue where name = job.queue), 50)) / 100000)
   </sql>
 
-  <select id="fail" resultMap="job" affectData="true" flushCache="true">
+  <select id="fail" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
     with call as materialized (
       select <include refid="held_seq"/>,
              value->>'reason' as new_reason,
@@ -492,7 +486,7 @@
   </select>
 
   <!-- Hands claims back: queued at once, the attempt not counted, attempts kept. No row: not the holder. -->
-  <select id="release" resultMap="job" affectData="true" flushCache="true">
+  <select id="release" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
     with call as materialized (
       select <include refid="held_seq"/>
         from <include refid="dialect.rows"/>
@@ -512,7 +506,7 @@
   </select>
 
   <!-- Ends a job that has not ended. No row: unknown, or ended. -->
-  <select id="cancel" resultMap="job" affectData="true" flushCache="true">
+  <select id="cancel" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
     with live as materialized (
       select seq as live_seq
         from job
@@ -537,7 +531,7 @@
   </select>
 
   <!-- Takes a claim from its holder and puts the job back, the attempt not counted. No row: unknown, or not claimed. -->
-  <select id="takeBack" resultMap="job" affectData="true" flushCache="true">
+  <select id="takeBack" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
     with claimed as materialized (
       select seq as claimed_seq
         from job
@@ -564,7 +558,7 @@
   <!-- Gives a queued job another place in the claim order; null leaves it as it is. No row: unknown, or not queued. -->
   <sql id="new_run_at">coalesce(#{runAt,jdbcType=BIGINT}, run_at)</sql>
 
-  <select id="move" resultMap="job" affectData="true" flushCache="true">
+  <select id="move" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
     with queued as materialized (
       select seq as queued_seq
         from job
@@ -588,7 +582,7 @@
   </select>
 
   <!-- Puts a dead or cancelled job back with at least one more attempt. No row: unknown, or in another state. -->
-  <select id="retry" resultMap="job" affectData="true" flushCache="true">
+  <select id="retry" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
     with ended as materialized (
       select seq as ended_seq
         from job
@@ -641,20 +635,20 @@
     select max(seq) from job
   </select>
 
-  <select id="find" resultMap="job">
+  <select id="find" resultType="dev.agwp.server.job.store.JobRow">
     select <include refid="columns"/>
       from job
      where job_id = #{jobId}
   </select>
 
-  <select id="findAll" resultMap="job">
+  <select id="findAll" resultType="dev.agwp.server.job.store.JobRow">
     select <include refid="columns"/>
       from job
      where seq <include refid="dialect.is_among_ids"/>
      order by seq desc
   </select>
 
-  <select id="findByIds" resultMap="job">
+  <select id="findByIds" resultType="dev.agwp.server.job.store.JobRow">
     select <include refid="columns"/>
       from job
      where job_id <include refid="dialect.is_among_names"/>
@@ -790,7 +784,7 @@
   </sql>
 
   <!-- Asked again under the lock: a job that has gone to another worker since it was found is not the one that was meant. -->
-  <select id="lockFound" resultMap="job" affectData="true" flushCache="true">
+  <select id="lockFound" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
     select <include refid="columns"/>
       from job
      where seq <include refid="dialect.is_among_ids"/>
