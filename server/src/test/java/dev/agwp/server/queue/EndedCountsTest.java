@@ -4,14 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.server.testing.AgwpCommand;
+import dev.agwp.server.testing.AgwpCommand.Running;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -19,6 +24,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -27,25 +33,33 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 final class EndedCountsTest {
   private static final int CALLERS = 8;
   private static final int STEPS = 60;
+  /** To remove them takes seconds. */
+  private static final int LONG_DEAD_JOBS = 10_000;
+  private static final String LONG_DEAD = "with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < " + LONG_DEAD_JOBS
+      + ") insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, finished_at, payload) "
+      + "select 'j' || n, 'old', 'dead', 1 = 0, 0, 1, 5, 1, 1, 1, '{}' from numbers";
   private static final String COUNTED = "select queue, state, count(*) from job where state in ('succeeded', 'dead', 'cancelled') "
       + "group by queue, state union all select queue, 'all', count(*) from job group by queue";
   private static final String TOLD = "select queue, state, sum(jobs) from job_ended_now group by queue, state having sum(jobs) <> 0";
   private static final String COUNTED_BY_QUEUE = "select queue, count(*), count(*) filter (where state = 'succeeded'), "
       + "count(*) filter (where state = 'dead'), count(*) filter (where state = 'cancelled') from job group by queue";
   private static final String TOLD_BY_QUEUE = "select queue, sum(jobs), sum(succeeded), sum(dead), sum(cancelled) from job_count_now group by queue";
+  /** All in one statement, which sees one moment. */
+  private static final String DIFFERENCES = "select (select count(*) from (" + COUNTED + " except " + TOLD + ") as missing) "
+      + "+ (select count(*) from (" + COUNTED_BY_QUEUE + " except " + TOLD_BY_QUEUE + ") as missing)";
+
+  @TempDir
+  private Path folder;
 
   @EveryDatabase
   void at_every_moment_as_many_jobs_have_ended_as_counting_tells(TestDatabase database) throws InterruptedException, ExecutionException {
     List<Api> servers = database.isPostgresql() ? List.of(database.serve(), database.serve()) : List.of(database.serve());
     ExecutorService threads = Executors.newFixedThreadPool(CALLERS);
-    // Both in one statement, which sees one moment.
-    String differences = "select (select count(*) from (" + COUNTED + " except " + TOLD + ") as missing) "
-        + "+ (select count(*) from (" + COUNTED_BY_QUEUE + " except " + TOLD_BY_QUEUE + ") as missing)";
     try {
       List<Future<?>> callers = IntStream.range(0, CALLERS)
           .<Future<?>>mapToObj(i -> threads.submit(() -> work(database, servers.get(i % servers.size()), "w" + i, new Random(i)))).toList();
       while (callers.stream().anyMatch(caller -> !caller.isDone())) {
-        assertThat(database.number(differences)).isZero();
+        assertThat(database.number(DIFFERENCES)).isZero();
       }
       for (Future<?> caller : callers) {
         caller.get();
@@ -57,6 +71,30 @@ final class EndedCountsTest {
 
     assertThat(database.rows(TOLD)).containsExactlyInAnyOrderElementsOf(database.rows(COUNTED)).hasSizeGreaterThan(3);
     assertDepthsAreCounts(database, servers.get(0));
+  }
+
+  @EveryDatabase
+  void a_server_that_is_killed_while_jobs_end_and_are_removed_leaves_the_counts_exact(TestDatabase database) throws IOException {
+    database.change("insert into queue (name, created_at) values ('old', 1)");
+    database.change(LONG_DEAD);
+    List<CompletableFuture<Void>> callers;
+    try (Running server = new AgwpCommand(folder).start("serve", "--port", "0", "--db", database.url(), "--retain-dead", "1d")) {
+      Api api = Api.at(server.address());
+      callers = IntStream.range(0, CALLERS).mapToObj(i -> CompletableFuture.runAsync(() -> {
+        for (Random random = new Random(i);;) {
+          work(database, api, "w" + i, random);
+        }
+      }, caller -> new Thread(caller).start())).toList();
+      await().until(() -> database.number("select count(*) from job where state = 'succeeded'") > 0);
+      await().until(() -> database.number("select count(*) from job where finished_at = 1") < LONG_DEAD_JOBS);
+      server.process().destroyForcibly().onExit().join();
+    }
+    for (CompletableFuture<Void> caller : callers) {
+      assertThat(caller).failsWithin(Duration.ofMinutes(1)).withThrowableThat().withCauseInstanceOf(UncheckedIOException.class);
+    }
+
+    assertThat(database.number(DIFFERENCES)).isZero();
+    assertDepthsAreCounts(database, database.serve());
   }
 
   private static void assertDepthsAreCounts(TestDatabase database, Api api) {
