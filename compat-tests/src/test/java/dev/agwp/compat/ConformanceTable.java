@@ -21,16 +21,13 @@ final class ConformanceTable implements BeforeEachCallback, AfterEachCallback, A
   private static final Path MADE = Path.of("target/conformance.md");
   private static final Map<ConformancePage.Cell, String> SHOWN = new ConcurrentHashMap<>();
 
-  /** What a language may say of a scenario in its sdk.properties, as {@code lacks.<name of the test>=<why>}. */
-  private static final Map<String, String> SKIPS = Map.of("lacks", "no", "untried", "not tried");
-
   @Override
   public void beforeEach(ExtensionContext test) {
     ConformancePage.Cell cell = cellOf(test);
-    SKIPS.forEach((key, word) -> said(key, cell).ifPresent(why -> {
-      SHOWN.put(cell, word + ConformancePage.BECAUSE + why);
+    said("lacks", cell).ifPresent(why -> {
+      SHOWN.put(cell, "no" + ConformancePage.BECAUSE + why);
       Assumptions.abort(why);
-    }));
+    });
   }
 
   @Override
@@ -63,6 +60,7 @@ final class ConformanceTable implements BeforeEachCallback, AfterEachCallback, A
     return new ConformancePage.Cell(test.getRequiredTestMethod().getName(), ((DrivenWorker) test.getRequiredTestInstance()).language);
   }
 
+  /** What a language says of a scenario in its sdk.properties, as {@code <key>.<name of the test>=<sentence>}. */
   private static Optional<String> said(String key, ConformancePage.Cell cell) {
     return Driver.toolchainOf(cell.language()).map(sdk -> sdk.properties().getProperty(key + "." + cell.scenario()));
   }

@@ -44,7 +44,7 @@ public final class Driver implements AutoCloseable {
   /** Null where events are kept. */
   private volatile Consumer<JsonNode> listener;
 
-  private Driver(ProcessBuilder command) {
+  Driver(ProcessBuilder command) {
     try {
       process = command.redirectError(ProcessBuilder.Redirect.INHERIT).start();
     } catch (IOException failed) {

@@ -3,6 +3,7 @@ package dev.agwp.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.agwp.sdks.Toolchain;
 import dev.agwp.testing.Command;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The wall clock of another process, which libfaketime moves for all that asks the C library. Its monotonic clock stays as it is. */
 final class JumpingClock {
@@ -22,8 +24,18 @@ final class JumpingClock {
     offset = Files.writeString(folder.toAbsolutePath().resolve("offset"), "+0");
   }
 
-  /** Of a process that goes by this clock. Without libfaketime the test is skipped; in CI it fails. */
-  Map<String, String> environment() {
+  /** One that goes by this clock. A language that does not ask the C library builds a driver that reads the same file. */
+  Driver driverOf(String language) {
+    Optional<Toolchain> own = Driver.toolchainOf(language).filter(sdk -> sdk.properties().containsKey("jumping.build"));
+    if (own.isEmpty()) {
+      return Driver.of(language, withLibfaketime());
+    }
+    own.get().run("jumping.build", Map.of()).orThrow();
+    return new Driver(own.get().command("jumping.conformance", Map.of("FAKETIME_TIMESTAMP_FILE", offset.toString())));
+  }
+
+  /** Without it the test is skipped; in CI it fails. */
+  private Map<String, String> withLibfaketime() {
     List<String> where = List.of(Command.installed("faketime", "faketime"), "-m", "-f", "+0", "printenv", "LD_PRELOAD");
     return Map.of("LD_PRELOAD", Command.run(Path.of("."), where).orThrow().strip(), "FAKETIME_TIMESTAMP_FILE", offset.toString(),
         "FAKETIME_NO_CACHE", "1", "FAKETIME_DONT_FAKE_MONOTONIC", "1",

@@ -128,7 +128,7 @@ final class KeptLeasesConformanceTest extends DrivenWorker {
   void a_wall_clock_that_jumps_forward_and_back_costs_no_lease(@TempDir Path folder) throws IOException {
     JumpingClock clock = new JumpingClock(folder);
     Driver ordinary = driver;
-    driver = Driver.of(language, clock.environment());
+    driver = clock.driverOf(language);
     try {
       String jobId = enqueue();
       // A process that has just started takes its time.
