@@ -277,7 +277,8 @@ func (w *Worker) request(requestID string, waitSeconds, jobsMax int) ClaimJobReq
 // claim repeats one claim request until it is answered: an answer that was lost must not strand the jobs in it. They may have been given as
 // early as sent. It answers no jobs when the worker closes.
 func (w *Worker) claim(run *session, request ClaimJobRequest, sent time.Time) ([]received, error) {
-	lateAfter := time.Duration(*request.WaitSeconds)*time.Second + w.reports.lease/3
+	// A job may be given at the start of a wait as well as at its end, so no wait excuses more than half of the lease.
+	lateAfter := min(time.Duration(*request.WaitSeconds)*time.Second+w.reports.lease/3, w.reports.lease/2)
 	for {
 		answer, err := w.client.ClaimJob(w.claiming, request)
 		if err == nil && w.options.requireFencing && (answer.FencingEnforced == nil || !*answer.FencingEnforced) {

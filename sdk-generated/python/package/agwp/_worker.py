@@ -250,7 +250,8 @@ class Worker:
         return []
 
     def _is_late(self, sent: float, wait_seconds: int) -> bool:
-        return time.monotonic() - sent > wait_seconds + self._lease / 3
+        # A job may be given at the start of a wait as well as at its end, so no wait excuses more than half of the lease.
+        return time.monotonic() - sent > min(wait_seconds + self._lease / 3, self._lease / 2)
 
     def _take_back(self, request: ClaimJobRequest) -> None:
         # The claim that was broken off may have been given jobs. Asked again under its id the server names them.

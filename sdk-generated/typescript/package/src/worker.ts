@@ -355,7 +355,8 @@ export class Worker {
   }
 
   #isLate(sentMs: number, waitSeconds: number): boolean {
-    return performance.now() - sentMs > (waitSeconds + this.#leaseSeconds / 3) * 1000;
+    // A job may be given at the start of a wait as well as at its end, so no wait excuses more than half of the lease.
+    return performance.now() - sentMs > Math.min(waitSeconds + this.#leaseSeconds / 3, this.#leaseSeconds / 2) * 1000;
   }
 
   #held(job: Job, late: boolean): Claim {

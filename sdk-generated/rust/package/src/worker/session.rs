@@ -133,7 +133,9 @@ impl Session {
     /// Repeats one claim until it is answered: an answer that was lost must not strand the jobs in it. They may have been given as early as `sent`.
     /// It answers no jobs when the worker closes.
     async fn claim(&self, request: ClaimJobRequest, sent: Instant) -> Result<Vec<Received>, Error> {
-        let late_after = Duration::from_secs(request.wait_seconds.unwrap_or(0).unsigned_abs().into()) + self.lease / 3;
+        let wait = Duration::from_secs(request.wait_seconds.unwrap_or(0).unsigned_abs().into());
+        // A job may be given at the start of a wait as well as at its end, so no wait excuses more than half of the lease.
+        let late_after = (wait + self.lease / 3).min(self.lease / 2);
         while let Some(answer) = self.until_closed(self.client.claim_job(request.clone())).await {
             match answer {
                 Ok(answer) if self.options.require_fencing && answer.fencing_enforced != Some(true) => {

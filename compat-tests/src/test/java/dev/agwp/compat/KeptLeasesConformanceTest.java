@@ -105,7 +105,7 @@ final class KeptLeasesConformanceTest extends DrivenWorker {
     assertThat(client.getJob(jobId).getState()).isEqualTo(JobState.QUEUED);
   }
 
-  /** A worker has leases of one length, so it takes two. The long one comes first: what waits for its heartbeat must be woken. */
+  /** A worker asks for leases of one length, so it takes two. The long one comes first: what waits for its heartbeat must be woken. */
   @Test
   void a_short_lease_and_a_long_one_on_one_client_each_have_their_pace() {
     String slow = enqueue();

@@ -9,7 +9,9 @@ import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.testing.FaultProxy.Fault;
 import dev.agwp.sdk.testing.SharedServer;
 import java.time.Duration;
+import java.time.OffsetDateTime;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -86,6 +88,43 @@ final class RuntimeConformanceTest extends DrivenWorker {
 
     driver.await("reported", event -> event.get("outcome").asText().equals("failed"));
     assertThat(client.getJob(jobId).getOutcome()).isEqualTo("failed");
+  }
+
+  /** In one worker leases differ in what is left of them: a claim whose answer was lost is answered again as it was, and not renewed. */
+  @Test
+  void a_lease_that_comes_nearly_spent_and_a_whole_one_in_one_worker_each_have_their_pace() {
+    Duration lease = Duration.ofSeconds(9);
+    String spent = enqueue();
+    CountDownLatch answered = new CountDownLatch(1);
+    loseTheFirstClaimAndHoldItsRepeat(answered);
+    // A wait that is longer than the lease, in which the job may have been given at any time.
+    start(startAt(proxy.uri(), (int) lease.toSeconds()).put("concurrency", 3).put("wait_seconds", 20));
+    OffsetDateTime runsOut = await().atMost(WITHIN).until(() -> client.getJob(spent).getLeaseExpiresAt(), Objects::nonNull);
+    await("less is left than from one heartbeat to the next").atMost(WITHIN)
+        .until(() -> OffsetDateTime.now().plus(lease.dividedBy(3)).isAfter(runsOut));
+
+    long beforeWholeNanos = System.nanoTime();
+    String whole = enqueue();
+    answered.countDown();
+
+    claimed(spent, 1);
+    claimed(whole, 1);
+    Job renewed = await().atMost(WITHIN).until(() -> client.getJob(spent), job -> !runsOut.equals(job.getLeaseExpiresAt()));
+    assertThat(renewed.getLeaseExpiresAt().minus(lease)).as("when the spent lease was renewed").isBefore(runsOut);
+    awaitHeartbeats(whole, 1);
+    assertThat(Duration.ofNanos(heartbeats(whole).get(0).nanos() - beforeWholeNanos)).isGreaterThan(lease.dividedBy(6));
+    assertKeptToItsEnd(spent);
+    assertKeptToItsEnd(whole);
+  }
+
+  private void loseTheFirstClaimAndHoldItsRepeat(CountDownLatch until) {
+    proxy.faults(request -> {
+      if (request.equals(proxy.seen().get(0))) {
+        return Fault.DROP_ANSWER;
+      }
+      awaitLatch(until);
+      return Fault.PASS;
+    });
   }
 
   @Test

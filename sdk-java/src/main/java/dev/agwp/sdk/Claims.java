@@ -97,8 +97,10 @@ final class Claims {
     throw new InterruptedException("closing");
   }
 
+  // A job may be given at the start of a wait as well as at its end, so no wait excuses more than half of the lease.
   private boolean isLate(long sentNanos, int waitSeconds) {
-    return System.nanoTime() - sentNanos > TimeUnit.SECONDS.toNanos(waitSeconds) + TimeUnit.SECONDS.toNanos(options.leaseSeconds()) / 3;
+    long leaseNanos = TimeUnit.SECONDS.toNanos(options.leaseSeconds());
+    return System.nanoTime() - sentNanos > Math.min(TimeUnit.SECONDS.toNanos(waitSeconds) + leaseNanos / 3, leaseNanos / 2);
   }
 
   // The claim that was broken off may have been given jobs. Asked again under its id the server names them.
