@@ -26,6 +26,7 @@ final class ConformancePage {
       Map.entry("Leases are kept", KeptLeasesConformanceTest.class),
       Map.entry("A server that asks for time", BusyServerConformanceTest.class),
       Map.entry("Many in one call", SharedCallsConformanceTest.class),
+      Map.entry("A server that is upgraded", UpgradeConformanceTest.class),
       Map.entry("What queues offer", QueueFeaturesConformanceTest.class));
   private static final String HEAD = """
       # What each language has

@@ -21,6 +21,11 @@ final class ConformanceTable implements BeforeEachCallback, AfterEachCallback, A
   private static final Path MADE = Path.of("target/conformance.md");
   private static final Map<ConformancePage.Cell, String> SHOWN = new ConcurrentHashMap<>();
 
+  /** A test of one language. */
+  interface Column {
+    String language();
+  }
+
   @Override
   public void beforeEach(ExtensionContext test) {
     ConformancePage.Cell cell = cellOf(test);
@@ -57,7 +62,7 @@ final class ConformanceTable implements BeforeEachCallback, AfterEachCallback, A
   }
 
   private static ConformancePage.Cell cellOf(ExtensionContext test) {
-    return new ConformancePage.Cell(test.getRequiredTestMethod().getName(), ((DrivenWorker) test.getRequiredTestInstance()).language);
+    return new ConformancePage.Cell(test.getRequiredTestMethod().getName(), ((Column) test.getRequiredTestInstance()).language());
   }
 
   /** What a language says of a scenario in its sdk.properties, as {@code <key>.<name of the test>=<sentence>}. */

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.sdk.AgwpClient;
 import dev.agwp.sdk.model.EnqueueJobRequest;
+import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.testing.FaultProxy;
 import dev.agwp.sdk.testing.FaultProxy.Fault;
 import dev.agwp.sdk.testing.SharedServer;
@@ -31,9 +32,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A worker in one language, told by the test how its jobs end, on a real server behind a proxy that sees every request. */
 @ExtendWith(ConformanceTable.class)
-abstract class DrivenWorker {
+abstract class DrivenWorker implements ConformanceTable.Column {
   static final String LABEL = "w1";
   static final Duration WITHIN = Duration.ofSeconds(40);
+  static final String COMPLETE_MANY = "/v1/jobs/complete ";
+  static final String HEARTBEAT_MANY = "/v1/jobs/heartbeat ";
+  static final int REPORTS_OF_A_MOMENT = 10;
 
   /** To start a process, and to warm it up, takes more than most scenarios do. */
   private static final Map<String, Queue<Driver>> IDLE = new ConcurrentHashMap<>();
@@ -48,6 +52,11 @@ abstract class DrivenWorker {
     this.language = language;
   }
 
+  @Override
+  public String language() {
+    return language;
+  }
+
   /** Those there is a driver for; of them only those that {@code -Dlanguages=go,python} names. */
   static List<String> languages() {
     String asked = System.getProperty("languages");
@@ -56,8 +65,12 @@ abstract class DrivenWorker {
 
   @BeforeEach
   void drive() {
-    client = AgwpClient.builder(SharedServer.uri()).build();
-    proxy = new FaultProxy(SharedServer.uri());
+    driveOn(SharedServer.uri());
+  }
+
+  void driveOn(URI server) {
+    client = AgwpClient.builder(server).build();
+    proxy = new FaultProxy(server);
     driver = Objects.requireNonNullElseGet(idle().poll(), () -> Driver.of(language));
   }
 
@@ -157,6 +170,25 @@ abstract class DrivenWorker {
 
   List<String> bodies(String linePart) {
     return proxy.seen().stream().filter(request -> request.line().contains(linePart)).map(FaultProxy.Seen::body).toList();
+  }
+
+  void finishUntilReportsShareACall() {
+    long before = proxy.count(COMPLETE_MANY);
+    await().atMost(WITHIN).pollInSameThread().until(() -> {
+      finishAndAwait(enqueue(REPORTS_OF_A_MOMENT));
+      return proxy.count(COMPLETE_MANY) > before;
+    });
+  }
+
+  List<FaultProxy.Seen> callsOf(String linePart) {
+    return proxy.seen().stream().filter(request -> request.line().contains(linePart)).toList();
+  }
+
+  void finishAndAwait(List<String> jobs) {
+    jobs.forEach(jobId -> claimed(jobId, 1));
+    jobs.forEach(jobId -> finish(jobId, "passed"));
+    jobs.forEach(this::reported);
+    assertThat(jobs).extracting(client::getJob).extracting(Job::getAttempts).containsOnly(1L);
   }
 
   static void awaitLatch(CountDownLatch latch) {

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.sdk.JobState;
-import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.testing.FaultProxy;
 import dev.agwp.sdk.testing.FaultProxy.Fault;
 import dev.agwp.sdk.testing.SharedServer;
@@ -28,9 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Execution(ExecutionMode.CONCURRENT)
 final class SharedCallsConformanceTest extends DrivenWorker {
   private static final int AT_ONCE = 20;
-  private static final String COMPLETE_MANY = "/v1/jobs/complete ";
   private static final String FAIL_MANY = "/v1/jobs/fail ";
-  private static final String HEARTBEAT_MANY = "/v1/jobs/heartbeat ";
 
   SharedCallsConformanceTest(String language) {
     super(language);
@@ -203,7 +200,7 @@ final class SharedCallsConformanceTest extends DrivenWorker {
       proxy = new FaultProxy(old.uri());
       withoutCallsForMany();
       List<String> held = enqueue(2);
-      start(4, held.size() + AT_ONCE / 2);
+      start(4, held.size() + REPORTS_OF_A_MOMENT);
       finishUntilReportsShareACall();
       await().atMost(WITHIN).until(() -> held.stream().allMatch(jobId -> proxy.count(jobId + "/heartbeat ") > 0));
       List<FaultProxy.Seen> refused = callsOf(HEARTBEAT_MANY);
@@ -234,29 +231,10 @@ final class SharedCallsConformanceTest extends DrivenWorker {
     }
   }
 
-  private void finishUntilReportsShareACall() {
-    long before = proxy.count(COMPLETE_MANY);
-    await().atMost(WITHIN).pollInSameThread().until(() -> {
-      finishAndAwait(enqueue(AT_ONCE / 2));
-      return proxy.count(COMPLETE_MANY) > before;
-    });
-  }
-
-  private List<FaultProxy.Seen> callsOf(String linePart) {
-    return proxy.seen().stream().filter(request -> request.line().contains(linePart)).toList();
-  }
-
   /** As a server before release 1.3.0. */
   private void withoutCallsForMany() {
     proxy.faults(request -> List.of(COMPLETE_MANY, FAIL_MANY, HEARTBEAT_MANY).stream().anyMatch(request.line()::contains)
         ? Fault.ANSWER_405 : Fault.PASS);
-  }
-
-  private void finishAndAwait(List<String> jobs) {
-    jobs.forEach(jobId -> claimed(jobId, 1));
-    jobs.forEach(jobId -> finish(jobId, "passed"));
-    jobs.forEach(this::reported);
-    assertThat(jobs).extracting(client::getJob).extracting(Job::getAttempts).containsOnly(1L);
   }
 
   private boolean isReported(String jobId) {

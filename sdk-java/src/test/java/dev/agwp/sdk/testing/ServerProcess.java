@@ -6,6 +6,8 @@ import dev.agwp.testing.JavaProgram;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /** A server as its users run it: a process of its own, by default the one of this build on a free port, with an empty SQLite file. */
 public final class ServerProcess implements AutoCloseable {
@@ -43,8 +45,16 @@ public final class ServerProcess implements AutoCloseable {
 
   /** @param program of {@link #program(Path)}, or the like */
   public static ServerProcess start(List<String> program, String databaseUrl, String... options) {
-    return new ServerProcess(Serving.start(program, databaseUrl, List.of(options), ProcessBuilder.Redirect.INHERIT)
-        .orElseThrow(() -> new IllegalStateException("the server did not start")));
+    return started(Serving.start(program, databaseUrl, List.of(options), ProcessBuilder.Redirect.INHERIT));
+  }
+
+  /** For a server whose log would mislead who reads the output of the build. */
+  public static ServerProcess startWithoutLog(Path jar, String databaseUrl) {
+    return started(Serving.start(program(jar), databaseUrl, List.of(), ProcessBuilder.Redirect.DISCARD));
+  }
+
+  private static ServerProcess started(Optional<Serving> serving) {
+    return new ServerProcess(serving.orElseThrow(() -> new IllegalStateException("the server did not start")));
   }
 
   /** That of this build. */
@@ -79,6 +89,12 @@ public final class ServerProcess implements AutoCloseable {
   /** From now on it takes connections and answers none. */
   public void suspend() {
     Command.signal("STOP", serving.process().toHandle());
+  }
+
+  /** Asks it to end, as an operator does; when this returns another server can listen on its port. */
+  public void stop() {
+    Command.signal("TERM", serving.process().toHandle());
+    serving.process().onExit().orTimeout(1, TimeUnit.MINUTES).join();
   }
 
   /** Kills it, as a crash does; when this returns another server can listen on its port. */
