@@ -180,6 +180,7 @@
         <configuration>
           <systemPropertyVariables>
             <agwp.version>${project.version}</agwp.version>
+            <agwp.sdks.extent>${sdks.extent}</agwp.sdks.extent>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.agwp.sdks.PackageSdks.Extent;
 import dev.agwp.spec.Contract;
-import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +25,8 @@ final class PublishingTest {
   private static final Path MODULE = Path.of("").toAbsolutePath();
   private static final Path OF_JAVA = MODULE.resolveSibling("sdk-java/target");
   private static final String VERSION = System.getProperty("agwp.version");
+  /** All that this build has made is checked: in CI that is all of a release. */
+  private static final Extent MADE = Extent.valueOf(System.getProperty("agwp.sdks.extent"));
   private static final Pattern OPERATION = Pattern.compile("(?m)^      operationId: (\\w+)$");
   private static final Pattern ANCHOR = Pattern.compile("(?i)(?:id|href)=\"(?:[^\"]*[.#/])?(?!html)([a-z_-]+)(?:\"|\\(|\\.html)");
 
@@ -36,23 +38,23 @@ final class PublishingTest {
   @MethodSource("sdks")
   void a_package_comes_with_its_sbom_and_the_licences_of_what_it_needs(SdkFolder sdk) throws IOException {
     assertThat(sdk.toolchain().properties()).as(sdk.language()).containsKeys("sbom", "reference");
-    assumeTrue(sdk.toolchain().isInstalled() && (Thorough.ASKED || !sdk.toolchain().properties().containsKey("sbom.thorough")));
+    assumeTrue(sdk.toolchain().isInstalled() && MADE.runs("sbom", sdk.toolchain().properties()));
 
     assertDescribed(MODULE.resolve("target/dist"), sdk.language());
   }
 
-  @Thorough
   @ParameterizedTest
   @MethodSource("sdks")
   void the_reference_of_a_language_has_every_operation(SdkFolder sdk) throws IOException {
-    assumeTrue(sdk.toolchain().isInstalled());
+    assumeTrue(sdk.toolchain().isInstalled() && MADE.runs("reference", sdk.toolchain().properties()));
 
     assertHasEveryOperation(MODULE.resolve("target/reference").resolve(sdk.language()));
   }
 
-  @Thorough
   @Test
   void so_it_is_with_java() throws IOException {
+    assumeTrue(MADE == Extent.RELEASE);
+
     assertDescribed(OF_JAVA, "java");
     assertHasEveryOperation(OF_JAVA.resolve("reports/apidocs"));
   }
