@@ -19,6 +19,9 @@ files:
   messages.mustache:
     folder: agwp/_generated
     destinationFilename: messages.py
+  parameters.mustache:
+    folder: agwp/_generated
+    destinationFilename: parameters.py
   operations.mustache:
     folder: agwp/_generated
     destinationFilename: operations.py
@@ -32,8 +35,7 @@ globalProperties:
   modelTests: "false"
   apiDocs: "false"
   modelDocs: "false"
-  # Of the stock code only what knows the proxies of the environment.
-  supportingFiles: __init__.py,configuration.py,exceptions.py,rest.py,messages.py,operations.py,async_operations.py
+  # None of the stock code.
+  supportingFiles: __init__.py,messages.py,parameters.py,operations.py,async_operations.py
 openapiGeneratorIgnoreList:
   - agwp/_generated/api/**
-  - agwp/_generated/models/**

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from typing import Any, AsyncIterator, Awaitable, Callable, Generator, Generic, TypeVar, cast
+from typing import TYPE_CHECKING, Any, AsyncIterator, Awaitable, Callable, Generator, Generic, TypeVar, cast
 
-from agwp._message import Page
+if TYPE_CHECKING:
+    from agwp._message import Page
 
-P = TypeVar("P", bound=Page)
+P = TypeVar("P", bound="Page")
 T = TypeVar("T")
 
 
@@ -22,10 +23,16 @@ class AsyncPages(Generic[P, T]):
 
     async def __aiter__(self) -> AsyncIterator[T]:
         page = await self
+        # Not at the top, where making a client would wait for pydantic.
+        from agwp._message import items_of, next_of
+
         while True:
-            for item in page._items():
+            for item in items_of(page):
                 yield item
-            ask = page._next()
+            ask = next_of(page)
             if ask is None:
                 return
-            page = await self._run(lambda _: ask())
+            page = await self._asked(ask)
+
+    def _asked(self, ask: Callable[[], Page]) -> Awaitable[P]:
+        return self._run(lambda _: ask())

@@ -3,14 +3,15 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
-from typing import Any, Dict, Generic, List, Optional, Type, TypeVar, Union
+from typing import TYPE_CHECKING, Any, Dict, Generic, List, Optional, Type, TypeVar, Union
 
-from agwp._message import Message
+if TYPE_CHECKING:
+    from agwp._message import Message
 
 _TRIES_MAX_MAX = 100
 
 A = TypeVar("A")
-M = TypeVar("M", bound=Message)
+M = TypeVar("M", bound="Message")
 
 
 @dataclass(frozen=True)

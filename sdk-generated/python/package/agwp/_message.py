@@ -37,33 +37,15 @@ class Message(BaseModel):
 
     def to_dict(self) -> Dict[str, Any]:
         """The fields that are given, as the contract names them. A null within a payload stays."""
-        return {name: _each(value, Message.to_dict) for name, value in self._given()}
+        return {name: _each(value, Message.to_dict) for name, value in _given(self)}
 
     def to_json(self) -> str:
         """The message in JSON. Raises ``ValueError`` when a payload holds what JSON cannot say."""
-        return json_of(self._in_json())
+        return json_of(in_json(self))
 
     def to_str(self) -> str:
         """All fields, for people."""
         return pprint.pformat(self.model_dump())
-
-    def _given(self) -> Iterator[Tuple[str, Any]]:
-        for name in type(self).model_fields:
-            value = getattr(self, name)
-            if name == "additional_properties":
-                yield from value.items()
-            elif value is not None:
-                yield name, value
-
-    def _in_json(self) -> Dict[str, Any]:
-        return {name: _each(value, Message._in_json) for name, value in self._given()}
-
-    def _to_send(self) -> Dict[str, Any]:
-        """As JSON has it, with a new name wherever a call is to be named and the caller did not."""
-        sent = {name: _each(value, Message._to_send) for name, value in self._given()}
-        if self._made_by_client is not None:
-            sent.setdefault(self._made_by_client, str(uuid.uuid4()))
-        return sent
 
 
 class Answer(Message):
@@ -77,8 +59,9 @@ class Answer(Message):
         if info.context is not _OF_SERVER or not isinstance(given, dict):
             return given
         known = cls.model_fields.keys() - {"additional_properties"}
-        fields = {name: value for name, value in given.items() if name in known}
-        return {**fields, "additional_properties": {name: value for name, value in given.items() if name not in known}}
+        said = cast(Dict[str, Any], given)
+        fields = {name: value for name, value in said.items() if name in known}
+        return {**fields, "additional_properties": {name: value for name, value in said.items() if name not in known}}
 
 
 class Page(Answer):
@@ -90,33 +73,53 @@ class Page(Answer):
     # Where the items are, where it says what comes next (in a list: its last item), and the parameter that asks for that.
     _page: ClassVar[Tuple[str, str, str]]
 
-    def _follow_by(self, ask: Callable[[Dict[str, Any]], "Page"]) -> None:
-        object.__setattr__(self, "_ask", ask)
 
-    def _items(self) -> List[Any]:
-        return cast(List[Any], getattr(self, self._page[0]))
+def follow_by(page: Page, ask: Callable[[Dict[str, Any]], Page]) -> None:
+    object.__setattr__(page, "_ask", ask)
 
-    def _next(self) -> Optional[Callable[[], "Page"]]:
-        """What asks for the next page. None: this is the last, or one that no call answered."""
-        _, following, parameter = self._page
-        value: Any = self
-        for name in following.split("."):
-            value = getattr(value, name)
-            if isinstance(value, list):
-                value = value[-1] if value else None
-            if value is None:
-                return None
-        ask = getattr(self, "_ask", None)
-        return None if ask is None else lambda: ask({parameter: value})
 
-    def _all(self) -> Iterator[Any]:
-        page = self
-        while True:
-            yield from page._items()
-            ask = page._next()
-            if ask is None:
-                return
-            page = ask()
+def every_item(page: Page) -> Iterator[Any]:
+    while True:
+        yield from items_of(page)
+        ask = next_of(page)
+        if ask is None:
+            return
+        page = ask()
+
+
+def items_of(page: Page) -> List[Any]:
+    return cast(List[Any], getattr(page, _paging(page)[0]))
+
+
+def next_of(page: Page) -> Optional[Callable[[], Page]]:
+    """What asks for the next page. None: this is the last, or one that no call answered."""
+    _, following, parameter = _paging(page)
+    value: object = page
+    for name in following.split("."):
+        value = getattr(value, name)
+        if isinstance(value, list):
+            value = cast(List[object], value)[-1] if value else None
+        if value is None:
+            return None
+    ask = getattr(page, "_ask", None)
+    return None if ask is None else lambda: ask({parameter: value})
+
+
+def _paging(page: Page) -> Tuple[str, str, str]:
+    return page._page  # pyright: ignore[reportPrivateUsage]  # Hidden from users, not from its own module.
+
+
+def in_json(message: Message) -> Dict[str, Any]:
+    return {name: _each(value, in_json) for name, value in _given(message)}
+
+
+def to_send(message: Message) -> Dict[str, Any]:
+    """As JSON has it, with a new name wherever a call is to be named and the caller did not."""
+    sent = {name: _each(value, to_send) for name, value in _given(message)}
+    named_by = message._made_by_client  # pyright: ignore[reportPrivateUsage]  # Hidden from users, not from its own module.
+    if named_by is not None:
+        sent.setdefault(named_by, str(uuid.uuid4()))
+    return sent
 
 
 def json_of(fields: Dict[str, Any]) -> str:
@@ -126,12 +129,21 @@ def json_of(fields: Dict[str, Any]) -> str:
         raise ValueError(f"a payload or result must be what JSON can say: {wrong}") from wrong
 
 
+def _given(message: Message) -> Iterator[Tuple[str, Any]]:
+    for name in type(message).model_fields:
+        value = getattr(message, name)
+        if name == "additional_properties":
+            yield from value.items()
+        elif value is not None:
+            yield name, value
+
+
 def _each(value: Any, of_message: Callable[[Any], Any]) -> Any:
     """A field's value with the messages in it turned into something else, and into JSON's form what JSON has no type for."""
     if isinstance(value, Message):
         return of_message(value)
     if isinstance(value, list):
-        return [_each(item, of_message) for item in value]
+        return [_each(item, of_message) for item in cast(List[object], value)]
     if of_message is Message.to_dict:
         return value
     if isinstance(value, datetime):

@@ -13,11 +13,9 @@ import urllib3
 from urllib3.exceptions import ConnectTimeoutError, HTTPError, NewConnectionError, TimeoutError as Urllib3Timeout
 
 from agwp._call import Call
-from agwp._connection import Alarms, Breaker, call_within, make_endable
+from agwp._connection import Alarms, Breaker, call_within
 from agwp._errors import AccessRefused, AgwpError, LostClaim, NoAnswer, field_errors_in, is_loss
-from agwp._generated.configuration import Configuration
-from agwp._generated.rest import RESTClientObject
-from agwp._message import Page, json_of
+from agwp._pools import pools_for
 from agwp._token import Bearer, NoToken
 
 _NOT_TRUSTED = "its certificate is not trusted, or is for another host; check the URL, or give the client the CA file of its authority"
@@ -25,7 +23,6 @@ _BROKE = "the connection broke; if it always does, check whether the URL needs h
 _CHECK_THE_URL = "; check that the URL names an AGWP server, and any proxy before it"
 _FIRST_PAUSE_SECONDS = 0.1
 _PAUSE_SECONDS_MAX = 10.0
-_CONNECTIONS_KEPT_MAX = 1000
 
 A = TypeVar("A")
 
@@ -53,13 +50,7 @@ class Transport:
         self._tries_max = tries_max
         self._closed = threading.Event()
         self.alarms = Alarms()
-        # No repeats and no redirects by urllib3, which does not know what is safe to repeat here.
-        self._connections = RESTClientObject(
-            Configuration(
-                host=server, retries=urllib3.Retry(total=False), connection_pool_maxsize=_CONNECTIONS_KEPT_MAX, ssl_ca_cert=authorities
-            )
-        ).pool_manager
-        make_endable(self._connections)
+        self._connections = pools_for(server, authorities)
         self._headers = {"User-Agent": "agwp-python/@VERSION@"}
 
     def close(self) -> None:
@@ -68,9 +59,12 @@ class Transport:
 
     def carry(self, call: Call[A], breaker: Optional[Breaker] = None) -> A:
         """Tries the call until it is answered, or may not be repeated, or is broken off."""
+        # Not at the top: it brings pydantic, which takes longer than all the rest, and a client may be made and never called.
+        from agwp._message import Page, follow_by, in_json, json_of, to_send
+
         # Before the first try: what cannot be written is the caller's error, and no answer that did not come.
-        parameters = {} if call.parameters is None else call.parameters._in_json()
-        sent = None if call.body is None else call.body._to_send()
+        parameters = {} if call.parameters is None else in_json(call.parameters)
+        sent = None if call.body is None else to_send(call.body)
         body = None if sent is None else json_of(sent).encode()
         repeat = call.may_repeat(sent)
         within = self._request_timeout if call.timeout is None else call.timeout
@@ -83,7 +77,7 @@ class Transport:
             try:
                 answer = self._read(call.answer, self._try(call, _target(call.path, parameters), body, within, breaker))
                 if isinstance(answer, Page):
-                    answer._follow_by(lambda following: cast(Page, self.carry(call.asking_for(following), breaker)))
+                    follow_by(answer, lambda following: cast(Page, self.carry(call.asking_for(following), breaker)))
                 return answer
             except _Failed as failed:
                 may_repeat = failed.not_done or (failed.maybe_done and repeat)

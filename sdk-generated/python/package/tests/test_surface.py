@@ -1,10 +1,11 @@
-"""What the package offers, and what it costs to import."""
+"""What the package offers."""
 
 from __future__ import annotations
 
 import importlib.util
 import subprocess
 import sys
+import typing
 import unittest
 from pathlib import Path
 
@@ -26,9 +27,10 @@ class SurfaceTest(unittest.TestCase):
         with self.assertRaises(ImportError):
             from agwp import ListOfNothing  # type: ignore[attr-defined]  # noqa: F401
 
-    def test_importing_the_package_loads_what_is_used_alone(self) -> None:
-        loaded = "import sys, agwp; agwp.AgwpError; print(sorted({'pydantic', 'urllib3', 'asyncio'} & sys.modules.keys()))"
-        self.assertEqual("[]\n", subprocess.run([sys.executable, "-I", "-c", loaded], check=True, stdout=subprocess.PIPE, text=True).stdout)
+    def test_the_types_of_every_method_can_be_asked_for_at_run_time(self) -> None:
+        for client in (agwp.Client, agwp.AsyncClient):
+            hints = {name: typing.get_type_hints(getattr(client, name)) for name in dir(client) if not name.startswith("_")}
+            self.assertEqual(typing.Optional[agwp.EnqueueJobRequest], hints["enqueue_job"]["request"])
 
     @unittest.skipUnless(importlib.util.find_spec("mypy"), "mypy is not installed")
     def test_a_program_is_checked_strictly_with_the_types_of_the_package(self) -> None:

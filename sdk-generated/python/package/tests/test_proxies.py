@@ -1,0 +1,44 @@
+"""The proxy variables of the environment."""
+
+from __future__ import annotations
+
+import os
+import unittest
+from unittest.mock import patch
+
+import agwp
+from support import JOB, Stub, answer
+
+
+def who_answers(host: str, **variables: str) -> str:
+    """``server`` or ``proxy``. In a variable ``{proxy}`` stands for the URL of that, and ``{port}`` for the server's port."""
+    with Stub(answer(200, {**JOB, "queue": "server"})) as server, Stub(answer(200, {**JOB, "queue": "proxy"})) as proxy:
+        port = server.url.rpartition(":")[2]
+        with patch.dict(os.environ, {name: value.format(proxy=proxy.url, port=port) for name, value in variables.items()}, clear=True):
+            with agwp.Client(f"http://{host}:{port}", tries_max=1) as client:
+                return client.get_job("j1").queue
+
+
+class ProxiesTest(unittest.TestCase):
+    def test_the_proxy_for_the_scheme_of_the_server_or_for_all_is_used(self) -> None:
+        self.assertEqual("proxy", who_answers("127.0.0.1", HTTP_PROXY="{proxy}", ALL_PROXY="http://127.0.0.1:1"))
+        self.assertEqual("proxy", who_answers("127.0.0.1", all_proxy="{proxy}"))
+        self.assertEqual("server", who_answers("127.0.0.1", HTTPS_PROXY="{proxy}"))
+
+    def test_no_proxy_names_hosts_ports_and_networks(self) -> None:
+        for host, rules, who in (
+            ("localhost", "*", "server"),
+            ("localhost", "example.org, .LOCALHOST", "server"),
+            ("localhost", "localhost:{port}", "server"),
+            ("127.0.0.1", "127.0.0.1:{port}", "server"),
+            ("127.0.0.1", "127.0.0.0/8", "server"),
+            ("127.0.0.1", "10.0.0.0/8,::1", "proxy"),
+            ("localhost", "localhost:1", "proxy"),
+            ("localhost", "host,", "proxy"),
+        ):
+            with self.subTest(rules):
+                self.assertEqual(who, who_answers(host, HTTP_PROXY="{proxy}", NO_PROXY=rules))
+
+
+if __name__ == "__main__":
+    unittest.main()
