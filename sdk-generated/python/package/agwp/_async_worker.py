@@ -7,7 +7,7 @@ import threading
 from types import TracebackType
 from typing import Awaitable, Callable, Optional, Sequence, Type
 
-from agwp._claim import ClaimedJob
+from agwp._claim import ClaimedJob, claim_of
 from agwp._client import Client
 from agwp._outcome import Outcome
 from agwp._worker import Worker, WorkerListener
@@ -93,7 +93,7 @@ class AsyncWorker:
                 # The loop is closed, and the task with it.
                 pass
 
-        job._claim.on_stop(cancel)
+        claim_of(job).on_stop(cancel)
         return await self._handler(job)
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Any, Dict, Generic, List, Optional, Type, TypeVar, Union
+from typing import TYPE_CHECKING, Any, Dict, Generic, List, Optional, Type, TypeVar, Union, cast
 
 if TYPE_CHECKING:
     from agwp._message import Message
@@ -78,8 +78,10 @@ def message_of(kind: Type[M], request: Optional[M], fields: Dict[str, Any]) -> M
     return kind.model_validate(request)
 
 
-def _is_given(sent: Any, path: List[str]) -> bool:
+def _is_given(sent: object, path: List[str]) -> bool:
     """Whether a request has a field, in each item where it has a list of them. A fencing token of 0 is none."""
     if isinstance(sent, list):
-        return all(_is_given(item, path) for item in sent)
-    return _is_given(sent.get(path[0]), path[1:]) if path and isinstance(sent, dict) else bool(sent)
+        return all(_is_given(item, path) for item in cast(List[object], sent))
+    if path and isinstance(sent, dict):
+        return _is_given(cast(Dict[str, object], sent).get(path[0]), path[1:])
+    return bool(sent)

@@ -8,9 +8,9 @@ import threading
 import time
 from typing import Any, Callable, Dict, List, Optional
 
-from agwp._client import Client
+from agwp._client import Client, transport_of
 from agwp._connection import Alarm
-from agwp._errors import AgwpError, LostClaim
+from agwp._errors import AgwpError, LostClaim, retry_after
 from agwp._generated.messages import HeartbeatJobRequest, Job
 from agwp._heartbeats import Heartbeats
 from agwp._outcome import TEXT_CHARS_MAX, text_chars
@@ -110,7 +110,7 @@ class Claim:
             # Looking a host up has no time limit: the lease is watched from outside the call.
             self._watch.cancel()
             ends = max(self._lease_ends, time.monotonic() + _AGAIN_SECONDS_MIN)
-            self._watch = self._client._transport.alarms.at(ends + _AGAIN_SECONDS_MIN, self._run_out)
+            self._watch = transport_of(self._client).alarms.at(ends + _AGAIN_SECONDS_MIN, self._run_out)
             return HeartbeatJobRequest(
                 worker=self.label,
                 fencing_token=self.fencing_token,
@@ -149,7 +149,7 @@ class Claim:
             left = self._lease_ends - time.monotonic()
             if left > 0:
                 # A server that asks for time gets half of what is left at most.
-                self._schedule(min(left, max(_AGAIN_SECONDS_MIN, self._lease / 10, min(error._retry_after, left / 2))))
+                self._schedule(min(left, max(_AGAIN_SECONDS_MIN, self._lease / 10, min(retry_after(error), left / 2))))
             else:
                 self._run_out()
 
@@ -234,3 +234,7 @@ class ClaimedJob:
         if message is not None and text_chars(message) > TEXT_CHARS_MAX:
             raise ValueError(f"message must be at most {TEXT_CHARS_MAX} characters, got {text_chars(message)}")
         self._claim.progress(percent, message)
+
+
+def claim_of(job: ClaimedJob) -> Claim:
+    return job._claim  # pyright: ignore[reportPrivateUsage]  # Hidden from users, not from its own module.

@@ -87,11 +87,15 @@ class Client(Operations):
         return self._transport.carry(call)
 
 
+def transport_of(client: Client) -> Transport:
+    return client._transport  # pyright: ignore[reportPrivateUsage]  # Hidden from users, not from its own module.
+
+
 class BreakableCalls(Operations):
     """The operations of a client, in calls that another thread can break off."""
 
     def __init__(self, client: Client, breaker: Breaker) -> None:
-        self._transport = client._transport
+        self._transport = transport_of(client)
         self._breaker = breaker
 
     def _call(self, call: Call[A]) -> A:

@@ -8,7 +8,7 @@ import socket
 import threading
 import time
 from contextlib import contextmanager
-from typing import Any, Callable, Iterator, List, Optional, Tuple
+from typing import Any, Callable, Generator, List, Optional, Tuple
 
 import urllib3
 from urllib3.connection import HTTPConnection, HTTPSConnection
@@ -122,45 +122,42 @@ class Alarms:
             self._changed.wait(left)
 
 
-class _Tracked:
+class _Http(HTTPConnection):
     """A connection that tells the call of its thread which socket it uses."""
 
     def connect(self) -> None:
-        super().connect()  # type: ignore[misc]
+        super().connect()
         self._tell()
 
-    def request(self, *args: Any, **kwargs: Any) -> Any:
+    def request(self, *args: Any, **kwargs: Any) -> None:
         self._tell()
-        return super().request(*args, **kwargs)  # type: ignore[misc]
+        super().request(*args, **kwargs)
 
     def _tell(self) -> None:
         call: Optional[Call] = getattr(_thread, "call", None)
         if call is not None:
-            call.uses(getattr(self, "sock", None))
+            call.uses(self.sock)
 
 
-class _Http(_Tracked, HTTPConnection):
+class _Https(_Http, HTTPSConnection):
     pass
 
 
-class _Https(_Tracked, HTTPSConnection):
-    pass
-
-
+# To pyright not even urllib3's own connections are what its protocol for them asks.
 class _HttpPool(urllib3.HTTPConnectionPool):
-    ConnectionCls = _Http
+    ConnectionCls = _Http  # pyright: ignore[reportAssignmentType]
 
 
 class _HttpsPool(urllib3.HTTPSConnectionPool):
-    ConnectionCls = _Https
+    ConnectionCls = _Https  # pyright: ignore[reportAssignmentType]
 
 
 def make_endable(pools: urllib3.PoolManager) -> None:
-    pools.pool_classes_by_scheme = {"http": _HttpPool, "https": _HttpsPool}
+    pools.pool_classes_by_scheme = {**pools.pool_classes_by_scheme, "http": _HttpPool, "https": _HttpsPool}
 
 
 @contextmanager
-def call_within(seconds: float, alarms: Alarms, breaker: Optional[Breaker]) -> Iterator[Call]:
+def call_within(seconds: float, alarms: Alarms, breaker: Optional[Breaker]) -> Generator[Call, None, None]:
     """Runs one request; ``urllib3`` limits each read, this all of them together."""
     call = Call()
     alarm = alarms.at(time.monotonic() + seconds, lambda: call.end(_OVERDUE))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Any, Dict, List, Optional, Sequence, Tuple
+from typing import Any, Dict, List, Optional, Sequence, Tuple, cast
 
 
 @dataclass(frozen=True)
@@ -48,7 +48,6 @@ class AgwpError(Exception):
         self.status = status
         self.field_errors: Tuple[FieldError, ...] = tuple(field_errors)
         self.request_id = request_id
-        # The seconds that the server asked for with a refusal, 10 at most.
         self._retry_after = 0.0
 
 
@@ -66,11 +65,19 @@ class LostClaim(AgwpError):
 def field_errors_in(problem: Dict[str, Any]) -> List[FieldError]:
     # A proxy on the way may answer with a page of its own, so nothing is taken for granted.
     errors = problem.get("errors")
-    return [
-        FieldError(str(each.get("field", "")), str(each.get("message", "")))
-        for each in (errors if isinstance(errors, list) else [])
-        if isinstance(each, dict)
-    ]
+    listed = cast(List[object], errors) if isinstance(errors, list) else []
+    said = [cast(Dict[str, object], each) for each in listed if isinstance(each, dict)]
+    return [FieldError(str(each.get("field", "")), str(each.get("message", ""))) for each in said]
+
+
+def retry_after(error: AgwpError) -> float:
+    """The seconds that the server asked for with a refusal, 10 at most."""
+    return error._retry_after  # pyright: ignore[reportPrivateUsage]  # Hidden from users, not from its own module.
+
+
+def with_retry_after(error: AgwpError, seconds: float) -> AgwpError:
+    error._retry_after = seconds  # pyright: ignore[reportPrivateUsage]  # Hidden from users, not from its own module.
+    return error
 
 
 def is_loss(reason: Optional[str]) -> bool:

@@ -7,9 +7,9 @@ import threading
 import time
 from typing import TYPE_CHECKING, Any, Callable, List, Set
 
-from agwp._client import Client
+from agwp._client import Client, transport_of
 from agwp._connection import Alarm
-from agwp._errors import AgwpError
+from agwp._errors import AgwpError, retry_after
 from agwp._generated.messages import JobHeartbeat
 from agwp._shared import CallsForMany
 
@@ -37,7 +37,7 @@ class Heartbeats:
         """Sends the heartbeat of a claim after the time given, or earlier with another's."""
         with self._lock:
             self._waiting.add(claim)
-        return self._client._transport.alarms.at(time.monotonic() + seconds, lambda: self._due(claim))
+        return transport_of(self._client).alarms.at(time.monotonic() + seconds, lambda: self._due(claim))
 
     def forget(self, claim: Claim) -> None:
         with self._lock:
@@ -69,7 +69,7 @@ class Heartbeats:
         try:
             results = self._client.heartbeat_jobs(heartbeats=together, timeout=within, tries_max=1).results
         except AgwpError as refused:
-            if refused._retry_after:
+            if retry_after(refused):
                 for claim, _ in beats:
                     claim.told(sent, refused)
                 return

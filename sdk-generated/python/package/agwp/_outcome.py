@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from typing import Any, Dict, Optional
+from typing import Any, Dict, Optional, Union
 
 from agwp._generated.messages import Attestation, CompleteJobRequest, FailJobRequest, JobOutcome
 
@@ -112,3 +112,10 @@ class Outcome:
 
     def __repr__(self) -> str:
         return f"Outcome({self.verdict}, {self.text!r})"
+
+
+def request_of(outcome: Outcome) -> Union[CompleteJobRequest, FailJobRequest]:
+    """What reports it, but for the fields of the claim."""
+    request = outcome._completion or outcome._failure  # pyright: ignore[reportPrivateUsage]  # Hidden from users, not from its own module.
+    assert request is not None
+    return request

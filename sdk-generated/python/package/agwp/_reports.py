@@ -14,7 +14,7 @@ from typing import Callable, Optional, Tuple
 
 from agwp._claim import Claim
 from agwp._client import Client
-from agwp._errors import AccessRefused, AgwpError, LostClaim, may_pass
+from agwp._errors import AccessRefused, AgwpError, LostClaim, may_pass, retry_after
 from agwp._generated.messages import (
     ClaimNext,
     CompleteJobRequest,
@@ -26,7 +26,7 @@ from agwp._generated.messages import (
     JobFailure,
     ReleaseJobRequest,
 )
-from agwp._outcome import Outcome, cut
+from agwp._outcome import Outcome, cut, request_of
 from agwp._shared import SharedCalls
 from agwp._states import JobState
 
@@ -105,11 +105,8 @@ class Reports:
 
     def _send(self, claim: Claim, outcome: Outcome, claim_next: Optional[ClaimNext]) -> Report:
         own = {"worker": claim.label, "fencing_token": claim.fencing_token, "claim_next": claim_next}
-        if outcome._completion is not None:
-            result, answer = self._complete(claim, outcome._completion.model_copy(update=own))
-        else:
-            assert outcome._failure is not None
-            result, answer = self._fail(claim, outcome._failure.model_copy(update=own))
+        request = request_of(outcome).model_copy(update=own)
+        result, answer = self._complete(claim, request) if isinstance(request, CompleteJobRequest) else self._fail(claim, request)
         return Report(result, outcome, answer)
 
     def _complete(self, claim: Claim, request: CompleteJobRequest) -> Tuple[Result, Optional[Job]]:
@@ -167,7 +164,7 @@ class Reports:
             except AgwpError as failed:
                 if not may_pass(failed):
                     raise
-                asked = failed._retry_after
+                asked = retry_after(failed)
             taken = self._look_up(claim, was_taken)
             if taken is not None:
                 return Result.TAKEN if taken else Result.LOST, None

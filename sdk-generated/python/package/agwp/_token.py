@@ -20,7 +20,7 @@ class NoToken(Exception):
 
 class Bearer:
     def __init__(self, token: Optional[Token]) -> None:
-        if isinstance(token, str) and not _TOKEN.fullmatch(token):
+        if isinstance(token, str) and not _is_token(token):
             raise ValueError(_RULE)
         self._token = token
 
@@ -33,9 +33,13 @@ class Bearer:
             token = self._token()
         except Exception as failed:  # Somebody else's code, and a heartbeat must go on with the next try. Its words may hold the token.
             raise NoToken(f"the source of the token failed: {type(failed).__name__}") from failed
-        if not isinstance(token, str) or not _TOKEN.fullmatch(token):
+        if not _is_token(token):
             raise NoToken(f"the source of the token gave none: {_RULE}")
         return {"Authorization": f"Bearer {token}"}
+
+
+def _is_token(given: object) -> bool:
+    return isinstance(given, str) and _TOKEN.fullmatch(given) is not None
 
 
 def is_safe_at(server: SplitResult) -> bool:

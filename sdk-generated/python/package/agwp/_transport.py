@@ -6,7 +6,7 @@ import json
 import random
 import ssl
 import threading
-from typing import Any, Dict, Optional, Type, TypeVar, cast
+from typing import Any, Dict, Optional, Protocol, Type, TypeVar, cast
 from urllib.parse import quote, urlencode
 
 import urllib3
@@ -14,7 +14,7 @@ from urllib3.exceptions import ConnectTimeoutError, HTTPError, NewConnectionErro
 
 from agwp._call import Call
 from agwp._connection import Alarms, Breaker, call_within
-from agwp._errors import AccessRefused, AgwpError, LostClaim, NoAnswer, field_errors_in, is_loss
+from agwp._errors import AccessRefused, AgwpError, LostClaim, NoAnswer, field_errors_in, is_loss, retry_after, with_retry_after
 from agwp._pools import pools_for
 from agwp._token import Bearer, NoToken
 
@@ -25,6 +25,13 @@ _FIRST_PAUSE_SECONDS = 0.1
 _PAUSE_SECONDS_MAX = 10.0
 
 A = TypeVar("A")
+A_co = TypeVar("A_co", covariant=True)
+
+
+class _Readable(Protocol[A_co]):
+    """The class of an answer."""
+
+    def from_dict(self, fields: Any, /) -> A_co: ...
 
 
 class _Failed(Exception):
@@ -81,7 +88,7 @@ class Transport:
                 return answer
             except _Failed as failed:
                 may_repeat = failed.not_done or (failed.maybe_done and repeat)
-                if tries < tries_max and may_repeat and self._pause(tries, failed.error._retry_after, breaker):
+                if tries < tries_max and may_repeat and self._pause(tries, retry_after(failed.error), breaker):
                     continue
                 raise (_lost_claim(failed.error) if call.of_holder else failed.error) from failed.__cause__
 
@@ -112,29 +119,21 @@ class Transport:
             return content
         if response.status < 400:
             raise _Failed(NoAnswer(f"{self._server} answered what is not of its contract: status {response.status}{_CHECK_THE_URL}"))
-        problem = self._problem(response, content)
-        problem._retry_after = _retry_after(response)
+        problem = with_retry_after(self._problem(response, content), _seconds_asked(response))
         # With 429 the server says that it did nothing; before a 503 its database may have committed.
         raise _Failed(problem, not_done=response.status == 429, maybe_done=response.status == 503)
 
     def _read(self, answer: Type[A], body: bytes) -> A:
         if answer is bytes:
-            return body  # type: ignore[return-value]
+            return cast(A, body)
         try:
-            message: A = answer.from_dict(json.loads(body))  # type: ignore[attr-defined]
-            return message
+            return cast("_Readable[A]", answer).from_dict(json.loads(body))
         except (ValueError, TypeError, AttributeError) as unreadable:
             error = NoAnswer(f"{self._server} answered what is not of its contract: {unreadable}{_CHECK_THE_URL}")
             raise _Failed(error) from unreadable
 
     def _problem(self, response: Any, body: bytes) -> AgwpError:
-        # A proxy on the way may answer with a page of its own, so nothing is taken for granted.
-        try:
-            problem = json.loads(body)
-        except ValueError:
-            problem = None
-        if not isinstance(problem, dict):
-            problem = {}
+        problem = _object_in(body)
         reason = problem.get("reason")
         kind = AccessRefused if response.status in (401, 403) else AgwpError
         return kind(
@@ -146,11 +145,20 @@ class Transport:
             request_id=response.headers.get("X-Request-Id"),
         )
 
-    def _pause(self, tries: int, retry_after: float, breaker: Optional[Breaker]) -> bool:
+    def _pause(self, tries: int, asked: float, breaker: Optional[Breaker]) -> bool:
         """Full jitter: anything up to a bound that doubles, so that many clients do not come back at once. False when closed."""
         most = min(_PAUSE_SECONDS_MAX, _FIRST_PAUSE_SECONDS * 2 ** (tries - 1))
         ended = self._closed if breaker is None else breaker.broken
-        return not ended.wait(retry_after + random.uniform(0.0, most)) and not self._closed.is_set()
+        return not ended.wait(asked + random.uniform(0.0, most)) and not self._closed.is_set()
+
+
+def _object_in(body: bytes) -> Dict[str, Any]:
+    # A proxy on the way may answer with a page of its own, so nothing is taken for granted.
+    try:
+        said = json.loads(body)
+    except ValueError:
+        return {}
+    return cast(Dict[str, Any], said) if isinstance(said, dict) else {}
 
 
 def _target(path: str, parameters: Dict[str, Any]) -> str:
@@ -174,7 +182,7 @@ def _lost_claim(error: AgwpError) -> AgwpError:
     )
 
 
-def _retry_after(response: Any) -> float:
+def _seconds_asked(response: Any) -> float:
     asked = response.headers.get("Retry-After", "")
     return min(float(asked), _PAUSE_SECONDS_MAX) if asked.isascii() and asked.isdigit() else 0.0
 

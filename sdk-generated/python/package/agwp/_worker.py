@@ -15,7 +15,7 @@ from typing import Any, Callable, List, Optional, Sequence, Set, Type
 from agwp._claim import Claim, ClaimedJob
 from agwp._client import BreakableCalls, Client
 from agwp._connection import Breaker
-from agwp._errors import AgwpError, UnfencedServer, may_pass
+from agwp._errors import AgwpError, UnfencedServer, may_pass, retry_after
 from agwp._generated.messages import ClaimJobRequest, ClaimNext, Job
 from agwp._heartbeats import Heartbeats
 from agwp._outcome import Outcome, cut
@@ -236,7 +236,7 @@ class Worker:
                 if not may_pass(problem):
                     raise
                 self._tell("unavailable", problem)
-                self._claim_call.broken.wait(problem._retry_after + random.uniform(0.0, _UNAVAILABLE_PAUSE_SECONDS_MAX))
+                self._claim_call.broken.wait(retry_after(problem) + random.uniform(0.0, _UNAVAILABLE_PAUSE_SECONDS_MAX))
                 continue
             late = self._is_late(first_sent, request.wait_seconds or 0)
             claims = [self._hold(job, late) for job in answer.jobs]
@@ -326,10 +326,7 @@ class Worker:
 
     def _outcome(self, claim: Claim) -> Outcome:
         try:
-            outcome = self._handler(ClaimedJob(claim))
-            if isinstance(outcome, Outcome):
-                return outcome
-            return Outcome.retry("no_outcome", f"the handler returned {type(outcome).__name__}, not an Outcome")
+            return _as_outcome(self._handler(ClaimedJob(claim)))
         except BaseException as raised:  # The worker's boundary: it ends the attempt, never this thread, and never in silence.
             if claim.stopped.is_set():
                 _log.debug("job %s: the handler stopped with %r", claim.job.job_id, raised)
@@ -356,7 +353,13 @@ class Worker:
             _log.exception("the listener raised on %s", what)
 
 
-def _in_range(name: str, value: int, least: int, most: int) -> None:
+def _as_outcome(returned: object) -> Outcome:
+    if isinstance(returned, Outcome):
+        return returned
+    return Outcome.retry("no_outcome", f"the handler returned {type(returned).__name__}, not an Outcome")
+
+
+def _in_range(name: str, value: object, least: int, most: int) -> None:
     _require(isinstance(value, int) and least <= value <= most, f"{name} must be {least}..{most}, got {value!r}")
 
 

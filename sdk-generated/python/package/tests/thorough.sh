@@ -20,7 +20,8 @@ python_of() {
   micromamba create --quiet --yes --prefix "$conda" --override-channels --channel conda-forge "python=$1" >&2 && echo "$conda/bin/python"
 }
 
-# Programs of users are checked strictly, and all that the package offers has a type that pyright knows.
+# The package and programs of users are checked strictly, and all that the package offers has a type that pyright knows.
+pyright --project pyproject.toml
 pyright --project tests/pyrightconfig.json
 pyright --verifytypes agwp --ignoreexternal
 
