@@ -10,7 +10,7 @@ sealed interface Outcome {
     /** For people, at most 4096 characters. */
     val summary: String?
 
-    /** What was found, for programs: at most 256 KiB as JSON. */
+    /** What was found, for programs: at most 256 KiB as JSON. It may hold data classes; what JSON cannot say fails the attempt. */
     val result: Map<String, Any?>?
 
     /** Where the log is, an http or https URL. */
@@ -58,7 +58,7 @@ internal fun Outcome.inJava(): dev.agwp.sdk.Outcome =
   }
 
 private fun dev.agwp.sdk.Outcome.withAllOf(verdict: Outcome.Verdict) = apply {
-  verdict.result?.let { withResult(it) }
+  verdict.result?.let { withResult(it.inPlainJson("result")) }
   verdict.logUrl?.let { withLogUrl(it) }
   verdict.attestation?.let { withAttestation(it.mediaType, it.body) }
 }
