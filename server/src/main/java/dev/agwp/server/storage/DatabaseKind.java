@@ -60,10 +60,13 @@ enum DatabaseKind {
   POSTGRESQL("jdbc:postgresql:", "postgresql") {
     @Override
     HikariConfig writePool(String url) {
+      PostgresUrl.check(url);
       HikariConfig pool = pool(url, POSTGRESQL_CONNECTIONS_MAX);
       pool.setPoolName("agwp");
       pool.addDataSourceProperty("ApplicationName", "agwp-server");
       pool.addDataSourceProperty("tcpKeepAlive", "true");
+      // Else an error quotes the row that it is about into the log, a payload or the secret of a webhook with it.
+      pool.addDataSourceProperty("logServerErrorDetail", "false");
       // A little more than a statement may take: nothing comes any more from a database that has frozen.
       pool.addDataSourceProperty("socketTimeout", "17");
       pool.addDataSourceProperty("options", POSTGRESQL_OPTIONS);

@@ -1,0 +1,30 @@
+package dev.agwp.server.storage;
+
+import java.util.List;
+import java.util.Properties;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.postgresql.Driver;
+import org.postgresql.PGProperty;
+import org.postgresql.util.PGPropertyUtil;
+
+/** Refuses a mistyped URL before the driver and the pool do, which would both print it, the password with it. */
+final class PostgresUrl {
+  /** Kept here, since a logger that nobody holds forgets its level. All that these warn of is a URL. */
+  private static final List<Logger> OF_DRIVER = List.of(Logger.getLogger(Driver.class.getName()), Logger.getLogger(PGPropertyUtil.class.getName()));
+
+  static {
+    OF_DRIVER.forEach(logger -> logger.setLevel(Level.SEVERE));
+  }
+
+  private PostgresUrl() {}
+
+  /** @throws CannotOpenDatabase when the driver cannot read it, or would take a user and a password for the name of a host */
+  static void check(String url) {
+    Properties parts = Driver.parseURL(url, null);
+    if (parts == null || PGProperty.PG_HOST.getOrDefault(parts).contains("@")) {
+      throw new CannotOpenDatabase("the database must be jdbc:postgresql://HOST:PORT/NAME?user=USER&password=PASSWORD, "
+          + "with %26 for & and %25 for % in a password", null);
+    }
+  }
+}
