@@ -31,6 +31,18 @@ final class EnqueueTest {
   }
 
   @EveryDatabase
+  void a_time_may_have_any_offset_of_rfc_3339(TestDatabase database) {
+    try (database) {
+      Api api = database.serve();
+
+      for (String time : List.of("2026-12-02T11:59:00+23:59", "2026-11-30T17:59:00-18:01", "2026-12-02T06:00:00+18:00")) {
+        assertThat(api.job(api.aQueuedJob("\"run_at\": \"" + time + "\"")).get("run_at").asText()).as(time).isEqualTo("2026-12-01T12:00:00.000Z");
+      }
+      api.post("/v1/jobs", "{\"queue\": \"q\", \"run_at\": \"2026-12-02T12:00:00+24:00\"}").refused(400, "invalid_argument");
+    }
+  }
+
+  @EveryDatabase
   void a_stored_job_is_answered_with_201_and_its_defaults(TestDatabase database) {
     Api api = database.serve();
 

@@ -9,12 +9,16 @@ import com.fasterxml.jackson.databind.deser.std.StdScalarDeserializer;
 import com.fasterxml.jackson.databind.ser.std.StdScalarSerializer;
 import java.io.IOException;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Times between the database's milliseconds, the generated messages and RFC 3339. */
 public final class Timestamps {
@@ -24,6 +28,8 @@ public final class Timestamps {
   // The range of google.protobuf.Timestamp, so that each time can be said in both formats.
   private static final int YEAR_MIN = 1;
   private static final int YEAR_MAX = 9999;
+  /** RFC 3339 has offsets up to 23:59, Java up to 18:00. */
+  private static final Pattern FAR_OFFSET = Pattern.compile("(.+)([+-])(1[89]|2[0-3]):([0-5][0-9])");
 
   private Timestamps() {}
 
@@ -45,11 +51,20 @@ public final class Timestamps {
   /** Null when it is not an RFC 3339 time, or out of range. */
   public static OffsetDateTime parse(String text) {
     try {
-      OffsetDateTime utc = OffsetDateTime.parse(text).withOffsetSameInstant(ZoneOffset.UTC);
+      OffsetDateTime utc = inUtc(text);
       return utc.getYear() >= YEAR_MIN && utc.getYear() <= YEAR_MAX ? utc : null;
     } catch (DateTimeException malformed) {
       return null;
     }
+  }
+
+  private static OffsetDateTime inUtc(String text) {
+    Matcher far = FAR_OFFSET.matcher(text);
+    if (!far.matches()) {
+      return OffsetDateTime.parse(text).withOffsetSameInstant(ZoneOffset.UTC);
+    }
+    Duration offset = Duration.parse(far.group(2) + "PT" + far.group(3) + "H" + far.group(4) + "M");
+    return LocalDateTime.parse(far.group(1)).atOffset(ZoneOffset.UTC).minus(offset);
   }
 
   static final class Reader extends StdScalarDeserializer<OffsetDateTime> {
