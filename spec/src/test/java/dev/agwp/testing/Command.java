@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Assumptions;
 public final class Command {
   public static final String CHROMIUM_SKIPPED = "The tests of the dashboard are skipped: chromium and chromedriver are not on the PATH.";
   /** What reads the files of server/deploy in tests. */
-  public static final List<String> OF_DEPLOYMENT = List.of("dockerfile-check", "docker-compose", "helm", "kubernetes-validate", "systemd-analyze");
+  public static final List<String> OF_DEPLOYMENT =
+      List.of("dockerfile-check", "docker-compose", "helm", "kubernetes-validate", "osv-scanner", "systemd-analyze");
 
   private Command() {}
 
