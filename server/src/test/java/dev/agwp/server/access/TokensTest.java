@@ -4,6 +4,8 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.agwp.server.caller.Scope;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
@@ -46,6 +48,15 @@ final class TokensTest {
       }
       api.post("/v1/jobs?access_token=" + token, "{\"queue\": \"q\"}").refused(401, "unauthenticated");
       assertThat(database.everything()).isEqualTo(before);
+    }
+  }
+
+  /** Nanoseconds cannot be measured through a socket on a machine that runs other tests, so the code is looked at. */
+  @Test
+  void a_secret_is_compared_in_a_time_that_does_not_tell_where_it_differs() {
+    for (JavaClass compares : new ClassFileImporter().importClasses(BearerTokens.class, OneCaller.class)) {
+      assertThat(compares.getMethodCallsFromSelf()).map(call -> call.getTargetOwner().getSimpleName() + "." + call.getName())
+          .contains("MessageDigest.isEqual").noneMatch(called -> called.matches(".*\\.(equals|contentEquals|compareTo|startsWith|regionMatches).*"));
     }
   }
 

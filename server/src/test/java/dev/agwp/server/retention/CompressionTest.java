@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.archive.Archive;
 import dev.agwp.server.archive.ArchiveLines;
+import dev.agwp.server.archive.Zlib;
 import dev.agwp.server.attestation.EncodedBody;
 import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.Api;
@@ -27,6 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a server with {@code --compress} has stored. */
 final class CompressionTest {
+  private static final int MIB = 1024 * 1024;
+
   @EveryDatabase
   void a_server_without_the_option_answers_and_archives_the_bytes_that_came(TestDatabase database, @TempDir Path archive) throws IOException {
     Api compressing = database.serveCompressing();
@@ -69,6 +72,14 @@ final class CompressionTest {
     for (int length = 0; length < stored.length; length++) {
       assertThatThrownBy(new EncodedBody(Arrays.copyOf(stored, length), "zlib")::decoded).hasMessageContaining("damaged");
     }
+  }
+
+  @Test
+  void what_is_stored_is_not_expanded_beyond_what_an_attestation_may_be() {
+    Zlib zlib = new Zlib("");
+
+    assertThat(new EncodedBody(zlib.compress(new byte[MIB]), "zlib").decoded()).hasSize(MIB);
+    assertThatThrownBy(new EncodedBody(zlib.compress(new byte[MIB + 1]), "zlib")::decoded).hasMessageContaining("more than " + MIB + " bytes");
   }
 
   private static String base64(String text) {
