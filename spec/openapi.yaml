@@ -59,7 +59,7 @@ info:
     `A-Z a-z 0-9 . _ : -`, else a new one. It names the request in the server's log.
 
     **Limits.** Request body 4 MiB; `payload` and `result` 256 KiB each as UTF-8 JSON and nested at most 64 deep;
-    attestation 1 MiB; texts 4,096 characters.
+    attestation 1 MiB; texts 4,096 characters. No text and no name of a member holds U+0000 or half a surrogate pair.
   license:
     name: Apache-2.0
     url: https://www.apache.org/licenses/LICENSE-2.0
@@ -487,7 +487,7 @@ paths:
       x-error-codes:
         unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
         permission_denied: The credential is without the scope `read` (since 1.4.0).
-        invalid_argument: '`wait_seconds` is out of range (since 1.7.0).'
+        invalid_argument: The `job_id` in the path is malformed, or `wait_seconds` is out of range (since 1.7.0).
         not_found: No job has this id.
         resource_exhausted: 10,000 calls wait for jobs already (since 1.7.0).
       parameters:
@@ -667,6 +667,7 @@ paths:
       x-error-codes:
         unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
         permission_denied: The credential is without the scope `operate` (since 1.4.0).
+        invalid_argument: The `job_id` in the path is malformed.
         not_found: No job has this id.
         failed_precondition: The job has ended as `succeeded` or `dead`.
       parameters:
@@ -690,6 +691,7 @@ paths:
       x-error-codes:
         unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
         permission_denied: The credential is without the scope `operate` (since 1.4.0).
+        invalid_argument: The `job_id` in the path is malformed.
         not_found: No job has this id.
         failed_precondition: |
           The job is not `dead` or `cancelled`. Or, since 1.5.0, it validates an integration without which a later one has changed the same
@@ -715,6 +717,7 @@ paths:
       x-error-codes:
         unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
         permission_denied: The credential is without the scope `read` (since 1.4.0).
+        invalid_argument: The `job_id` in the path is malformed.
         not_found: No job has this id, or it has no attestation, or the attestation is no longer kept.
       parameters:
         - $ref: '#/components/parameters/JobId'
@@ -791,6 +794,7 @@ paths:
       x-error-codes:
         unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
         permission_denied: The credential is without the scope `read`, or is not for a queue that the call names (since 1.4.0).
+        invalid_argument: The `queue` in the path is malformed.
         not_found: No job was ever put on a queue of this name.
       parameters:
         - $ref: '#/components/parameters/QueueName'
@@ -880,7 +884,7 @@ paths:
             type: string
             minLength: 1
             maxLength: 256
-          example: MTA0
+          example: Y291bnRzOjEwNA
         - name: labels
           in: query
           description: 'Only jobs with all of these labels, 1 to 2063 characters: up to 16, separated by commas, each as EnqueueJobRequest has it.'
@@ -1000,6 +1004,7 @@ paths:
       x-error-codes:
         unauthenticated: The call carries no credential where one is required, or one that is not valid.
         permission_denied: The credential is without the scope `read`.
+        invalid_argument: The `job_change_id` in the path is malformed.
         not_found: No change has this id, or it ended more than 30 days ago.
       parameters:
         - $ref: '#/components/parameters/JobChangeId'
@@ -1022,6 +1027,7 @@ paths:
       x-error-codes:
         unauthenticated: The call carries no credential where one is required, or one that is not valid.
         permission_denied: The credential is without the scope `operate`.
+        invalid_argument: The `job_change_id` in the path is malformed.
         not_found: No change has this id, or it ended more than 30 days ago.
       parameters:
         - $ref: '#/components/parameters/JobChangeId'
@@ -1061,7 +1067,7 @@ paths:
             type: string
             minLength: 1
             maxLength: 256
-          example: bmlnaHRseQ
+          example: c2NoZWR1bGVzOm5pZ2h0bHk
       responses:
         '200':
           description: A page of schedules.
@@ -1089,6 +1095,7 @@ paths:
       x-error-codes:
         unauthenticated: The call carries no credential where one is required, or one that is not valid.
         permission_denied: The credential is without the scope `read`.
+        invalid_argument: The `schedule` in the path is malformed.
         not_found: There is no schedule of this name, or none for a queue of the credential.
       parameters:
         - $ref: '#/components/parameters/ScheduleName'
@@ -1141,6 +1148,7 @@ paths:
       x-error-codes:
         unauthenticated: The call carries no credential where one is required, or one that is not valid.
         permission_denied: The credential is without the scope `enqueue`.
+        invalid_argument: The `schedule` in the path is malformed.
         not_found: There is no schedule of this name, or none for a queue of the credential.
       parameters:
         - $ref: '#/components/parameters/ScheduleName'
@@ -1272,7 +1280,7 @@ paths:
             type: string
             minLength: 1
             maxLength: 256
-          example: bmlnaHRseQ
+          example: d2ViaG9va3M6cmVsZWFzZXM
       responses:
         '200':
           description: A page of webhooks.
@@ -1300,6 +1308,7 @@ paths:
       x-error-codes:
         unauthenticated: The call carries no credential where one is required, or one that is not valid.
         permission_denied: The credential is without the scope `operate`.
+        invalid_argument: The `webhook` in the path is malformed.
         not_found: There is no webhook of this name, or none for a queue of the credential.
       parameters:
         - $ref: '#/components/parameters/WebhookName'
@@ -1356,6 +1365,7 @@ paths:
       x-error-codes:
         unauthenticated: The call carries no credential where one is required, or one that is not valid.
         permission_denied: The credential is without the scope `operate`.
+        invalid_argument: The `webhook` in the path is malformed.
         not_found: There is no webhook of this name, or none for a queue of the credential.
       parameters:
         - $ref: '#/components/parameters/WebhookName'
@@ -1557,7 +1567,7 @@ paths:
             type: string
             minLength: 1
             maxLength: 256
-          example: MTA0
+          example: bGVhc2VzOjc
       responses:
         '200':
           description: A page of leases.
@@ -1752,7 +1762,7 @@ paths:
             type: string
             minLength: 1
             maxLength: 256
-          example: MTA0
+          example: aW50ZWdyYXRpb25zOjEy
       responses:
         '200':
           description: A page of integrations.
@@ -1780,6 +1790,7 @@ paths:
       x-error-codes:
         unauthenticated: The call carries no credential where one is required, or one that is not valid.
         permission_denied: The credential is without the scope `read`.
+        invalid_argument: The `integration_id` in the path is malformed.
         not_found: No integration has this id.
       parameters:
         - $ref: '#/components/parameters/IntegrationId'
@@ -4253,7 +4264,7 @@ components:
         job:
           allOf:
             - $ref: '#/components/schemas/EnqueueJobRequest'
-          description: What each of the jobs is; `run_at` may not be given. Needed for a new schedule, else left as it was when not given.
+          description: What each of the jobs is; `run_at`, `name` and `after` may not be given. Needed for a new schedule, else left as it was when not given.
           x-protobuf-index: 3
           x-since: 1.7.0
         missed_runs:
@@ -4752,7 +4763,7 @@ components:
             acquired_at: '2026-12-01T10:00:00.000Z'
             expires_at: '2026-12-01T10:01:00.000Z'
             state: held
-        next_page_token: Nw
+        next_page_token: bGVhc2VzOjc
 
     Validation:
       type: object
@@ -4991,7 +5002,7 @@ components:
             fencing_tokens: [7]
             state: accepted
             created_at: '2026-12-01T10:00:30.000Z'
-        next_page_token: MTI
+        next_page_token: aW50ZWdyYXRpb25zOjEy
 
     Problem:
       type: object
