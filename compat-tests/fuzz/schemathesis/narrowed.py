@@ -1,0 +1,60 @@
+"""Where a check of schemathesis asks for more than the contract promises. Nothing else is excused, and no check is switched off."""
+
+import json
+import re
+
+# positive_data_acceptance wants all taken that fits the schema, but a schema cannot say every rule, and that of a released operation may not be
+# tightened (ADR-0025). Each row is a refusal of the server, and the words with which the contract announces it.
+RULES_IN_WORDS = [
+    (r"must not hold U\+0000|must be without the character U\+0000", "No text and no name of a member holds U+0000"),
+    (r"must be nested at most", "nested at most 64 deep"),
+    (r'must be an RFC 3339 time.* got "(0001-01-01|9999-12-31)', "years 1 to 9999"),
+    (r"^page_token must be the next_page_token", "the page token was not made by this operation"),
+    (r"^(state|outcome|group_by|kinds) must be one of", "x-extensible-enum"),
+    (r"after must have names of jobs of this call|after .*cycle", "One that there is not, or a cycle, is refused"),
+    (r"^jobs\[\d+\]\.name ", "none of them may have the same"),
+    (r"retry_delay_max_seconds needs a retry_delay_seconds", "which must be given too and not be greater"),
+    (r"job_id is that of \w+\[\d+\] too", "two of them name one job"),
+    (r"attestation\.body must not be empty", "The bytes, 1 byte to 1 MiB"),
+    (r"^the request has no field", "it refuses a JSON field that it does not know"),
+    (r"^queue must be given, or something else", "nothing says which jobs"),
+    (r"^priority and run_at go together with the change move", "`move` gives queued ones the `priority` and the `run_at` of the request"),
+    (r"^dead_letter_queue must be another queue", "is enqueued on that other queue"),
+    (r"^(cron|job) is required", "`cron` or `job` is missing for a new schedule"),
+    (r"^cron must", "day of the week as cron has them"),
+    (r"^time_zone must be a name", "as the IANA names them"),
+    (r"^job\.run_at must be left out|^job must be without name and after", "`run_at`, `name` and `after` may not be given"),
+    (r"^after must be at most \d+, the last event", "`after` is beyond the last event"),
+    (r"^(url|secret) is required", "`url` or `secret` is missing for a new webhook"),
+    (r"^url must be an address", "an https address without a user"),
+    (r"^secret must be", "`whsec_` and 24 to 64 random bytes in base64"),
+    (r"^paths\[\d+\] .* (must|is too much)", "a path is none or comes twice, the paths are too much together"),
+    (r"^request_id was used for other paths", "was used for other paths whose lease is held"),
+]
+
+# negative_data_rejection wants all refused that does not fit the schema. The contract allows the first of these in words. The second, bytes as a
+# list of numbers, it does not; but releases have taken it, and a minor release tightens nothing (ADR-0025).
+TOKEN_AS_TEXT = "A decimal string of the number is read as the number"
+TAKEN = re.compile(rb'"fencing_tokens?": (\[[^\]]*)?"\d+"|"body": \[')
+
+# allow_header_conformance does not see that GET /v1/jobs/claim is getJob, of a job that there is not. AllowTest holds each path to its Allow.
+ALSO_A_JOB = re.compile(r"/v1/jobs/\w+")
+
+
+def check_against(contract):
+    """A rule that the contract no longer says excuses nothing."""
+    text = " ".join(json.dumps(contract, default=str).replace("\\n", " ").split())
+    unsaid = [words for words in [TOKEN_AS_TEXT, *(words for _, words in RULES_IN_WORDS)] if words not in text]
+    if unsaid:
+        raise ValueError(f"the contract does not say {unsaid}: say it there, or take its row out of narrowed.py")
+
+
+def excuses(failure, case, response):
+    kind = type(failure).__name__
+    if kind == "RejectedPositiveData":
+        return response.status_code == 400 and any(re.search(refusal, response.json()["detail"], re.DOTALL) for refusal, _ in RULES_IN_WORDS)
+    if kind == "AcceptedNegativeData":
+        return TAKEN.search(response.request.body or b"") is not None
+    if kind == "AllowHeaderMismatch":
+        return ALSO_A_JOB.fullmatch(case.path) is not None and failure.undocumented_methods == ["GET"] and not failure.missing_methods
+    return False
