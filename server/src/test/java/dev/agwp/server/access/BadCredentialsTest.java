@@ -70,6 +70,9 @@ final class BadCredentialsTest {
     assertThatThrownBy(() -> limit.checked(InetAddress.getByName("192.0.2.1"), "good", BadCredentialsTest::noLonger))
         .isInstanceOfSatisfying(ApiException.class, refusal -> assertThat(refusal.code()).isEqualTo(ErrorCode.UNAUTHENTICATED));
     assertRefused(limit, "192.0.2.1", ErrorCode.RESOURCE_EXHAUSTED);
+    // What has ceased to be good is held to the limit like any other.
+    assertThatThrownBy(() -> limit.checked(InetAddress.getByName("192.0.2.1"), "good", BadCredentialsTest::noLonger))
+        .isInstanceOfSatisfying(ApiException.class, refusal -> assertThat(refusal.code()).isEqualTo(ErrorCode.RESOURCE_EXHAUSTED));
   }
 
   private static void assertRefused(BadCredentials limit, String address, ErrorCode code) {

@@ -10,6 +10,7 @@ import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -140,9 +141,17 @@ final class QueuePatternsTest {
   @CsvSource({
       "*, anything, true", "a, a, true", "a, A, false", "a, ab, false", "a*, a, true", "a*, ab, true", "a*, ba, false", "*a, ba, true",
       "*a, ab, false", "a*a, a, false", "a*a, aa, true", "a*a, aba, true", "a*b*c, a1b2c, true", "a*b*c, acb, false", "*b*, abc, true",
-      "**, x, true", "a.c, abc, false", "a*bc*bc, abcbc, true", "a*bc*bc, abc, false", "a_c, abc, false"})
+      "**, x, true", "a.c, abc, false", "a*bc*bc, abcbc, true", "a*bc*bc, abc, false", "a_c, abc, false", "*b*, bc, true",
+      "*b*, ac, false", "*ab*ab*, ab, false"})
   void a_star_stands_for_any_run_of_characters_and_nothing_else_is_special(String pattern, String name, boolean allowed) {
     assertThat(new NamePatterns(List.of(pattern)).allow(name)).isEqualTo(allowed);
+  }
+
+  @Test
+  void patterns_are_told_as_a_list_and_are_for_all_with_a_lone_star() {
+    assertThat(TEAM.areAll()).isFalse();
+    assertThat(new NamePatterns(List.of("a", "*")).areAll()).isTrue();
+    assertThat(TEAM).hasToString("team-a.*, shared");
   }
 
   private static void refused(Api.Answer answer, String field) {

@@ -4,17 +4,40 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.agwp.server.caller.Caller;
 import dev.agwp.server.caller.Scope;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.RawHttp;
 import dev.agwp.server.testing.TestDatabase;
+import java.net.InetAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 final class RateLimitTest {
+  @Test
+  void the_wait_is_rounded_up_and_a_look_uses_up_nothing() {
+    RateLimit limit = new RateLimit(1, Duration.ofMinutes(1));
+    long began = System.nanoTime();
+
+    assertThat(List.of(limit.look("a"), limit.count("a"), limit.count("b"))).containsOnly(0);
+    List<Integer> waits = List.of(limit.look("a"), limit.count("a"));
+
+    int gone = (int) Duration.ofNanos(System.nanoTime() - began).toSeconds();
+    assertThat(waits).allSatisfy(seconds -> assertThat(seconds).isBetween(60 - gone, 61));
+  }
+
+  @Test
+  void a_limit_of_0_is_none() {
+    RateLimit none = new RateLimit(0, Duration.ofMinutes(1));
+
+    assertThat(List.of(none.count("a"), none.count("a"), none.look("a"))).containsOnly(0);
+    assertThat(new BadCredentials(0).checked(InetAddress.getLoopbackAddress(), "any", () -> Caller.LOCAL)).isEqualTo(Caller.LOCAL);
+  }
 
   @EveryDatabase
   void a_principal_above_its_rate_is_told_when_to_come_again_and_the_others_are_served(TestDatabase database) {

@@ -91,7 +91,7 @@ final class TokensTest {
 
       database.expire(token);
 
-      awaitRefused(ci, "expired");
+      awaitRefused(ci, "the token " + token.substring(0, "agwp_0123456789abcdef".length()) + " has expired");
     }
   }
 

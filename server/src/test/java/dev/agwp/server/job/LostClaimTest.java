@@ -2,12 +2,18 @@ package dev.agwp.server.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agwp.server.job.store.FencingToken;
+import dev.agwp.server.job.store.Holder;
+import dev.agwp.server.job.store.HolderCall;
+import dev.agwp.server.problem.ErrorCode;
+import dev.agwp.server.problem.Reason;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -36,13 +42,15 @@ final class LostClaimTest {
 
     Map<String, String> reasons = Map.of(expired, "not_holder", ended, "job_ended", cancelled, "job_cancelled", failed, "not_holder",
         dead, "job_ended", released, "not_holder");
+    Map<String, String> why = Map.of(expired, "somebody else does", ended, "ended as succeeded", cancelled, "ended as cancelled",
+        failed, "queued again", dead, "ended as dead", released, "queued again");
     List<String> before = database.everything();
     reasons.forEach((jobId, reason) -> {
       STATUS_OF_LOST_CLAIM.forEach((operation, status) -> {
         String[] extra = operation.equals("complete") ? new String[] {ATTESTATION, "\"result\": {\"a\": 1}"} : new String[0];
         Api.Answer answer = api.call(operation, jobId, "w1", extra);
         answer.refused(status, status == 404 ? "not_found" : "failed_precondition");
-        assertThat(answer.json().get("detail").asText()).contains(jobId).contains("local|w1");
+        assertThat(answer.json().get("detail").asText()).contains(jobId, "local|w1", why.get(jobId));
         assertThat(answer.json().get("reason").asText()).isEqualTo(reason);
         assertThat(database.everything()).isEqualTo(before);
       });
@@ -63,6 +71,14 @@ final class LostClaimTest {
       assertThat(database.everything()).isEqualTo(before);
     });
     api.call("complete", jobId, "w1").ok();
+  }
+
+  /** Between the UPDATE and the look at the row, where no test can put a claim. */
+  @Test
+  void a_call_that_its_own_new_claim_has_overtaken_is_refused_all_the_same() {
+    HolderCall call = new HolderCall("j", new Holder("local", "w1"), FencingToken.of(null, false), "r");
+
+    assertThat(LostClaim.justClaimedAgain(call, ErrorCode.NOT_FOUND).reason()).isEqualTo(Reason.NOT_HOLDER);
   }
 
   @EveryDatabase

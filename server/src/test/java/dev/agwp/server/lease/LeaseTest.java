@@ -169,6 +169,8 @@ final class LeaseTest {
     List<String> before = database.everything();
     assertThat(leases.release(lease).ok()).isEqualTo(released);
     lost(leases.renew(lease), "lease_released");
+    lost(leases.call("release", lease.get("lease_id").asText(), "bob", 1), "not_holder");
+    lost(leases.call("release", lease.get("lease_id").asText(), "alice", 2), "stale_fencing_token");
     assertThat(database.everything()).isEqualTo(before);
   }
 

@@ -1,5 +1,7 @@
 package dev.agwp.server.testing;
 
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
 import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.AgwpServer;
 import dev.agwp.server.access.AccessOptions;
@@ -60,7 +62,8 @@ public final class TestDatabase implements AutoCloseable {
   }
 
   public static TestDatabase postgresql() {
-    return postgresql(Template.POSTGRESQL);
+    assumeFalse(Boolean.getBoolean("without.postgresql"), "PIT kills its JVMs, and would leave a PostgreSQL behind each");
+    return postgresql(Postgres.TEMPLATE);
   }
 
   /** One without a schema. */
@@ -101,7 +104,6 @@ public final class TestDatabase implements AutoCloseable {
   /** Databases that have the schema and nothing else. A test begins with a copy: to bring the schema up takes longer than most tests do. */
   private static final class Template {
     static final Path SQLITE = untilTheEnd(file(withSchema(emptySqlite())));
-    static final String POSTGRESQL = name(withSchema(emptyPostgresql()));
 
     private static Path untilTheEnd(Path file) {
       Runtime.getRuntime().addShutdownHook(new Thread(() -> Scratch.delete(file.getParent())));
@@ -122,6 +124,7 @@ public final class TestDatabase implements AutoCloseable {
   /** One server process for all tests of a run. */
   private static final class Postgres {
     static final EmbeddedPostgres PROCESS = start();
+    static final String TEMPLATE = name(Template.withSchema(emptyPostgresql()));
 
     static void execute(String sql) {
       try (Connection connection = PROCESS.getPostgresDatabase().getConnection(); Statement statement = connection.createStatement()) {
