@@ -29,3 +29,41 @@ tokens:
     - a_limit_of_0_is_none
     - a_star_stands_for_any_run_of_characters_and_nothing_else_is_special
     - patterns_are_told_as_a_list_and_are_for_all_with_a_lone_star
+
+bearers:
+  classes: [access.BearerTokens]
+  tests: [access.TokensTest, access.RollOutTest]
+  methods:
+    - the_principal_of_a_claim_is_that_of_the_token
+    - an_unknown_token_and_a_wrong_secret_are_refused_in_the_same_words
+    - a_token_that_has_expired_is_refused_within_seconds_and_says_so_to_its_holder
+    - the_last_use_of_a_token_is_stored
+    - a_server_without_tokens_serves_everybody_as_local_until_the_first_one_is_made
+    - a_server_that_nobody_has_called_for_a_second_refuses_the_very_next_call_once_there_is_a_token
+  equivalent:
+    - in: access.BearerTokens
+      line: new AtomicLong(System.nanoTime() + LOOK_EVERY_NANOS)
+      change: addition with subtraction
+      why: The first look for a token comes sooner, and "within a second" allows that.
+    - in: access.BearerTokens
+      line: now - next >= 0
+      change: conditional boundary
+      why: It differs in one nanosecond.
+    - in: access.BearerTokens
+      line: now - next >= 0
+      change: Replaced long
+      why: Both have a server without tokens look at every call. That costs a read each time, and changes no answer that is promised.
+    - in: access.BearerTokens
+      line: TokenMapper.of(tx).used(id)
+      change: return value with 0
+      why: Nobody reads how many rows were changed.
+
+leases:
+  classes: [lease.LostLease, lease.RenewLease, lease.LeaseCall]
+  tests: [lease.LeaseTest, lease.LeaseAuditTest]
+  methods:
+    - an_event_of_a_lease_says_whose_it_is_by_which_token_and_of_which_call
+    - a_renewed_lease_expires_later_counted_from_the_renewal
+    - an_expired_lease_is_its_holders_until_an_overlapping_one_is_given
+    - a_released_lease_is_free_at_once_and_its_release_is_answered_again
+    - calls_of_others_and_with_other_tokens_are_refused_and_change_nothing

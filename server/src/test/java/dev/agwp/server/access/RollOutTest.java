@@ -32,6 +32,19 @@ final class RollOutTest {
     }
   }
 
+  @Test
+  void a_server_that_nobody_has_called_for_a_second_refuses_the_very_next_call_once_there_is_a_token() {
+    try (TestDatabase database = TestDatabase.sqlite()) {
+      Api api = database.serve();
+      database.aToken("ci", Scope.READ);
+
+      // Time itself is what is waited for: a call would have the server look.
+      await().pollDelay(1, SECONDS).until(() -> true);
+
+      api.get("/v1/queues").refused(401, "unauthenticated");
+    }
+  }
+
   @EveryDatabase
   void allow_anonymous_goes_on_serving_callers_without_a_credential_and_counts_them(TestDatabase database) {
     try (database) {
