@@ -6,6 +6,8 @@ import static dev.agwp.server.problem.ErrorCode.METHOD_NOT_ALLOWED;
 import static dev.agwp.server.problem.ErrorCode.UNAVAILABLE;
 import static dev.agwp.server.problem.ErrorCode.UNSUPPORTED_MEDIA_TYPE;
 
+import dev.agwp.server.allowance.Deadline;
+import dev.agwp.server.allowance.Deadlines;
 import dev.agwp.server.http.connection.ClientCertificate;
 import dev.agwp.server.http.connection.ClientConnection;
 import dev.agwp.server.http.connection.OpenConnection;
@@ -15,8 +17,6 @@ import dev.agwp.server.http.message.Format;
 import dev.agwp.server.http.message.Problems;
 import dev.agwp.server.http.message.RequestId;
 import dev.agwp.server.problem.ApiException;
-import dev.agwp.server.storage.Deadline;
-import dev.agwp.server.storage.Deadlines;
 import java.io.IOException;
 import org.glassfish.grizzly.http.server.ErrorPageGenerator;
 import org.glassfish.grizzly.http.server.HttpHandler;

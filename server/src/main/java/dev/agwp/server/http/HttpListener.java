@@ -1,5 +1,6 @@
 package dev.agwp.server.http;
 
+import dev.agwp.server.allowance.Deadlines;
 import dev.agwp.server.http.connection.Handshakes;
 import dev.agwp.server.http.connection.Limits;
 import dev.agwp.server.http.connection.OpenConnections;
@@ -13,7 +14,6 @@ import dev.agwp.server.http.message.FieldRules;
 import dev.agwp.server.http.message.MessageBodies;
 import dev.agwp.server.http.message.Negotiation;
 import dev.agwp.server.http.message.Problems;
-import dev.agwp.server.storage.Deadlines;
 import dev.agwp.spec.Contract;
 import dev.agwp.spec.Transcoder;
 import dev.agwp.spec.WireSchema;

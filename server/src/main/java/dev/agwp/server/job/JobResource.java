@@ -1,5 +1,6 @@
 package dev.agwp.server.job;
 
+import dev.agwp.server.allowance.Deadline;
 import dev.agwp.server.api.JobsApi;
 import dev.agwp.server.attestation.StoredAttestation;
 import dev.agwp.server.caller.Caller;
@@ -98,7 +99,8 @@ public final class JobResource implements JobsApi {
     if (waitSeconds == null || waitSeconds == 0 || job.getFinishedAt() != null) {
       return CompletableFuture.completedFuture(job);
     }
-    return waiters.untilEnded(jobId, waitSeconds, Caller.goneOrLapsed(request)).thenApply(ended -> operations.read().one(caller, jobId));
+    CompletionStage<Boolean> waited = waiters.untilEnded(jobId, waitSeconds, Caller.goneOrLapsed(request));
+    return Deadline.afterWaiting(waitSeconds, waited.thenApply(ended -> operations.read().one(caller, jobId)).toCompletableFuture());
   }
 
   @Override

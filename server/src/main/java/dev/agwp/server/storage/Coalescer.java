@@ -1,5 +1,6 @@
 package dev.agwp.server.storage;
 
+import dev.agwp.server.allowance.Deadline;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;

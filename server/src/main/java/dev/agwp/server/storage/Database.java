@@ -5,6 +5,7 @@ import static dev.agwp.server.problem.ErrorCode.UNAVAILABLE;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.pool.HikariPool;
+import dev.agwp.server.allowance.Deadline;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.sqlite.DiskReserve;
 import java.sql.Connection;
@@ -232,6 +233,7 @@ public final class Database implements AutoCloseable {
     try {
       Connection connection = free(pool);
       try {
+        kind.keepToDeadline(connection);
         connection.setAutoCommit(autoCommit);
         return connection;
       } catch (SQLException lost) {
@@ -245,7 +247,9 @@ public final class Database implements AutoCloseable {
 
   private Connection free(HikariDataSource pool) throws SQLException {
     try {
-      Connection free = pool.getConnection();
+      // An interrupt alone would not keep the pool from trying one dead connection after the other.
+      long leftMs = Deadline.leftMs(pool.getConnectionTimeout());
+      Connection free = leftMs < pool.getConnectionTimeout() ? ((HikariPool) pool.getHikariPoolMXBean()).getConnection(leftMs) : pool.getConnection();
       awayUntilNanos = System.nanoTime();
       return free;
     } catch (SQLException inVain) {
@@ -265,8 +269,7 @@ public final class Database implements AutoCloseable {
       try {
         Transaction transaction = new Transaction(session, tables);
         T answer = work.apply(transaction);
-        transaction.beforeCommit();
-        session.commit(true);
+        commit(transaction);
         transaction.afterCommit();
         return answer;
       } catch (Throwable failed) {
@@ -275,6 +278,21 @@ public final class Database implements AutoCloseable {
       } finally {
         Deadline.waitFor(null);
       }
+    }
+  }
+
+  private void commit(Transaction transaction) {
+    try {
+      // The last statement may have the commit with it.
+      transaction.beforeCommit();
+      transaction.session().commit(true);
+    } catch (PersistenceException failed) {
+      SQLException cause = sqlCause(failed);
+      if (Deadline.hasPassed() || !kind.mayHaveCommitted(cause)) {
+        throw failed;
+      }
+      warn(cause);
+      throw new ApiException(UNAVAILABLE, "the database broke off at the end of the call, which may have been applied; repeat it where that is safe");
     }
   }
 

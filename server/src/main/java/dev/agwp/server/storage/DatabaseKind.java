@@ -1,6 +1,7 @@
 package dev.agwp.server.storage;
 
 import com.zaxxer.hikari.HikariConfig;
+import dev.agwp.server.allowance.Deadline;
 import dev.agwp.server.storage.sqlite.StatementCache;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Properties;
 import java.util.Set;
 import org.sqlite.SQLiteConfig;
+import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteOpenMode;
 
@@ -39,6 +41,18 @@ enum DatabaseKind {
       pool.setDataSource(StatementCache.connections(url, config));
       pool.setConnectionInitSql("pragma query_only = on");
       return pool;
+    }
+
+    @Override
+    void keepToDeadline(Connection connection) throws SQLException {
+      connection.unwrap(SQLiteConnection.class).setBusyTimeout((int) Deadline.leftMs(SQLITE_BUSY_MS));
+    }
+
+    @Override
+    boolean mayHaveCommitted(SQLException cause) {
+      // Busy: the driver begins the next transaction as soon as it has committed, and another process may be faster.
+      int code = code(cause) & 0xff;
+      return code == SQLiteErrorCode.SQLITE_BUSY.code || code == SQLiteErrorCode.SQLITE_IOERR.code;
     }
 
     @Override
@@ -79,6 +93,12 @@ enum DatabaseKind {
     }
 
     @Override
+    boolean mayHaveCommitted(SQLException cause) {
+      // 08 the connection broke, 57P the database ended it.
+      return state(cause).startsWith("08") || state(cause).startsWith("57P");
+    }
+
+    @Override
     boolean isUniqueViolation(SQLException cause) {
       return "23505".equals(state(cause));
     }
@@ -109,6 +129,8 @@ enum DatabaseKind {
       + " -c plan_cache_mode=force_generic_plan -c jit=off -c enable_seqscan=off -c enable_bitmapscan=off -c enable_sort=off"
       + " -c enable_hashjoin=off -c enable_mergejoin=off -c enable_material=off";
   private static final int WAIT_FOR_CONNECTION_MS = 5_000;
+  /** For a connection that has rested to show that it works. Nothing ends this wait, so a call may be late by so much. */
+  private static final int CHECK_CONNECTION_MS = 500;
 
   private final String urlPrefix;
   private final String databaseId;
@@ -154,6 +176,12 @@ enum DatabaseKind {
     return DriverManager.getConnection(url, options);
   }
 
+  /** Has the connection wait no longer than the call of this thread may, where {@link Deadline} cannot end it. */
+  void keepToDeadline(Connection connection) throws SQLException {}
+
+  /** Whether nobody knows what has become of a transaction whose commit failed so. */
+  abstract boolean mayHaveCommitted(SQLException cause);
+
   abstract boolean isUniqueViolation(SQLException cause);
 
   static boolean isDiskFull(SQLException cause) {
@@ -172,6 +200,7 @@ enum DatabaseKind {
     pool.setJdbcUrl(url);
     pool.setMaximumPoolSize(size);
     pool.setConnectionTimeout(WAIT_FOR_CONNECTION_MS);
+    pool.setValidationTimeout(CHECK_CONNECTION_MS);
     // Connections rest in auto-commit: on SQLite switching it off begins the transaction and takes the write lock.
     pool.setAutoCommit(true);
     return pool;

@@ -28,7 +28,8 @@ public class Waiter<A> {
   }
 
   public final boolean callerIsGone() {
-    return callerGone.getAsBoolean();
+    // Once it is answered, what comes on its connection is the next request.
+    return answer.isDone() || callerGone.getAsBoolean();
   }
 
   public final CompletableFuture<A> answer() {

@@ -1,5 +1,6 @@
 package dev.agwp.server.waiting;
 
+import dev.agwp.server.allowance.Deadline;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -92,10 +93,11 @@ public final class Waiters<W extends Waiter<?>> {
     }
   }
 
-  /** Ends its wait after so many seconds, unless it is answered before. */
+  /** Ends its wait after so many seconds, unless it is answered before. Where that takes longer than its call may, it is refused. */
   public void endAfter(int seconds, W waiter, Consumer<W> end) {
     Future<?> later = timer.schedule(() -> end.accept(waiter), seconds, TimeUnit.SECONDS);
     waiter.answer().whenComplete((answer, failure) -> later.cancel(false));
+    Deadline.afterWaiting(seconds, waiter.answer());
   }
 
   /** How many wait now. */

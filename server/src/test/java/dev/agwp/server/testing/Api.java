@@ -99,7 +99,14 @@ public final class Api {
   }
 
   public CompletableFuture<Answer> postLater(String path, String json) {
-    HttpRequest request = postRequest(path, json);
+    return sendLater(postRequest(path, json));
+  }
+
+  public CompletableFuture<Answer> getLater(String path) {
+    return sendLater(request(path).GET().build());
+  }
+
+  private static CompletableFuture<Answer> sendLater(HttpRequest request) {
     return HTTP.sendAsync(request, BodyHandlers.ofByteArray()).thenApply(http -> checked(request, http));
   }
 

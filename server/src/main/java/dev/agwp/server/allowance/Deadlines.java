@@ -1,10 +1,10 @@
-package dev.agwp.server.storage;
+package dev.agwp.server.allowance;
 
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /** Sees to it that no call is worked on for longer than its caller can be expected to wait, whatever the database does. */
@@ -13,21 +13,22 @@ public final class Deadlines implements AutoCloseable {
 
   private final long nanos;
   private final Set<Deadline> inWork = ConcurrentHashMap.newKeySet();
-  private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(task -> {
+  private final ScheduledThreadPoolExecutor clock = new ScheduledThreadPoolExecutor(1, task -> {
     Thread thread = new Thread(task, "agwp-calls");
     thread.setDaemon(true);
     return thread;
-  });
+  }, new ThreadPoolExecutor.DiscardPolicy());
 
   /** @param time a call may take from when it came */
   public Deadlines(Duration time) {
     nanos = time.toNanos();
+    clock.setRemoveOnCancelPolicy(true);
     clock.scheduleWithFixedDelay(() -> inWork.forEach(each -> each.look(System.nanoTime())), LOOKS_EVERY_MS, LOOKS_EVERY_MS, TimeUnit.MILLISECONDS);
   }
 
   /** What this thread does from now on is for a call that came then, until {@link #end}. */
   public Deadline begin(long cameNanos) {
-    Deadline deadline = Deadline.ofThread(cameNanos + nanos);
+    Deadline deadline = Deadline.ofThread(cameNanos + nanos, clock);
     inWork.add(deadline);
     return deadline;
   }

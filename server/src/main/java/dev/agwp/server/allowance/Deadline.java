@@ -1,11 +1,15 @@
-package dev.agwp.server.storage;
+package dev.agwp.server.allowance;
 
 import static dev.agwp.server.problem.ErrorCode.UNAVAILABLE;
 
 import dev.agwp.server.problem.ApiException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,16 +23,18 @@ public final class Deadline {
 
   private final Thread thread = Thread.currentThread();
   private final long endNanos;
+  private final ScheduledExecutorService clock;
   private Connection waitsFor;
   private boolean passed;
   private boolean answered;
 
-  private Deadline(long endNanos) {
+  private Deadline(long endNanos, ScheduledExecutorService clock) {
     this.endNanos = endNanos;
+    this.clock = clock;
   }
 
-  static Deadline ofThread(long endNanos) {
-    Deadline deadline = new Deadline(endNanos);
+  static Deadline ofThread(long endNanos, ScheduledExecutorService clock) {
+    Deadline deadline = new Deadline(endNanos, clock);
     OF_THREAD.set(deadline);
     return deadline;
   }
@@ -57,24 +63,50 @@ public final class Deadline {
   }
 
   /** Whether this thread works on a call that should have been answered by now. */
-  static boolean hasPassed() {
+  public static boolean hasPassed() {
     Deadline deadline = OF_THREAD.get();
     return deadline != null && deadline.isPassed();
   }
 
   private synchronized boolean isPassed() {
+    look(System.nanoTime());
     return passed;
   }
 
+  /** So many milliseconds, or fewer where the call of this thread has fewer left; at least 1. For waits that no interrupt ends. */
+  public static long leftMs(long atMostMs) {
+    Deadline deadline = OF_THREAD.get();
+    if (deadline == null) {
+      return atMostMs;
+    }
+    // Rounded up, so that the deadline has passed when such a wait was in vain.
+    return Math.max(1, Math.min(atMostMs, TimeUnit.NANOSECONDS.toMillis(deadline.endNanos - System.nanoTime()) + 2));
+  }
+
+  /** The call of this thread asks to wait so many seconds, and other threads will answer it. Where they are too late it is refused. */
+  public static <A> CompletableFuture<A> afterWaiting(int seconds, CompletableFuture<A> answer) {
+    Deadline deadline = OF_THREAD.get();
+    if (deadline != null) {
+      long nanos = deadline.endNanos + TimeUnit.SECONDS.toNanos(seconds) - System.nanoTime();
+      Future<?> later = deadline.clock.schedule(() -> answer.completeExceptionally(tooLate()), nanos, TimeUnit.NANOSECONDS);
+      answer.whenComplete((answered, failure) -> later.cancel(false));
+    }
+    return answer;
+  }
+
   /** Says so to the caller. */
-  static ApiException refusal() {
+  public static ApiException refusal() {
     // It has done what it was for; whoever writes the answer is not to stumble over it.
     Thread.interrupted();
+    return tooLate();
+  }
+
+  private static ApiException tooLate() {
     return new ApiException(UNAVAILABLE, "the call could not be answered in time and may have been applied; repeat it where that is safe");
   }
 
   /** This thread waits for that connection from now on, or for none. */
-  static void waitFor(Connection connection) {
+  public static void waitFor(Connection connection) {
     Deadline deadline = OF_THREAD.get();
     if (deadline != null) {
       deadline.waits(connection);
