@@ -91,11 +91,12 @@ public final class ServeCommand implements Callable<Integer> {
   private Set<Scope> tlsClientScopes;
 
   @Option(names = "--connections-max", paramLabel = "N", defaultValue = "" + Limits.CONNECTIONS_MAX_DEFAULT,
-      description = "How many connections may be open at once, 1..1000000; one more is closed as it comes (default: ${DEFAULT-VALUE}).")
+      description = "How many connections may be open at once, 1..1000000; 256 more get one answer each, a refusal but for probes and holders "
+          + "(default: ${DEFAULT-VALUE}).")
   private int connectionsMax;
 
   @Option(names = "--connections-per-address-max", paramLabel = "N",
-      description = "The same for the connections from one address (default: as many as in all).")
+      description = "How many of them may be from one address; one more is closed as it comes (default: as many as in all).")
   private Integer connectionsPerAddressMax;
 
   @Option(names = "--call-timeout", paramLabel = "DURATION", converter = DurationOption.class, defaultValue = "10s",

@@ -2,27 +2,29 @@ package dev.agwp.server.http;
 
 import static dev.agwp.server.problem.ErrorCode.UNAVAILABLE;
 
+import dev.agwp.server.http.connection.OpenConnection;
 import dev.agwp.server.http.connection.WholeRequests;
 import dev.agwp.server.problem.ApiException;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.util.Comparator;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.PriorityBlockingQueue;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import org.glassfish.grizzly.http.server.Request;
 import org.glassfish.grizzly.http.server.RequestExecutorProvider;
 
 /**
- * Which request is worked on next, and which is refused since there are too many (ADR-0037). What holders say of their claims and leases goes
- * before all else: nobody loses one because others ask for work.
+ * Which request is worked on next, and which is refused since there are too many (ADR-0037, ADR-0060). What holders say of their claims and leases
+ * has a queue of its own, and goes before all else: nobody loses one because others ask for work.
  */
 final class Admission implements RequestExecutorProvider {
   static final ApiException TOO_MANY =
@@ -32,93 +34,132 @@ final class Admission implements RequestExecutorProvider {
   private static final Set<String> HEALTH = Set.of("/healthz", "/readyz");
   private static final int HEALTH_THREADS = 2;
   private static final Set<String> OF_HOLDERS = Set.of("heartbeat", "complete", "fail", "release", "renew");
-  /** A crowd that comes at once is served; one that does not end is not. */
-  private static final long CROWD_NANOS = TimeUnit.SECONDS.toNanos(5);
-  private static final long WAIT_IN_A_CROWD_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+  /** It goes with those of holders, or nobody would see an overload. */
+  private static final String METRICS = "/metrics";
 
-  private final ExecutorService health = Executors.newFixedThreadPool(HEALTH_THREADS, task -> {
-    Thread thread = new Thread(task, "agwp-health");
-    thread.setDaemon(true);
-    return thread;
-  });
-  private final int waitingMax;
+  private final ExecutorService health = Executors.newFixedThreadPool(HEALTH_THREADS, named("agwp-health"));
+  private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(named("agwp-admission"));
+  private final CallLimits limits;
   private final Counter refused;
-  private final AtomicInteger waiting = new AtomicInteger();
-  private final AtomicLong came = new AtomicLong();
-  /** When the last one began that left nobody waiting. */
-  private volatile long noneWaitedNanos = System.nanoTime();
+  private final Queue<Turn> urgent = new ArrayDeque<>();
+  private final Queue<Turn> others = new ArrayDeque<>();
+  private final Crowd crowd = new Crowd(System.nanoTime());
+  /** How often workers were asked to take the next, and have yet to. A request that is refused while it waits leaves its own to a later one. */
+  private int workersAsked;
 
-  Admission(int waitingMax, MeterRegistry metrics) {
-    this.waitingMax = waitingMax;
-    Gauge.builder("agwp.requests.waiting", waiting, AtomicInteger::get)
+  /** A request that waits to be worked on. */
+  private record Turn(Runnable work, Request request, long cameNanos) {}
+
+  Admission(CallLimits limits, MeterRegistry metrics) {
+    this.limits = limits;
+    Gauge.builder("agwp.requests.waiting", this::waiting)
         .description("Requests that wait for a thread to work on them")
         .register(metrics);
     refused = Counter.builder("agwp.requests.refused")
         .description("Requests that were refused because too many came")
         .register(metrics);
-  }
-
-  /** Those that wait, as their workers are to take them. Whatever is no request, as the end of the workers, comes last. */
-  static BlockingQueue<Runnable> queue() {
-    return new PriorityBlockingQueue<>(1, Comparator
-        .<Runnable>comparingInt(each -> each instanceof Turn turn ? turn.ofHolder ? 0 : 1 : 2)
-        .thenComparingLong(each -> each instanceof Turn turn ? turn.number : 0));
+    clock.scheduleWithFixedDelay(this::refuseTheLate, Crowd.LOOKS_EVERY_MS, Crowd.LOOKS_EVERY_MS, TimeUnit.MILLISECONDS);
   }
 
   @Override
   public Executor getExecutor(Request request) {
-    request.setAttribute(Call.STARTED_NANOS, System.nanoTime());
+    long now = System.nanoTime();
+    request.setAttribute(Call.STARTED_NANOS, now);
     String uri = request.getRequest().getRequestURIRef().getOriginalRequestURIBC().toString();
     if (HEALTH.contains(uri)) {
       return health;
     }
-    if (waiting.get() >= waitingMax) {
+    Queue<Turn> queue = uri.equals(METRICS) || OF_HOLDERS.contains(uri.substring(uri.lastIndexOf('/') + 1)) ? urgent : others;
+    if (queue == others && OpenConnection.of(request.getRequest().getConnection()).isSpare() || !hasRoom(queue, now)) {
       refuse(request);
       // Answered by the thread that has read it, which takes less than to hand it over.
       return null;
     }
-    boolean ofHolder = OF_HOLDERS.contains(uri.substring(uri.lastIndexOf('/') + 1));
     Executor workers = request.getContext().getConnection().getTransport().getWorkerThreadPool();
     return work -> {
-      waiting.incrementAndGet();
-      workers.execute(new Turn(work, request, ofHolder, came.incrementAndGet()));
+      if (needsWorker(queue, new Turn(work, request, now))) {
+        workers.execute(this::workOnNext);
+      }
     };
   }
 
+  private synchronized boolean hasRoom(Queue<Turn> queue, long nowNanos) {
+    return (queue == urgent || crowd.letsIn(nowNanos, queue.size())) && queue.size() < limits.waitingMax();
+  }
+
+  /** Lets it wait. */
+  private synchronized boolean needsWorker(Queue<Turn> queue, Turn turn) {
+    queue.add(turn);
+    if (workersAsked >= waiting()) {
+      return false;
+    }
+    workersAsked++;
+    return true;
+  }
+
+  private synchronized int waiting() {
+    return urgent.size() + others.size();
+  }
+
+  private void workOnNext() {
+    Turn next = next();
+    if (next != null) {
+      next.work().run();
+    }
+  }
+
+  /** Null when nobody waits. */
+  private synchronized Turn next() {
+    workersAsked--;
+    if (!urgent.isEmpty() || others.isEmpty()) {
+      return urgent.poll();
+    }
+    crowd.oneBegins();
+    return others.poll();
+  }
+
+  /** Not left to the workers: they may all wait for the database, or be busy with holders for ever. */
+  private void refuseTheLate() {
+    for (Turn turn : late(System.nanoTime())) {
+      refuse(turn.request());
+      turn.work().run();
+    }
+  }
+
+  private synchronized List<Turn> late(long nowNanos) {
+    crowd.look(nowNanos, others.isEmpty() ? 0 : nowNanos - others.peek().cameNanos());
+    List<Turn> late = cameBefore(urgent, nowNanos - limits.time().toNanos());
+    late.addAll(cameBefore(others, nowNanos - (crowd.lasts(nowNanos) ? Crowd.LATE_NANOS : limits.time().toNanos())));
+    return late;
+  }
+
+  /** Takes them out. */
+  private static List<Turn> cameBefore(Queue<Turn> queue, long nanos) {
+    List<Turn> turns = new ArrayList<>();
+    while (!queue.isEmpty() && queue.peek().cameNanos() - nanos < 0) {
+      turns.add(queue.poll());
+    }
+    return turns;
+  }
+
+  /** One that is refused already keeps its reason: what is left of it has not been read. */
   private void refuse(Request request) {
     refused.increment();
-    request.getRequest().setAttribute(WholeRequests.REFUSAL, TOO_MANY);
+    if (request.getRequest().getAttribute(WholeRequests.REFUSAL) == null) {
+      request.getRequest().setAttribute(WholeRequests.REFUSAL, TOO_MANY);
+    }
+  }
+
+  private static ThreadFactory named(String name) {
+    return task -> {
+      Thread thread = new Thread(task, name);
+      thread.setDaemon(true);
+      return thread;
+    };
   }
 
   void close() {
     health.shutdown();
-  }
-
-  /** A request that waits to be worked on. */
-  private final class Turn implements Runnable {
-    private final Runnable work;
-    private final Request request;
-    private final boolean ofHolder;
-    private final long number;
-
-    private Turn(Runnable work, Request request, boolean ofHolder, long number) {
-      this.work = work;
-      this.request = request;
-      this.ofHolder = ofHolder;
-      this.number = number;
-    }
-
-    @Override
-    public void run() {
-      long now = System.nanoTime();
-      if (waiting.decrementAndGet() == 0) {
-        noneWaitedNanos = now;
-      }
-      boolean late = now - (long) request.getAttribute(Call.STARTED_NANOS) > WAIT_IN_A_CROWD_NANOS;
-      if (late && !ofHolder && now - noneWaitedNanos > CROWD_NANOS) {
-        refuse(request);
-      }
-      work.run();
-    }
+    clock.shutdownNow();
   }
 }

@@ -6,7 +6,7 @@ import java.time.Duration;
  * What calls may ask of the server together.
  *
  * @param time from the end of a request to its answer, apart from what a claim or an acquire asks to wait; then it is refused
- * @param waitingMax requests that wait for a thread to work on them; one more is refused as it comes
+ * @param waitingMax requests that wait for a thread to work on them, of holders and of others each; one more is refused as it comes
  */
 public record CallLimits(Duration time, int waitingMax) {
   public static final CallLimits DEFAULT = ofTime(Duration.ofSeconds(10));

@@ -87,11 +87,11 @@ final class FrontHandler extends HttpHandler {
     deprecated.tell(request, response);
     origins.tell(request, response);
     response.setHeader(Header.Date, FastHttpDateFormat.getCurrentDate());
-    if (request.getRequest().isChunked()) {
-      // Whoever stands between may read the chunks otherwise, so what comes after this request is not read as another (RFC 9112, 6.1).
+    OpenConnection client = OpenConnection.of(request.getRequest().getConnection());
+    // Whoever stands between may read chunks otherwise, so what comes after them is not read as another request (RFC 9112, 6.1).
+    if (request.getRequest().isChunked() || client.isSpare()) {
       response.setHeader(Header.Connection, "close");
     }
-    OpenConnection client = OpenConnection.of(request.getRequest().getConnection());
     request.addAfterServiceListener(answered -> client.isAnswered());
     client.letGo();
     String principal = client.principal();

@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
@@ -43,7 +44,7 @@ import org.glassfish.jersey.server.ServerProperties;
 /** Serves resources over HTTP: Jersey on Grizzly, behind {@link FrontHandler}. Knows nothing of jobs. */
 public final class HttpListener {
   /** Enough to wait for the database together and be written in one transaction; more cost, and nothing that waits for long holds one. */
-  private static final int WORKERS = 32 + 8 * Runtime.getRuntime().availableProcessors();
+  static final int WORKERS = 32 + 8 * Runtime.getRuntime().availableProcessors();
   /** Long enough for Grizzly's own thread to have begun on a busy machine: else it would fail on a listener that is gone. */
   private static final long STOP_LOOKS_EVERY_MS = 1_000;
 
@@ -79,7 +80,7 @@ public final class HttpListener {
     GrizzlyHttpContainer jersey = ContainerFactory.createContainer(
         GrizzlyHttpContainer.class, jersey(contract, metrics, rules, bodies, new ProblemMapper(problems, rules, paths), resources));
     FrontHandler front = new FrontHandler(jersey, problems, paths, memory, deprecated, origins,
-        new Admission(calls.waitingMax(), metrics), new Deadlines(calls.time()));
+        new Admission(calls, metrics), new Deadlines(calls.time()));
 
     HttpServer server = new HttpServer();
     OpenConnections connections = new OpenConnections(limits, problems, metrics);
@@ -150,7 +151,7 @@ public final class HttpListener {
         .setPoolName("agwp-http")
         .setCorePoolSize(WORKERS)
         .setMaxPoolSize(WORKERS)
-        .setQueue(Admission.queue())
+        .setQueue(new LinkedBlockingQueue<>())
         .setDaemon(true));
     listener.getTransport().setReuseAddress(true);
     listener.getTransport().setTcpNoDelay(true);

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -68,8 +69,12 @@ final class CallLimitsTest {
 
       List<CompletableFuture<Api.Answer>> calls = enqueue(api);
       await().until(() -> calls.stream().filter(CompletableFuture::isDone).count() >= MANY / 2);
+      // Some may have been refused only since workers were slow to take theirs, and have left room.
+      List<CompletableFuture<Api.Answer>> more = new CopyOnWriteArrayList<>();
+      await().pollInterval(Duration.ofMillis(10))
+          .until(() -> more.add(api.getLater("/v1/jobs/" + jobId)) && more.stream().anyMatch(CompletableFuture::isDone));
       assertThat(api.get("/healthz").status()).isEqualTo(200);
-      Api.Answer refused = api.get("/v1/jobs/" + jobId);
+      Api.Answer refused = more.stream().filter(CompletableFuture::isDone).findFirst().orElseThrow().join();
       refused.refused(503, "unavailable");
       assertThat(refused.json().get("detail").asText()).contains("nothing was done");
       assertThat(refused.header("Retry-After")).isEqualTo("1");

@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * What a client may use up of the server. Who goes over is refused or cut off; the others do not notice.
  *
- * @param connectionsMax connections that may be open at once; one more is closed as it comes
+ * @param connectionsMax connections that may be open at once, beside the spare ones; one more is closed as it comes
  * @param connectionsPerAddressMax the same for those from one address
  * @param head from the first byte of a request to the end of its headers, and for a TLS handshake; then the connection is closed
  * @param body from the end of the headers to the end of the body; then the request is refused and the connection closed
@@ -17,6 +17,9 @@ import java.time.Duration;
 public record Limits(int connectionsMax, int connectionsPerAddressMax, Duration head, Duration body, Duration answer, Duration idle,
     long heldBytesMax) {
   public static final int CONNECTIONS_MAX_DEFAULT = 10_000;
+  /** For a probe or a heartbeat, when those who wait for jobs have all others. Each is to send its request soon. */
+  static final int SPARE_CONNECTIONS = 256;
+  static final Duration SPARE_HEAD = Duration.ofSeconds(2);
   /** Bytes of a request's first line and headers together. */
   static final int HEAD_BYTES_MAX = 16 * 1024;
   static final int HEADERS_MAX = 100;

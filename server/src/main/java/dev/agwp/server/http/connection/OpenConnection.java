@@ -37,6 +37,7 @@ public final class OpenConnection {
   private volatile boolean unread;
   private volatile String principal;
   private volatile boolean answering;
+  private volatile boolean spare;
 
   private OpenConnection(Connection<?> connection, AtomicLong heldBytes) {
     this.connection = connection;
@@ -170,6 +171,16 @@ public final class OpenConnection {
   /** Whether it waits for an answer, or has one to take. */
   boolean isBusy() {
     return answering || unreadBytes() > 0;
+  }
+
+  /** Whether it is one more than may be open: it has one request, which is refused unless it is of a supervisor or a holder. */
+  public boolean isSpare() {
+    return spare;
+  }
+
+  void takesSparePlace() {
+    spare = true;
+    owes(What.HEAD, Limits.SPARE_HEAD);
   }
 
   /** Whom its verified certificate names; null for none. */

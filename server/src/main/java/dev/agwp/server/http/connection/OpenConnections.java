@@ -57,11 +57,14 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
   public NextAction handleAccept(FilterChainContext context) {
     OpenConnection client = OpenConnection.begin(context.getConnection(), heldBytes);
     open.add(client);
-    boolean fits = byAddress.merge(client.address(), 1, Integer::sum) <= limits.connectionsPerAddressMax()
-        && open.size() <= limits.connectionsMax();
-    if (!fits) {
+    int ofAddress = byAddress.merge(client.address(), 1, Integer::sum);
+    if (ofAddress > limits.connectionsPerAddressMax() && limits.connectionsPerAddressMax() < limits.connectionsMax()
+        || open.size() > limits.connectionsMax() + Limits.SPARE_CONNECTIONS) {
       end(client, "too_many");
       return context.getStopAction();
+    }
+    if (open.size() > limits.connectionsMax()) {
+      client.takesSparePlace();
     }
     return context.getInvokeAction();
   }

@@ -4,7 +4,6 @@ import dev.agwp.server.http.connection.OpenConnection.What;
 import dev.agwp.server.http.message.BodyLimit;
 import dev.agwp.server.http.message.Problems;
 import dev.agwp.server.problem.ApiException;
-import org.glassfish.grizzly.Buffer;
 import org.glassfish.grizzly.filterchain.BaseFilter;
 import org.glassfish.grizzly.filterchain.FilterChainContext;
 import org.glassfish.grizzly.filterchain.NextAction;
@@ -68,7 +67,7 @@ public final class WholeRequests extends BaseFilter {
         letItCome(context, request.getResponse());
       }
     }
-    ApiException refusal = keep(client, content.getContent());
+    ApiException refusal = keep(client, content);
     if (refusal != null) {
       return refuse(context, client, request, refusal);
     }
@@ -91,9 +90,10 @@ public final class WholeRequests extends BaseFilter {
   }
 
   /** The refusal for what is too much, else null. */
-  private ApiException keep(OpenConnection client, Buffer part) {
-    int bytes = client.keep(part);
-    boolean fits = connections.holdFew();
+  private ApiException keep(OpenConnection client, HttpContent part) {
+    int bytes = client.keep(part.getContent());
+    // A heartbeat is not to be refused for the large bodies of others.
+    boolean fits = connections.holdFew() || part.isLast() && bytes <= Limits.HEAD_BYTES_MAX;
     if (!client.connection().isOpen()) {
       // It was closed meanwhile, and handleClose may not come again.
       client.letGo();

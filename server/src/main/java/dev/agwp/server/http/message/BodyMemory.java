@@ -12,6 +12,8 @@ public final class BodyMemory {
   private static final long BYTES_PER_BYTE = 5;
   /** What a value takes at most, in the message that is made of it, and before that of Protobuf in a tree. */
   private static final long BYTES_PER_VALUE = 160;
+  /** What each worker may need beside: a hundred heartbeats in one call are never refused for the large bodies of others. */
+  private static final long NOT_COUNTED_BYTES = 512 * 1024;
 
   private final long bytesMax;
   private final AtomicLong taken = new AtomicLong();
@@ -27,7 +29,11 @@ public final class BodyMemory {
    * @throws ApiException {@code unavailable} while others hold too much
    */
   void take(byte[] body) {
-    long needed = Math.min(needed(body), bytesMax);
+    long all = needed(body);
+    if (all <= NOT_COUNTED_BYTES) {
+      return;
+    }
+    long needed = Math.min(all, bytesMax);
     if (taken.addAndGet(needed) > bytesMax) {
       taken.addAndGet(-needed);
       throw BodyLimit.tooMuchAtOnce();

@@ -1,0 +1,62 @@
+package dev.agwp.server.http;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Tells a crowd that comes at once, which is served, from one that does not end, of which only so many may wait as are answered soon (ADR-0060).
+ * For one thread at a time.
+ */
+final class Crowd {
+  static final long LOOKS_EVERY_MS = 100;
+  /** A request that has waited for longer is late. */
+  static final long LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+  /** Once requests have been late for so long, the crowd lasts. */
+  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+  /** It is over when nobody was refused for so long. That nobody waits says too little, since few may. */
+  private static final long CALM_NANOS = TimeUnit.SECONDS.toNanos(1);
+  /** So many may wait as are begun in this time. */
+  private static final long ROOM_MS = 200;
+  /** Workers come free many at once, when their transaction ends. */
+  private static final int ROOM_MIN = 32;
+  private static final double WEIGHT_OF_LAST_LOOK = 0.2;
+
+  private long inTimeNanos;
+  private long lastsUntilNanos;
+  private int begunSinceLook;
+  private double begunPerLook;
+
+  Crowd(long nowNanos) {
+    inTimeNanos = nowNanos;
+    lastsUntilNanos = nowNanos;
+  }
+
+  /** @param waitedNanos by the request that waits longest; 0 when none does */
+  void look(long nowNanos, long waitedNanos) {
+    begunPerLook += WEIGHT_OF_LAST_LOOK * (begunSinceLook - begunPerLook);
+    begunSinceLook = 0;
+    if (waitedNanos <= LATE_NANOS) {
+      inTimeNanos = nowNanos;
+    } else if (lasts(nowNanos) || nowNanos - inTimeNanos >= PATIENCE_NANOS) {
+      lastsUntilNanos = nowNanos + CALM_NANOS;
+    }
+  }
+
+  boolean lasts(long nowNanos) {
+    return nowNanos - lastsUntilNanos < 0;
+  }
+
+  /** A worker has taken one of those that wait. */
+  void oneBegins() {
+    begunSinceLook++;
+  }
+
+  /** Whether one more may wait behind so many. */
+  boolean letsIn(long nowNanos, int waiting) {
+    if (!lasts(nowNanos) || waiting < Math.max(ROOM_MIN, begunPerLook * ROOM_MS / LOOKS_EVERY_MS)) {
+      return true;
+    }
+    lastsUntilNanos = nowNanos + CALM_NANOS;
+    return false;
+  }
+}

@@ -1,0 +1,60 @@
+package dev.agwp.server.http;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+final class CrowdTest {
+  private static final int MANY = 4_000;
+
+  private final Crowd crowd = new Crowd(0);
+  private long now;
+
+  @Test
+  void a_crowd_that_ends_within_five_seconds_may_wait_however_large() {
+    pass(4_900, 2_000);
+    pass(100, 0);
+    pass(4_900, 2_000);
+
+    assertThat(crowd.letsIn(now, MANY)).isTrue();
+  }
+
+  @Test
+  void requests_that_always_wait_but_never_long_are_no_crowd() {
+    pass(60_000, 500);
+
+    assertThat(crowd.letsIn(now, MANY)).isTrue();
+  }
+
+  @Test
+  void of_a_crowd_that_lasts_so_many_may_wait_as_are_begun_in_a_fifth_of_a_second() {
+    pass(5_000, 501);
+
+    assertThat(crowd.letsIn(now, 199)).isTrue();
+    assertThat(crowd.letsIn(now, 200)).isFalse();
+  }
+
+  @Test
+  void it_lasts_until_nobody_was_refused_for_a_second() {
+    pass(5_000, 501);
+    for (int i = 0; i < 5; i++) {
+      pass(900, 0);
+      assertThat(crowd.letsIn(now, MANY)).isFalse();
+    }
+
+    pass(1_000, 0);
+
+    assertThat(crowd.letsIn(now, MANY)).isTrue();
+  }
+
+  /** Time goes by, in which 1,000 requests are begun a second. */
+  private void pass(int ms, int longestWaitMs) {
+    for (int look = 0; look < ms / Crowd.LOOKS_EVERY_MS; look++) {
+      now += MILLISECONDS.toNanos(Crowd.LOOKS_EVERY_MS);
+      IntStream.range(0, (int) Crowd.LOOKS_EVERY_MS).forEach(i -> crowd.oneBegins());
+      crowd.look(now, MILLISECONDS.toNanos(longestWaitMs));
+    }
+  }
+}
