@@ -1052,7 +1052,7 @@ paths:
       parameters:
         - name: page_size
           in: query
-          description: How many schedules a page holds at most, 1 to 1000. Defaults to 100.
+          description: How many schedules a page holds at most, 1 to 1000; fewer when their payloads are large. Defaults to 100.
           x-server-default: 100
           schema:
             type: integer
@@ -1552,7 +1552,7 @@ paths:
           example: acme/site
         - name: page_size
           in: query
-          description: How many leases a page holds at most, 1 to 1000. Defaults to 100.
+          description: How many leases a page holds at most, 1 to 1000; fewer when they have many paths. Defaults to 100.
           x-server-default: 100
           schema:
             type: integer
@@ -1747,7 +1747,7 @@ paths:
           example: acme/site
         - name: page_size
           in: query
-          description: How many integrations a page holds at most, 1 to 1000. Defaults to 100.
+          description: How many integrations a page holds at most, 1 to 1000; fewer when they have many paths. Defaults to 100.
           x-server-default: 100
           schema:
             type: integer
@@ -2599,7 +2599,8 @@ components:
           minimum: 1
           maximum: 100
           description: |
-            How many jobs to claim at most, 1 to 100; fewer are given once their payloads take 8 MiB together. Defaults to 1.
+            How many jobs to claim at most, 1 to 100; fewer are given once their payloads take 8 MiB together, or less while the server is short of
+            memory. Defaults to 1.
           x-server-default: 1
           x-protobuf-data-type: uint32
           x-protobuf-index: 5

@@ -6,6 +6,8 @@ import static dev.agwp.server.problem.ErrorCode.METHOD_NOT_ALLOWED;
 import static dev.agwp.server.problem.ErrorCode.UNAVAILABLE;
 import static dev.agwp.server.problem.ErrorCode.UNSUPPORTED_MEDIA_TYPE;
 
+import dev.agwp.server.allowance.AnswerMemory;
+import dev.agwp.server.allowance.AnswerShare;
 import dev.agwp.server.allowance.Deadline;
 import dev.agwp.server.allowance.Deadlines;
 import dev.agwp.server.http.connection.ClientCertificate;
@@ -41,11 +43,12 @@ final class FrontHandler extends HttpHandler {
   private final Problems problems;
   private final ServedPaths paths;
   private final BodyMemory memory;
+  private final AnswerMemory answers;
   private final DeprecatedOperations deprecated;
   private final AllowedOrigins origins;
 
-  FrontHandler(HttpHandler jersey, Problems problems, ServedPaths paths, BodyMemory memory, DeprecatedOperations deprecated,
-      AllowedOrigins origins, Admission admission, Deadlines deadlines) {
+  FrontHandler(HttpHandler jersey, Problems problems, ServedPaths paths, BodyMemory memory, AnswerMemory answers,
+      DeprecatedOperations deprecated, AllowedOrigins origins, Admission admission, Deadlines deadlines) {
     super("agwp");
     this.admission = admission;
     this.deadlines = deadlines;
@@ -53,6 +56,7 @@ final class FrontHandler extends HttpHandler {
     this.problems = problems;
     this.paths = paths;
     this.memory = memory;
+    this.answers = answers;
     this.deprecated = deprecated;
     this.origins = origins;
     setAllowCustomStatusMessage(false);
@@ -102,18 +106,25 @@ final class FrontHandler extends HttpHandler {
     if (origins.isPreflight(request) && isWhole(request)) {
       AllowedOrigins.answerPreflight(response);
     } else if (refusal == null) {
-      // Nothing from here on asks under which name it was called, and Jersey fails at names that Java's URI has not, such as a_b.
-      request.getRequest().getHeaders().setValue(Header.Host).setString(HOST);
-      Deadline deadline = deadlines.begin((long) request.getAttribute(Call.STARTED_NANOS));
-      try {
-        jersey.service(request, response);
-      } finally {
-        deadlines.end(deadline);
-        CurrentRequest.end();
-        memory.release();
-      }
+      handOn(request, response, client);
     } else {
       refuse(refusal, request, response);
+    }
+  }
+
+  private void handOn(Request request, Response response, OpenConnection client) throws Exception {
+    // Nothing from here on asks under which name it was called, and Jersey fails at names that Java's URI has not, such as a_b.
+    request.getRequest().getHeaders().setValue(Header.Host).setString(HOST);
+    Deadline deadline = deadlines.begin((long) request.getAttribute(Call.STARTED_NANOS));
+    AnswerShare answer = answers.begin(request.getRequest().getConnection()::isOpen, client::unreadBytes);
+    request.addAfterServiceListener(answered -> answer.isWritten());
+    try {
+      jersey.service(request, response);
+    } finally {
+      deadlines.end(deadline);
+      answer.leaveThread();
+      CurrentRequest.end();
+      memory.release();
     }
   }
 

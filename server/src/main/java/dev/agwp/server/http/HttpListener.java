@@ -1,5 +1,6 @@
 package dev.agwp.server.http;
 
+import dev.agwp.server.allowance.AnswerMemory;
 import dev.agwp.server.allowance.Deadlines;
 import dev.agwp.server.http.connection.Handshakes;
 import dev.agwp.server.http.connection.Limits;
@@ -79,7 +80,7 @@ public final class HttpListener {
     ServedPaths paths = new ServedPaths(resources);
     GrizzlyHttpContainer jersey = ContainerFactory.createContainer(
         GrizzlyHttpContainer.class, jersey(contract, metrics, rules, bodies, new ProblemMapper(problems, rules, paths), resources));
-    FrontHandler front = new FrontHandler(jersey, problems, paths, memory, deprecated, origins,
+    FrontHandler front = new FrontHandler(jersey, problems, paths, memory, new AnswerMemory(limits.heldBytesMax()), deprecated, origins,
         new Admission(calls, metrics), new Deadlines(calls.time()));
 
     HttpServer server = new HttpServer();

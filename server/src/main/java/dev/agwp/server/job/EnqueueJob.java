@@ -3,6 +3,7 @@ package dev.agwp.server.job;
 import static dev.agwp.server.problem.ErrorCode.INVALID_ARGUMENT;
 import static dev.agwp.server.problem.ErrorCode.UNAVAILABLE;
 
+import dev.agwp.server.allowance.AnswerShare;
 import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.caller.Caller;
 import dev.agwp.server.http.message.JsonObject;
@@ -136,6 +137,8 @@ public final class EnqueueJob {
     for (int tries = 0; tries < UNIQUE_KEY_TRIES_MAX; tries++) {
       JobRow alive = JobMapper.of(tx).findLiveByUniqueKey(job.queue(), job.uniqueKey());
       if (alive != null) {
+        // Its payload is not that of the request, and may be far larger.
+        AnswerShare.ofCall().need(job.jobId(), alive.bytes());
         return new Found(alive, false);
       }
       List<JobRow> stored = JobMapper.of(tx).enqueue(List.of(job));

@@ -2,6 +2,7 @@ package dev.agwp.server.job;
 
 import static dev.agwp.server.problem.Reason.FENCING_TOKEN_REQUIRED;
 
+import dev.agwp.server.allowance.AnswerShare;
 import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.audit.AuditMapper;
 import dev.agwp.server.caller.Caller;
@@ -52,7 +53,7 @@ public final class HolderCalls {
   }
 
   HolderCall of(Caller caller, String worker, String jobId, Long fencingToken) {
-    return new HolderCall(jobId, Holder.of(caller, worker), FencingToken.of(fencingToken, fencingRequired), caller.requestId());
+    return new HolderCall(jobId, Holder.of(caller, worker), FencingToken.of(fencingToken, fencingRequired), caller.requestId(), AnswerShare.ofCall());
   }
 
   /**
@@ -185,6 +186,7 @@ public final class HolderCalls {
       }
       JobRow found = JobMapper.of(tx).find(call.call().jobId());
       if (found != null && change.hasLeft(found, call)) {
+        call.call().answer().need(found.jobId(), found.bytes());
         return new Decided(new Applied(found, claimedBefore(tx, call.next()), true), List.of(), null);
       }
       ApiException refusal = explain(tx, call, found, lost, change);

@@ -18,6 +18,9 @@ public interface ScheduleMapper {
   /** @param patterns of the names of their queues; null for all */
   List<ScheduleRow> list(@Param("patterns") List<String> patterns, @Param("afterName") String afterName, @Param("schedulesMax") int schedulesMax);
 
+  /** The bytes of the jobs of those that {@link #list} has. */
+  List<Long> sizes(@Param("patterns") List<String> patterns, @Param("afterName") String afterName, @Param("schedulesMax") int schedulesMax);
+
   /** Stores one, in the place of that with its name. */
   int put(@Param("row") ScheduleRow row);
 

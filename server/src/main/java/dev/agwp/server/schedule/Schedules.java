@@ -10,6 +10,7 @@ import dev.agwp.server.audit.AuditMapper;
 import dev.agwp.server.caller.Caller;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.http.message.Json;
+import dev.agwp.server.http.page.Page;
 import dev.agwp.server.http.page.PageToken;
 import dev.agwp.server.job.EnqueueJob;
 import dev.agwp.server.job.graph.JobGraph;
@@ -56,11 +57,12 @@ final class Schedules {
   }
 
   ListSchedulesResponse page(NamePatterns queues, Integer pageSize, String pageToken) {
-    int schedulesMax = pageSize == null ? PAGE_SIZE_DEFAULT : pageSize;
+    int asked = pageSize == null ? PAGE_SIZE_DEFAULT : pageSize;
     String afterName = pageToken == null ? "" : PageToken.read(pageToken, LIST);
+    List<String> patterns = queues.areAll() ? null : queues.patterns();
+    int schedulesMax = Page.rowsThatFit(database.read(tx -> ScheduleMapper.of(tx).sizes(patterns, afterName, asked)));
     // One more than asked for tells whether there is a next page.
-    List<ScheduleRow> rows = database.read(
-        tx -> ScheduleMapper.of(tx).list(queues.areAll() ? null : queues.patterns(), afterName, schedulesMax + 1));
+    List<ScheduleRow> rows = database.read(tx -> ScheduleMapper.of(tx).list(patterns, afterName, schedulesMax + 1));
     boolean last = rows.size() <= schedulesMax;
     List<ScheduleRow> page = last ? rows : rows.subList(0, schedulesMax);
     return new ListSchedulesResponse()

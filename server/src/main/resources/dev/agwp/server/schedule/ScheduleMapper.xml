@@ -17,8 +17,7 @@
      where name = #{name}
   </select>
 
-  <select id="list" resultType="dev.agwp.server.schedule.ScheduleRow">
-    select <include refid="columns"/>
+  <sql id="of_page">
       from schedule
      where name &gt; #{afterName}
     <if test="patterns != null">
@@ -26,6 +25,16 @@
     </if>
      order by name
      limit #{schedulesMax}
+  </sql>
+
+  <select id="list" resultType="dev.agwp.server.schedule.ScheduleRow">
+    select <include refid="columns"/>
+    <include refid="of_page"/>
+  </select>
+
+  <select id="sizes" resultType="java.lang.Long">
+    select octet_length(job)
+    <include refid="of_page"/>
   </select>
 
   <insert id="put">

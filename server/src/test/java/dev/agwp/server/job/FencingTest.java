@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.AgwpDatabase;
+import dev.agwp.server.allowance.AnswerShare;
 import dev.agwp.server.job.store.Completion;
 import dev.agwp.server.job.store.Failure;
 import dev.agwp.server.job.store.FencingToken;
@@ -188,7 +189,7 @@ final class FencingTest {
   }
 
   private static HolderCall call(String jobId, Long token) {
-    return new HolderCall(jobId, new Holder("local", "w1"), FencingToken.of(token, false), "request");
+    return new HolderCall(jobId, new Holder("local", "w1"), FencingToken.of(token, false), "request", AnswerShare.NONE);
   }
 
   /** A job whose lease ran out under w1 and which w1, started again, has claimed anew: its current number is 2. */

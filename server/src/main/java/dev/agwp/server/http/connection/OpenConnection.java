@@ -136,7 +136,7 @@ public final class OpenConnection {
   }
 
   /** Bytes of answers that the client has not taken. */
-  int unreadBytes() {
+  public int unreadBytes() {
     return ((NIOConnection) connection).getAsyncWriteQueue().spaceInBytes();
   }
 

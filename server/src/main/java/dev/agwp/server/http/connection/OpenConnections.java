@@ -14,6 +14,7 @@ import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -115,8 +116,10 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
       }
       unread += client.unreadBytes();
     }
-    if (unread > limits.heldBytesMax()) {
-      open.stream().max(Comparator.comparingInt(OpenConnection::unreadBytes)).ifPresent(most -> end(most, "unread_answers"));
+    while (unread > limits.heldBytesMax()) {
+      Optional<OpenConnection> most = open.stream().filter(each -> each.unreadBytes() > 0).max(Comparator.comparingInt(OpenConnection::unreadBytes));
+      unread -= most.isEmpty() ? unread : most.get().unreadBytes();
+      most.ifPresent(client -> end(client, "unread_answers"));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.agwp.server.http.page;
 
+import dev.agwp.server.allowance.AnswerShare;
 import java.util.List;
 
 /**
@@ -26,14 +27,20 @@ public record Page(long newest, long oldest, String nextToken) {
     if (found.isEmpty()) {
       return EMPTY;
     }
-    long bytes = found.get(0).bytes();
-    int fit = 1;
-    while (fit < Math.min(rowsMax, found.size()) && bytes + found.get(fit).bytes() <= BYTES_MAX) {
-      bytes += found.get(fit).bytes();
-      fit++;
-    }
+    int fit = rowsThatFit(found.stream().limit(rowsMax).map(Row::bytes).toList());
     long oldest = found.get(fit - 1).seq();
     return new Page(found.get(0).seq(), oldest, fit == found.size() ? null : PageToken.of(list + oldest));
+  }
+
+  /** How many of the first rows of these sizes fit, fewer while other answers are large, and at least one. The call holds memory for them. */
+  public static int rowsThatFit(List<Long> sizes) {
+    long wanted = Math.min(BYTES_MAX, sizes.stream().mapToLong(Long::longValue).sum());
+    long left = AnswerShare.ofCall().holdUpTo(wanted);
+    int fit = 0;
+    while (fit < sizes.size() && sizes.get(fit) <= left) {
+      left -= sizes.get(fit++);
+    }
+    return Math.max(1, fit);
   }
 
   /** With what is on this page, and the next one from a place on that is no row of the list. */

@@ -1,6 +1,7 @@
 package dev.agwp.server.job.store;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import dev.agwp.server.allowance.AnswerShare;
 import dev.agwp.server.caller.Caller;
 import dev.agwp.server.message.ClaimNext;
 import java.util.Arrays;
@@ -11,12 +12,14 @@ import java.util.List;
  *
  * @param requestId null when the request has none
  * @param httpRequestId the X-Request-Id of the call, for the audit log
+ * @param answer has the jobs that it is given
  */
 public record Claiming(
-    @JsonIgnore List<String> queues, Holder holder, int leaseSeconds, @JsonIgnore int maxJobs, String requestId, @JsonIgnore String httpRequestId)
-    implements JobCall {
+    @JsonIgnore List<String> queues, Holder holder, int leaseSeconds, @JsonIgnore int maxJobs, String requestId, @JsonIgnore String httpRequestId,
+    @JsonIgnore AnswerShare answer) implements JobCall {
   public static final int LEASE_SECONDS_DEFAULT = 60;
   private static final int MAX_JOBS_DEFAULT = 1;
+  private static final long PAYLOAD_BYTES_MAX = 8 * 1024 * 1024;
 
   public static Claiming of(
       Holder holder, List<String> queues, Integer leaseSeconds, Integer maxJobs, String requestId, String httpRequestId) {
@@ -26,7 +29,8 @@ public record Claiming(
         leaseSeconds == null ? LEASE_SECONDS_DEFAULT : leaseSeconds,
         maxJobs == null ? MAX_JOBS_DEFAULT : maxJobs,
         requestId,
-        httpRequestId);
+        httpRequestId,
+        AnswerShare.ofCall());
   }
 
   /** Null for null. */
@@ -41,6 +45,11 @@ public record Claiming(
   @Override
   public Object subject() {
     return Arrays.asList(holder, requestId);
+  }
+
+  /** What the payloads that one statement claims may have together, which are all in memory at once. */
+  public long payloadBytesMax() {
+    return answer.room(PAYLOAD_BYTES_MAX);
   }
 
   /** Whether the same request, told before, has claimed the job. */

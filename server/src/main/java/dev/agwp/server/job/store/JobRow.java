@@ -5,6 +5,7 @@ import dev.agwp.server.http.message.Timestamps;
 import dev.agwp.server.message.Job;
 import dev.agwp.server.message.JobError;
 import dev.agwp.server.storage.values.Columns;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.Comparator;
 import java.util.List;
@@ -105,6 +106,15 @@ public record JobRow(
 
   public static Map<String, JobRow> byId(List<JobRow> jobs) {
     return jobs.stream().collect(Collectors.toMap(JobRow::jobId, Function.identity()));
+  }
+
+  /** Of its payload and its result, which may be large. */
+  public long bytes() {
+    return bytes(payload) + bytes(result);
+  }
+
+  private static long bytes(String text) {
+    return text == null ? 0 : text.getBytes(StandardCharsets.UTF_8).length;
   }
 
   public boolean isClaimed() {

@@ -54,6 +54,7 @@ public final class JobWrites {
 
   /** As {@link #changed}, of calls that changed the job they are about. @param jobs by id */
   public void applied(Transaction tx, List<? extends OfHolder> calls, Map<String, JobRow> jobs) {
+    calls.stream().map(OfHolder::call).forEach(call -> call.answer().need(call.jobId(), jobs.get(call.jobId()).bytes()));
     calls.forEach(call -> times.applied(call, jobs.get(call.call().jobId())));
     changed(tx, calls.stream().map(call -> JobEvents.applied(call, jobs.get(call.call().jobId()))).toList());
   }
@@ -111,6 +112,7 @@ public final class JobWrites {
     if (!repeatable.isEmpty()) {
       List<JobRow> before = JobMapper.of(tx).findClaimed(repeatable);
       repeatable.forEach(request -> claimed.put(request, inOrder(before.stream().filter(request::gave).toList())));
+      repeatable.forEach(request -> claimed.get(request).forEach(job -> request.answer().need(job.jobId(), job.bytes())));
     }
     Map<List<Object>, List<Claiming>> byWish = requests.stream()
         .filter(request -> claimed.getOrDefault(request, List.of()).isEmpty())
@@ -156,6 +158,7 @@ public final class JobWrites {
     for (Claiming request : requests) {
       List<JobRow> share = firstShare(jobs.subList(given, jobs.size()));
       claimed.put(request, share);
+      share.forEach(job -> request.answer().hold(job.jobId(), job.bytes()));
       share.forEach(job -> AuditLog.add(tx, JobEvents.claimed(request, job)));
       given += share.size();
     }

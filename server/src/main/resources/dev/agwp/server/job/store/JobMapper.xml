@@ -196,7 +196,7 @@
   <!--
     Gives candidates to requests that want up to maxJobs each: the first ones in claim order to the first request. They were picked and locked
     in a materialized step: as a plain sub-select of the UPDATE the planner may run it again for each row and take more than jobsMax.
-    Beyond 8 MiB of payloads, which are all in memory at once, each request is given its first job only.
+    Beyond the payloads that there is memory for, each request is given its first job only.
   -->
   <sql id="given_to_requests">
     given as materialized (select <include refid="dialect.json"/> as requests),
@@ -210,7 +210,7 @@
           window claim_order as (order by priority desc, run_at, candidate_seq)
         ) as in_order
        where position &lt;= #{jobsMax}
-         and (bytes_until &lt;= 8388608 or (position - 1) % #{maxJobs} = 0)
+         and (bytes_until &lt;= cast(#{rows[0].payloadBytesMax} as bigint) or (position - 1) % #{maxJobs} = 0)
     )
     update job
        set state = 'claimed',

@@ -1,0 +1,68 @@
+package dev.agwp.server.allowance;
+
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+/**
+ * The memory for large answers of all calls together, from when their rows are read until their clients have taken them (ADR-0060). Answers that
+ * can be shorter have half of it; so there is room for those that cannot, as that to a hundred heartbeats.
+ */
+public final class AnswerMemory {
+  private final long bytesMax;
+  private final long oneAnswerBytesMax = Runtime.getRuntime().maxMemory() / 4 * 3;
+  private final Set<AnswerShare> counted = new HashSet<>();
+  /** The one that may have more than is left, or a large answer would never be given beside others; null for none. */
+  private AnswerShare overdraws;
+
+  public AnswerMemory(long bytesMax) {
+    this.bytesMax = bytesMax;
+  }
+
+  /**
+   * What this thread reads from now on is for the answer to one call, until {@link AnswerShare#leaveThread}.
+   *
+   * @param connected whether its client can still be answered
+   * @param unreadBytes what was written to that client and is not taken
+   */
+  public AnswerShare begin(BooleanSupplier connected, LongSupplier unreadBytes) {
+    return AnswerShare.ofThread(this, connected, unreadBytes);
+  }
+
+  /** For an answer that can be shorter. One that is alone is as long as it likes. */
+  synchronized long roomFor(AnswerShare share) {
+    long ofOthers = heldBesides(share);
+    return ofOthers == 0 ? Long.MAX_VALUE : Math.max(0, bytesMax / 2 - ofOthers);
+  }
+
+  /** For an answer that cannot. */
+  synchronized boolean allows(AnswerShare share, long bytes) {
+    if (heldBesides(share) + bytes <= bytesMax) {
+      return true;
+    }
+    if (overdraws == null || !overdraws.isInWork()) {
+      overdraws = share;
+    }
+    return overdraws == share && bytes <= oneAnswerBytesMax;
+  }
+
+  synchronized void count(AnswerShare share) {
+    forgetTheTaken();
+    counted.add(share);
+  }
+
+  private long heldBesides(AnswerShare share) {
+    forgetTheTaken();
+    long bytes = 0;
+    for (AnswerShare other : counted) {
+      bytes += other == share ? 0 : other.held();
+    }
+    return bytes;
+  }
+
+  /** Asked and not told: nobody tells of a connection that was reset while its call waited. */
+  private void forgetTheTaken() {
+    counted.removeIf(share -> share.held() == 0);
+  }
+}
