@@ -237,7 +237,8 @@ public final class Database implements AutoCloseable {
         connection.setAutoCommit(autoCommit);
         return connection;
       } catch (SQLException lost) {
-        connection.close();
+        // SQLite's driver believes itself in a transaction that it could not begin: the next work would be done in none.
+        pool.evictConnection(connection);
         throw lost;
       }
     } catch (SQLException failed) {

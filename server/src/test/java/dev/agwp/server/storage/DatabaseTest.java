@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.agwp.server.AgwpDatabase;
+import dev.agwp.server.allowance.Deadline;
+import dev.agwp.server.allowance.Deadlines;
 import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.audit.AuditMapper;
 import dev.agwp.server.job.HotStatements;
@@ -22,6 +24,9 @@ import dev.agwp.spec.audit.EventKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -43,6 +48,27 @@ final class DatabaseTest {
   @EveryDatabase
   void work_that_throws_leaves_nothing_behind(TestDatabase file) {
     try (Database database = AgwpDatabase.open(file.url())) {
+      assertThatThrownBy(() -> database.inTransaction(tx -> {
+        QueueMapper.of(tx).ensure(List.of("q"));
+        throw new IllegalStateException("after the write");
+      })).hasMessage("after the write");
+
+      assertThat(file.rows("select name from queue")).isEmpty();
+    }
+  }
+
+  @Test
+  void after_a_transaction_that_could_not_begin_the_next_is_one() throws SQLException {
+    try (TestDatabase file = TestDatabase.sqlite();
+        Database database = AgwpDatabase.open(file.url());
+        Connection other = file.connect();
+        Deadlines soon = new Deadlines(Duration.ofMillis(500))) {
+      other.createStatement().execute("begin immediate");
+      Deadline deadline = soon.begin(System.nanoTime());
+      assertThatThrownBy(() -> database.inTransaction(tx -> tx)).isInstanceOf(ApiException.class);
+      soon.end(deadline);
+      other.createStatement().execute("rollback");
+
       assertThatThrownBy(() -> database.inTransaction(tx -> {
         QueueMapper.of(tx).ensure(List.of("q"));
         throw new IllegalStateException("after the write");
