@@ -253,6 +253,16 @@ public final class AgwpServer implements RunningServer {
     return uri;
   }
 
+  @Override
+  public URI serveProbes(int port) throws IOException {
+    try {
+      return URI.create("http://" + uri.getRawAuthority().replaceFirst("\\d+$", "") + http.listenForProbes(port));
+    } catch (IOException taken) {
+      close();
+      throw taken;
+    }
+  }
+
   void carryOut(String jobChangeId) {
     jobChanges.startOnly(jobChangeId);
   }

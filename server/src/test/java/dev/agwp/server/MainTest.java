@@ -231,6 +231,7 @@ final class MainTest {
     assertThat(here().err()).contains("agwp-server serve");
     assertThat(here("serve", "--tls-cert", "cert.pem").err()).contains("--tls-cert and --tls-key go together");
     assertThat(here("serve", "--tls-client-ca", "ca.pem").err()).contains("--tls-client-ca needs both");
+    assertThat(here("serve", "--health-port", "65536").err()).contains("--health-port must be 0..65535, got 65536");
     assertThat(here("serve", "--connections-max", "0").err()).contains("--connections-max must be 1..1000000, got 0");
     assertThat(here("serve", "--allow-origin", "https://a.example,*").err()).contains("--allow-origin", "such as https://app.example", "got '*'");
     Ran noFile = here("serve", "--db", database(), "--tls-cert", "cert.pem", "--tls-key", "key.pem");
@@ -279,7 +280,7 @@ final class MainTest {
     assertThat(help.out()).contains("--host", "127.0.0.1", "--port", "8080", "--db", "jdbc:sqlite:agwp.db",
         "--require-fencing", "--tls-cert", "--tls-key", "--tls-client-ca", "--tls-client-scopes", "--connections-max", "10000",
         "--connections-per-address-max", "--allow-anonymous", "--jwt-issuer", "--insecure-behind-proxy", "--rate-limit", "--retain-succeeded",
-        "--allow-origin", "AGWP_ALLOW_ORIGIN",
+        "--allow-origin", "AGWP_ALLOW_ORIGIN", "--health-port",
         "--bad-credentials-max", "--log-level", "--log-format", "--otlp-endpoint", "/metrics", "Exit status");
     assertThat(here("--version").status()).isZero();
   }

@@ -17,6 +17,7 @@ import dev.agwp.spec.audit.CheckpointKey;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,6 +64,11 @@ public final class ServeCommand implements Callable<Integer> {
       description = "Port to listen on, 0..65535; 0 takes a free one, named in the first line of output "
           + "(default: ${DEFAULT-VALUE}).")
   private int port;
+
+  @Option(names = "--health-port", paramLabel = "PORT",
+      description = "Answer /healthz and /readyz on this port too, in plain HTTP, where a probe does not wait behind the connections of callers, "
+          + "0..65535; 0 takes a free one, named in the second line of output (default: none).")
+  private Integer healthPort;
 
   @Mixin
   private DatabaseOption db;
@@ -220,11 +226,13 @@ public final class ServeCommand implements Callable<Integer> {
     useOneLog();
     telemetry.setUpLog();
     RunningServer server;
+    URI probes;
     try {
       server = wiring.start(new ServerOptions(host, port, db.url(), requireFencing, access(), limits(),
           CallLimits.ofTime(callTimeout), tls(), audit,
           new Retention(retainSucceeded, retainDead, retainCancelled, retainAttestations, retainLeases, retainIntegrations, retainAudit, archive),
           webhooks, compress, telemetry.otlpEndpoint(command.commandLine()), origins()));
+      probes = healthPort == null ? null : server.serveProbes(healthPort);
     } catch (CannotOpenDatabase | BadAccessOptions | IOException refused) {
       command.commandLine().getErr().println("Could not start: " + refused.getMessage());
       return COULD_NOT_START;
@@ -241,6 +249,9 @@ public final class ServeCommand implements Callable<Integer> {
       Runtime.getRuntime().halt(0);
     }, "agwp-stop"));
     command.commandLine().getOut().println("agwp-server " + Version.text() + " serves " + server.uri());
+    if (probes != null) {
+      command.commandLine().getOut().println("Probes are answered at " + probes);
+    }
     stopped.await();
     return 0;
   }
@@ -264,9 +275,8 @@ public final class ServeCommand implements Callable<Integer> {
   }
 
   private void checkOptions() {
-    if (port < 0 || port > PORT_MAX) {
-      throw new ParameterException(command.commandLine(), "--port must be 0.." + PORT_MAX + ", got " + port);
-    }
+    checkPort("--port", port);
+    checkPort("--health-port", healthPort == null ? 0 : healthPort);
     if (auditCheckpoints != null && auditKey == null) {
       throw new ParameterException(command.commandLine(), "--audit-checkpoints needs --audit-key: a checkpoint is worth its signature");
     }
@@ -327,6 +337,12 @@ public final class ServeCommand implements Callable<Integer> {
 
   private boolean isExposed() {
     return behindProxy || !isLoopback();
+  }
+
+  private void checkPort(String option, int number) {
+    if (number < 0 || number > PORT_MAX) {
+      throw new ParameterException(command.commandLine(), option + " must be 0.." + PORT_MAX + ", got " + number);
+    }
   }
 
   private void checkConnections(String option, int connections) {

@@ -12,6 +12,13 @@ public interface Wiring {
     /** Where it is reached. */
     URI uri();
 
+    /**
+     * Answers probes on a port of their own too, and tells where.
+     *
+     * @throws IOException when that cannot be bound; the server is closed then
+     */
+    URI serveProbes(int port) throws IOException;
+
     /** Says to who asks that it is soon no longer ready; calls are answered as before. */
     void drain();
 

@@ -1,5 +1,6 @@
 package dev.agwp.server.http;
 
+import static dev.agwp.server.problem.ErrorCode.NOT_FOUND;
 import static dev.agwp.server.problem.ErrorCode.UNAVAILABLE;
 
 import dev.agwp.server.http.connection.OpenConnection;
@@ -19,6 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import org.glassfish.grizzly.Transport;
 import org.glassfish.grizzly.http.server.Request;
 import org.glassfish.grizzly.http.server.RequestExecutorProvider;
 
@@ -29,7 +31,10 @@ import org.glassfish.grizzly.http.server.RequestExecutorProvider;
 final class Admission implements RequestExecutorProvider {
   static final ApiException TOO_MANY =
       new ApiException(UNAVAILABLE, "more calls come than this server can answer; nothing was done, send it again");
+  /** The name of the transport on which nothing but {@link #HEALTH} is served. */
+  static final String PROBE_PORT = "agwp-probes";
 
+  private static final ApiException NO_PROBE = new ApiException(NOT_FOUND, "this port has /healthz and /readyz alone; call the one of --port");
   /** What a supervisor asks, which is answered though all workers are busy. */
   private static final Set<String> HEALTH = Set.of("/healthz", "/readyz");
   private static final int HEALTH_THREADS = 2;
@@ -69,16 +74,20 @@ final class Admission implements RequestExecutorProvider {
     if (HEALTH.contains(uri)) {
       return health;
     }
+    Transport transport = request.getContext().getConnection().getTransport();
+    if (PROBE_PORT.equals(transport.getName())) {
+      request.getRequest().setAttribute(WholeRequests.REFUSAL, NO_PROBE);
+      return null;
+    }
     Queue<Turn> queue = uri.equals(METRICS) || OF_HOLDERS.contains(uri.substring(uri.lastIndexOf('/') + 1)) ? urgent : others;
     if (queue == others && OpenConnection.of(request.getRequest().getConnection()).isSpare() || !hasRoom(queue, now)) {
       refuse(request);
       // Answered by the thread that has read it, which takes less than to hand it over.
       return null;
     }
-    Executor workers = request.getContext().getConnection().getTransport().getWorkerThreadPool();
     return work -> {
       if (needsWorker(queue, new Turn(work, request, now))) {
-        workers.execute(this::workOnNext);
+        transport.getWorkerThreadPool().execute(this::workOnNext);
       }
     };
   }

@@ -19,7 +19,9 @@ import dev.agwp.spec.Contract;
 import dev.agwp.spec.Transcoder;
 import dev.agwp.spec.WireSchema;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -48,17 +50,27 @@ public final class HttpListener {
   static final int WORKERS = 32 + 8 * Runtime.getRuntime().availableProcessors();
   /** Long enough for Grizzly's own thread to have begun on a busy machine: else it would fail on a listener that is gone. */
   private static final long STOP_LOOKS_EVERY_MS = 1_000;
+  private static final Duration PROBE_SENDS_WITHIN = Duration.ofSeconds(2);
+  private static final Limits OF_PROBES =
+      new Limits(256, 256, PROBE_SENDS_WITHIN, PROBE_SENDS_WITHIN, PROBE_SENDS_WITHIN, Duration.ofSeconds(15), 1024 * 1024);
 
   private final HttpServer server;
   private final NetworkListener listener;
   private final OpenConnections connections;
   private final TlsFiles tls;
+  private final FrontHandler front;
+  private final Problems problems;
+  /** Null without a port for probes. */
+  private volatile OpenConnections ofProbes;
 
-  private HttpListener(HttpServer server, NetworkListener listener, OpenConnections connections, TlsFiles tls) {
+  private HttpListener(HttpServer server, NetworkListener listener, OpenConnections connections, TlsFiles tls, FrontHandler front,
+      Problems problems) {
     this.server = server;
     this.listener = listener;
     this.connections = connections;
     this.tls = tls;
+    this.front = front;
+    this.problems = problems;
   }
 
   /**
@@ -85,7 +97,7 @@ public final class HttpListener {
 
     HttpServer server = new HttpServer();
     OpenConnections connections = new OpenConnections(limits, problems, metrics);
-    NetworkListener listener = listener(host, port, front, limits);
+    NetworkListener listener = listener("agwp", host, port, WORKERS, front, limits);
     listener.registerAddOn((each, filters) -> guard(filters, each, connections, limits, problems));
     if (tls != null) {
       listener.setSecure(true);
@@ -98,7 +110,7 @@ public final class HttpListener {
     // Every method comes to FrontHandler, which refuses what the contract does not have.
     configuration.setPassTraceRequest(true);
     configuration.setJmxEnabled(false);
-    HttpListener started = new HttpListener(server, listener, connections, tls);
+    HttpListener started = new HttpListener(server, listener, connections, tls, front, problems);
     try {
       server.start();
     } catch (IOException cannotBind) {
@@ -108,6 +120,28 @@ public final class HttpListener {
       throw new IOException("cannot listen on " + host + ":" + port + ": " + why.getMessage(), cannotBind);
     }
     return started;
+  }
+
+  /**
+   * Answers /healthz and /readyz, and nothing else, on one more port of its host, in plain HTTP. It has threads of its own to accept and read, so a
+   * probe does not wait behind thousands of connections that have just come (ADR-0060).
+   *
+   * @param port 0 takes a free one
+   * @return that port
+   * @throws IOException when it cannot be bound
+   */
+  public int listenForProbes(int port) throws IOException {
+    NetworkListener probes = listener(Admission.PROBE_PORT, listener.getHost(), port, 1, front, OF_PROBES);
+    probes.getTransport().setName(Admission.PROBE_PORT);
+    probes.getTransport().setSelectorRunnersCount(1);
+    // Not among the metrics, which are about callers.
+    ofProbes = new OpenConnections(OF_PROBES, problems, new SimpleMeterRegistry());
+    probes.registerAddOn((each, filters) -> guard(filters, each, ofProbes, OF_PROBES, problems));
+    server.addListener(probes);
+    if (!probes.isStarted()) {
+      throw new IOException("cannot listen on " + listener.getHost() + ":" + port + " for probes; is that port taken?");
+    }
+    return probes.getPort();
   }
 
   /** Puts our own filters where the bytes of clients come in. */
@@ -146,12 +180,12 @@ public final class HttpListener {
     return config;
   }
 
-  private static NetworkListener listener(String host, int port, FrontHandler front, Limits limits) {
-    NetworkListener listener = new NetworkListener("agwp", host, port);
+  private static NetworkListener listener(String name, String host, int port, int workers, FrontHandler front, Limits limits) {
+    NetworkListener listener = new NetworkListener(name, host, port);
     listener.getTransport().setWorkerThreadPoolConfig(ThreadPoolConfig.defaultConfig()
-        .setPoolName("agwp-http")
-        .setCorePoolSize(WORKERS)
-        .setMaxPoolSize(WORKERS)
+        .setPoolName(name + "-http")
+        .setCorePoolSize(workers)
+        .setMaxPoolSize(workers)
         .setQueue(new LinkedBlockingQueue<>())
         .setDaemon(true));
     listener.getTransport().setReuseAddress(true);
@@ -201,6 +235,9 @@ public final class HttpListener {
 
   private void endThreads() {
     connections.close();
+    if (ofProbes != null) {
+      ofProbes.close();
+    }
     if (tls != null) {
       tls.close();
     }

@@ -188,6 +188,10 @@ enum DatabaseKind {
     return code(cause) == SQLiteErrorCode.SQLITE_FULL.code || "53100".equals(state(cause));
   }
 
+  static boolean hasNoConnectionLeft(SQLException cause) {
+    return "53300".equals(state(cause));
+  }
+
   /** Whether the database undid the transaction and it can simply be begun again. */
   abstract boolean mayBeTriedAgain(SQLException cause);
 

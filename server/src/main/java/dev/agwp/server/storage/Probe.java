@@ -15,7 +15,8 @@ import org.apache.ibatis.exceptions.PersistenceException;
  * that has frozen.
  */
 public final class Probe implements AutoCloseable {
-  private static final long WITHIN_MS = 900;
+  /** The rest of the second is for the way there and back, on a machine that is busy. */
+  private static final long WITHIN_MS = 700;
   private static final long KNOWN_FOR_MS = 1_000;
 
   private final ExecutorService thread = Executors.newSingleThreadExecutor(task -> {
@@ -61,6 +62,10 @@ public final class Probe implements AutoCloseable {
       database.askApart(question);
       return null;
     } catch (SQLException notConnected) {
+      if (DatabaseKind.hasNoConnectionLeft(notConnected)) {
+        // It has answered, and calls go on with those that there are. Else all replicas would be taken out at once, for the probe's own sake.
+        return database.isConnected() ? null : "the database has no connection left for this server";
+      }
       return "the database cannot be reached";
     } catch (PersistenceException failed) {
       return database.isAway(failed) ? "the database does not answer" : "the database does not have what this server needs";

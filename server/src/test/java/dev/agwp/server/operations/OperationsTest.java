@@ -1,14 +1,19 @@
 package dev.agwp.server.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.server.http.CallLimits;
 import dev.agwp.server.testing.Api;
+import dev.agwp.server.testing.DatabaseLine;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.RawHttp;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.spec.Contract;
+import java.io.IOException;
+import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -34,6 +39,25 @@ final class OperationsTest {
     assertThat(api.get("/readyz").status()).isEqualTo(200);
   }
 
+  @Test
+  void the_port_for_probes_serves_nothing_else_and_ends_with_its_server() throws IOException {
+    try (TestDatabase database = TestDatabase.sqlite()) {
+      Api api = database.serve();
+      Api probes = Api.at(api.server().serveProbes(0));
+
+      await().until(() -> probes.get("/readyz").status() == 200);
+      assertThat(probes.get("/healthz").status()).isEqualTo(200);
+      RawHttp raw = new RawHttp(probes.base());
+      for (String path : List.of("/v1/jobs", "/metrics", "/healthz/../v1/jobs", "/healthz;/../v1/jobs")) {
+        assertThat(raw.send("GET " + path + " HTTP/1.1", "", new byte[0])).startsWith("HTTP/1.1 404").contains("/healthz and /readyz alone");
+      }
+      assertThatThrownBy(() -> database.serve().server().serveProbes(probes.base().getPort())).hasMessageContaining("is that port taken?");
+
+      api.server().close();
+      assertThatThrownBy(() -> probes.get("/healthz")).hasCauseInstanceOf(ConnectException.class);
+    }
+  }
+
   @EveryDatabase
   void a_server_whose_database_is_gone_is_alive_but_not_ready(TestDatabase database) {
     Api api = database.serve();
@@ -42,7 +66,8 @@ final class OperationsTest {
 
     assertThat(api.get("/healthz").status()).isEqualTo(200);
     Api.Answer notReady = api.get("/readyz");
-    assertThat(notReady.status()).isGreaterThanOrEqualTo(500);
+    notReady.refused(503, "unavailable");
+    await().until(() -> api.get("/readyz").text().contains("the database does not have what this server needs"));
     assertThat(notReady.json().toString()).doesNotContainIgnoringCase("select").doesNotContain("relation");
   }
 
@@ -89,6 +114,20 @@ final class OperationsTest {
   }
 
   @Test
+  void a_server_is_ready_while_it_has_connections_though_the_database_gives_no_more() throws IOException {
+    try (TestDatabase database = TestDatabase.postgresql(); DatabaseLine line = new DatabaseLine(database)) {
+      Api api = line.serve(CallLimits.DEFAULT);
+      line.leaveNoConnection();
+
+      await().until(() -> api.get("/readyz").status() == 200);
+      api.aQueuedJob();
+
+      line.cut();
+      await().atMost(Duration.ofSeconds(30)).until(() -> api.get("/readyz").text().contains("the database has no connection left"));
+    }
+  }
+
+  @Test
   void while_the_database_is_away_one_call_waits_for_it_and_all_after_it_are_refused_at_once() {
     try (TestDatabase database = TestDatabase.postgresql()) {
       Api api = database.serve();
@@ -116,7 +155,7 @@ final class OperationsTest {
       assertThat(metrics(api)).contains("agwp_queue_depth{", "agwp_database_bytes{");
 
       database.goAway();
-      await().atMost(Duration.ofSeconds(30)).until(() -> api.get("/readyz").status() == 503);
+      await().atMost(Duration.ofSeconds(30)).until(() -> api.get("/readyz").text().contains("the database cannot be reached"));
 
       assertThat(metrics(api)).contains("agwp_operation_seconds_count{operation=\"enqueueJob\"").doesNotContain("agwp_queue_depth",
           "agwp_database_bytes");
