@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Measures AGWP and what a user would pick instead, in one run: round after round, each contender once a round. */
-@Command(name = "run", mixinStandardHelpOptions = true, sortOptions = false, subcommands = {Compare.class, Soak.class},
+@Command(name = "run", mixinStandardHelpOptions = true, sortOptions = false, subcommands = {Compare.class, Soak.class, Overload.class},
     description = "Measures AGWP and what a user would pick instead; the report is target/bench.md, .json and .svg.")
 public final class Bench implements Callable<Integer> {
   static final Path TARGET = Path.of("target").toAbsolutePath();

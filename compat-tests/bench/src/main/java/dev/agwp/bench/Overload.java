@@ -1,0 +1,120 @@
+package dev.agwp.bench;
+
+import dev.agwp.bench.Offered.Kind;
+import dev.agwp.bench.Offered.Tally;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.function.ToDoubleFunction;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+
+/** What a server answers, and how soon, when up to five times as much is asked of it as it can serve. */
+@Command(name = "overload", mixinStandardHelpOptions = true, sortOptions = false,
+    description = "Offers up to 5 times what the server can serve; the report is target/overload.md and .svg.")
+final class Overload implements Callable<Integer> {
+  private static final List<Double> TIMES = List.of(0.5, 0.8, 1.0, 1.5, 2.0, 3.0, 5.0);
+  /** Not measured of each step: the server takes more than 5 s to tell a load that lasts from a crowd that ends. */
+  private static final int SETTLING_SECONDS = 7;
+  private static final int MIDDLE = 50;
+  private static final int NEARLY_ALL = 99;
+
+  @ParentCommand
+  private Bench bench;
+
+  @Option(names = "--seconds", paramLabel = "N", defaultValue = "8", description = "How long each load is measured (default: ${DEFAULT-VALUE}).")
+  private int seconds;
+
+  @Option(names = "--warm-up-seconds", paramLabel = "N", defaultValue = "50",
+      description = "How long the server is kept busy before (default: ${DEFAULT-VALUE}).")
+  private int warmUpSeconds;
+
+  private final List<Tally> steps = new ArrayList<>();
+  private int failed;
+
+  @Override
+  public Integer call() throws IOException, SQLException {
+    Files.createDirectories(Bench.SCRATCH);
+    try (Postgres postgres = Postgres.start();
+        Agwp server = new Agwp("agwp-overloaded", bench.server(), new OnPostgres(postgres));
+        OpenCalls calls = new OpenCalls(server.uri())) {
+      Offered load = new Offered(calls, held(server));
+      String found = measure(load);
+      Files.writeString(Bench.TARGET.resolve("overload.svg"), plots());
+      Files.writeString(Bench.TARGET.resolve("overload.md"), heading(Machine.here(postgres, bench.commit())) + table() + "\n" + found);
+      System.out.println(found);
+      return failed + load.leasesLost() == 0 ? 0 : 1;
+    }
+  }
+
+  private static List<Claimed> held(Agwp server) throws IOException, SQLException {
+    server.enqueue("held", Offered.HOLDERS);
+    try (LeanHttp http = new LeanHttp(server.uri())) {
+      return new Way.Connection(http, "held", "holder").claim(Offered.HOLDERS);
+    }
+  }
+
+  /** Answers what is to be said beside the steps. */
+  private String measure(Offered load) throws IOException {
+    load.asFastAsServed(warmUpSeconds);
+    double capacity = load.asFastAsServed(seconds).perSecond(Kind.SERVED);
+    for (double times : TIMES) {
+      counted(load.atRate(times * capacity, SETTLING_SECONDS));
+      steps.add(counted(load.atRate(times * capacity, seconds)));
+      System.out.println(line(steps.size() - 1));
+    }
+    long calmNanos = System.nanoTime();
+    counted(load.atRate(TIMES.get(0) * capacity, SETTLING_SECONDS));
+    return String.format(Locale.ROOT, """
+        For 64 callers that wait for their answers it serves %,.0f enqueues and claims a second, with the completions of what they claim.
+        Of %d leases of %d s, %d were lost. %d calls failed otherwise than by a refusal of an enqueue or a claim with Retry-After.
+        Back at half of what it can serve, the last refusal came after %.1f s.
+        """, capacity, Offered.HOLDERS, Offered.LEASE_SECONDS, load.leasesLost(), failed, Math.max(0, load.lastRefusalNanos() - calmNanos) / 1e9);
+  }
+
+  private Tally counted(Tally tally) {
+    failed += tally.count(Kind.FAILED);
+    return tally;
+  }
+
+  private String heading(Machine machine) {
+    return "`compat-tests/bench/run overload --seconds " + seconds + " --warm-up-seconds " + warmUpSeconds + "`\n\n" + machine.commit() + " on "
+        + machine.hardware() + ", " + machine.java() + ", " + machine.database() + "\n\n";
+  }
+
+  private String table() {
+    StringBuilder table = new StringBuilder("| offered | sent/s | served/s | refused/s | served p50, ms | p99 | refused p50 | p99 | holders p99 "
+        + "| probes p99 |\n" + "| ---: ".repeat(10) + "|\n");
+    for (int i = 0; i < steps.size(); i++) {
+      table.append(line(i)).append('\n');
+    }
+    return table.toString();
+  }
+
+  private String line(int step) {
+    Tally tally = steps.get(step);
+    return String.format(Locale.ROOT, "| %.1f x | %.0f | %.0f | %.0f | %.0f | %.0f | %.0f | %.0f | %.0f | %.0f |", TIMES.get(step),
+        tally.sentPerSecond(), tally.perSecond(Kind.SERVED), tally.perSecond(Kind.REFUSED), tally.ms(Kind.SERVED, MIDDLE),
+        tally.ms(Kind.SERVED, NEARLY_ALL), tally.ms(Kind.REFUSED, MIDDLE), tally.ms(Kind.REFUSED, NEARLY_ALL), tally.ms(Kind.OF_HOLDER, NEARLY_ALL),
+        tally.ms(Kind.PROBE, NEARLY_ALL)).replace("NaN", "-");
+  }
+
+  private String plots() {
+    return Plots.of("Offered load, in times what the server can serve", TIMES, List.of(
+        new Plots.Plot("Goodput: enqueues and claims that are served a second", List.of(curve("served", tally -> tally.perSecond(Kind.SERVED)))),
+        new Plots.Plot("Latency: 99 of 100 are answered in, ms", List.of(
+            curve("served", tally -> tally.ms(Kind.SERVED, NEARLY_ALL)),
+            curve("refused", tally -> tally.ms(Kind.REFUSED, NEARLY_ALL)),
+            curve("holders", tally -> tally.ms(Kind.OF_HOLDER, NEARLY_ALL)),
+            curve("probes", tally -> tally.ms(Kind.PROBE, NEARLY_ALL))))));
+  }
+
+  private Plots.Curve curve(String name, ToDoubleFunction<Tally> value) {
+    return new Plots.Curve(name, steps.stream().map(value::applyAsDouble).toList());
+  }
+}
