@@ -3,6 +3,7 @@ package dev.agwp.server.testing;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.agwp.testing.Command;
+import dev.agwp.testing.SmallDisk;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
