@@ -66,11 +66,7 @@ public final class ArchiveFile implements Closeable {
     file.force(true);
     Path kept = day.resolve(name + Archive.SUFFIX);
     Files.move(draft, kept, StandardCopyOption.ATOMIC_MOVE);
-    String sum = HexFormat.of().formatHex(digested.getMessageDigest().digest()) + "  " + kept.getFileName() + "\n";
-    try (FileChannel sums = FileChannel.open(day.resolve(SUMS), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
-      sums.write(ByteBuffer.wrap(sum.getBytes(StandardCharsets.UTF_8)));
-      sums.force(true);
-    }
+    addSum(HexFormat.of().formatHex(digested.getMessageDigest().digest()) + "  " + kept.getFileName() + "\n");
     // The names themselves; Windows writes them by itself and opens no folder.
     if (File.separatorChar == '/') {
       for (Path folder : new Path[] {day, day.getParent()}) {
@@ -78,6 +74,19 @@ public final class ArchiveFile implements Closeable {
           names.force(true);
         }
       }
+    }
+  }
+
+  /** Whole or not at all: a disk that gets full takes a part without complaint, and the next line would go on from there. */
+  private void addSum(String line) throws IOException {
+    ByteBuffer sum = ByteBuffer.wrap(line.getBytes(StandardCharsets.UTF_8));
+    try (FileChannel sums = FileChannel.open(day.resolve(SUMS), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+      int written = sums.write(sum);
+      if (sum.hasRemaining()) {
+        sums.truncate(sums.size() - written);
+        throw new IOException("no space is left for the digest in " + day.resolve(SUMS));
+      }
+      sums.force(true);
     }
   }
 
