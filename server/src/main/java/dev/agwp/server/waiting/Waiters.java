@@ -136,6 +136,13 @@ public final class Waiters<W extends Waiter<?>> {
     }
   }
 
+  /** So many of those that have waited for this name the longest, or fewer. */
+  public List<W> first(String name, int count) {
+    synchronized (byName) {
+      return byName.getOrDefault(name, Set.of()).stream().limit(count).toList();
+    }
+  }
+
   /** Those that wait for this name, the longest first. */
   public List<W> of(String name) {
     synchronized (byName) {

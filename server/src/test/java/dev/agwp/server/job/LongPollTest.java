@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.job.claim.ClaimWaiters;
+import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.queue.QueueMapper;
 import dev.agwp.server.storage.Database;
@@ -123,12 +124,34 @@ final class LongPollTest {
   }
 
   @EveryDatabase
+  void many_claims_that_wait_are_served_in_few_transactions_and_the_longest_waiting_first(TestDatabase database) {
+    Api api = database.serve();
+    List<CompletableFuture<Api.Answer>> claims = new ArrayList<>();
+    for (int i = 0; i < 24; i++) {
+      claims.add(api.postLater("/v1/jobs/claim", WAIT.formatted("w" + i, 60)));
+      int begun = i + 1;
+      await().atMost(Duration.ofSeconds(20)).pollInterval(Duration.ofMillis(20)).until(() -> transactions(api) == begun);
+    }
+
+    api.post("/v1/jobs/batch", "{\"jobs\": [" + String.join(", ", Collections.nCopies(20, "{\"queue\": \"q\"}")) + "]}").ok();
+
+    assertThat(claims.subList(0, 20)).allSatisfy(claim -> assertThat(claim.join().ok().get("jobs")).hasSize(1));
+    awaitWaiting(api, 4);
+    assertThat(transactions(api) - 24).isLessThan(15);
+  }
+
+  private static int transactions(Api api) {
+    return api.get("/metrics").text().lines().filter(line -> line.startsWith("agwp_calls_together_count "))
+        .mapToInt(line -> Integer.parseInt(line.split(" ")[1])).sum();
+  }
+
+  @EveryDatabase
   void a_claim_that_comes_while_its_server_stops_does_not_wait(TestDatabase file) {
     try (Database database = AgwpDatabase.open(file.url())) {
       ClaimWaiters waiters = new ClaimWaiters(database);
       waiters.close();
 
-      assertThat(waiters.claimOrWait(List.of("q"), 60, () -> false, List::of)).isCompletedWithValue(List.of());
+      assertThat(claimOrWait(waiters, 60, List::of)).isCompletedWithValue(List.of());
     }
   }
 
@@ -147,7 +170,7 @@ final class LongPollTest {
       })));
       held.await();
       long began = System.nanoTime();
-      CompletionStage<List<JobRow>> answer = waiters.claimOrWait(List.of("q"), 3, () -> false, List::of);
+      CompletionStage<List<JobRow>> answer = claimOrWait(waiters, 3, List::of);
 
       assertThat(answer.toCompletableFuture().join()).isEmpty();
       assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(6));
@@ -162,8 +185,8 @@ final class LongPollTest {
     try (Database database = AgwpDatabase.open(file.url()); ClaimWaiters waiters = new ClaimWaiters(database)) {
       BlockingQueue<List<JobRow>> ofSecond = new LinkedBlockingQueue<>(List.of(List.of()));
       List<CompletionStage<List<JobRow>>> second = new ArrayList<>();
-      CompletionStage<List<JobRow>> first = waiters.claimOrWait(List.of("q"), 60, () -> false, () -> {
-        second.add(waiters.claimOrWait(List.of("q"), 60, () -> false, ofSecond::remove));
+      CompletionStage<List<JobRow>> first = claimOrWait(waiters, 60, () -> {
+        second.add(claimOrWait(waiters, 60, ofSecond::remove));
         ofSecond.add(Collections.singletonList(null));
         waiters.wake("q");
         // The signal has found the first at its try, and that is all it did.
@@ -201,7 +224,7 @@ final class LongPollTest {
     try (Database database = AgwpDatabase.open(file.url()); ClaimWaiters waiters = new ClaimWaiters(database)) {
       BlockingQueue<List<JobRow>> jobs = new LinkedBlockingQueue<>(List.of(List.of()));
       Supplier<List<JobRow>> claim = jobs::remove;
-      CompletionStage<List<JobRow>> answer = waiters.claimOrWait(List.of("q"), 60, () -> false, claim);
+      CompletionStage<List<JobRow>> answer = claimOrWait(waiters, 60, claim);
       jobs.add(Collections.singletonList(null));
       waiters.wake("q");
       assertThat(answer.toCompletableFuture().orTimeout(10, TimeUnit.SECONDS).join()).hasSize(1);
@@ -213,6 +236,11 @@ final class LongPollTest {
         return forgotten.get() == null;
       });
     }
+  }
+
+  private static CompletionStage<List<JobRow>> claimOrWait(ClaimWaiters waiters, int waitSeconds, Supplier<List<JobRow>> claim) {
+    return waiters.claimOrWait(Claiming.of(null, List.of("q"), null, null, null, null), waitSeconds, () -> false,
+        wanted -> Collections.nCopies(wanted.size(), claim));
   }
 
   private static void send(Socket socket, String claim) throws IOException {

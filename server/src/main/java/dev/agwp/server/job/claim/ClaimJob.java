@@ -23,6 +23,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** claimJob: takes jobs at once, or waits for one without holding a thread. */
 public final class ClaimJob {
@@ -49,14 +51,15 @@ public final class ClaimJob {
         request.getMaxJobs(), request.getRequestId(), caller.requestId());
     int waitSeconds = request.getWaitSeconds() == null ? WAIT_SECONDS_DEFAULT : request.getWaitSeconds();
     if (waitSeconds == 0) {
-      return CompletableFuture.completedFuture(response(caller, claim(wanted)));
+      return CompletableFuture.completedFuture(response(caller, tryTogether(List.of(wanted)).get(0).get()));
     }
-    return waiters.claimOrWait(wanted.queues(), waitSeconds, callerGone, () -> claim(wanted)).thenApply(jobs -> response(caller, jobs));
+    return waiters.claimOrWait(wanted, waitSeconds, callerGone, this::tryTogether).thenApply(jobs -> response(caller, jobs));
   }
 
-  private List<JobRow> claim(Claiming wanted) {
-    CoalescedCalls.Answer answer = coalesced.apply(List.of(wanted)).get(0);
-    return answer == null ? claimAlone(wanted) : answer.orThrow();
+  private List<Supplier<List<JobRow>>> tryTogether(List<Claiming> wanted) {
+    List<CoalescedCalls.Answer> answers = coalesced.apply(wanted);
+    return IntStream.range(0, wanted.size())
+        .<Supplier<List<JobRow>>>mapToObj(i -> answers.get(i) == null ? () -> claimAlone(wanted.get(i)) : answers.get(i)::orThrow).toList();
   }
 
   private List<JobRow> claimAlone(Claiming wanted) {

@@ -2,6 +2,7 @@ package dev.agwp.server.job.claim;
 
 import static dev.agwp.server.problem.ErrorCode.RESOURCE_EXHAUSTED;
 
+import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.queue.QueueMapper;
@@ -11,18 +12,18 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import org.apache.ibatis.exceptions.PersistenceException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Claims that wait for a job. A signal for a queue lets the longest-waiting claim of that queue try; when it gets a job the next one tries,
- * so a crowd of waiting claims does not fall upon one job.
+ * Claims that wait for a job. A signal for a queue lets the longest-waiting claim of that queue try; when it gets a job the next two try, then
+ * four, so a crowd of waiting claims does not fall upon one job, and takes few transactions for many.
  */
 public final class ClaimWaiters implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ClaimWaiters.class);
   private static final int WAITERS_MAX = 10_000;
+  private static final int TOGETHER_MAX = 64;
   private static final int THREADS = 4;
   /** One may look, and wait for a database that is away; the other ends the waits in time all the same. */
   private static final int TIMER_THREADS = 2;
@@ -36,9 +37,8 @@ public final class ClaimWaiters implements AutoCloseable {
   }
 
   /** Tries the claim now, and again when one of its queues is signalled, until it gets jobs or the wait is over. */
-  public CompletionStage<List<JobRow>> claimOrWait(
-      List<String> queues, int waitSeconds, BooleanSupplier callerGone, Supplier<List<JobRow>> claim) {
-    ClaimWaiter waiter = new ClaimWaiter(queues, callerGone, claim);
+  public CompletionStage<List<JobRow>> claimOrWait(Claiming wanted, int waitSeconds, BooleanSupplier callerGone, Claims claims) {
+    ClaimWaiter waiter = new ClaimWaiter(wanted, callerGone, claims);
     // Registered before the first try, so that a job which comes in between is not missed.
     waiters.add(waiter);
     if (waiters.waiting() > WAITERS_MAX) {
@@ -47,7 +47,7 @@ public final class ClaimWaiters implements AutoCloseable {
     }
     if (waiter.tryNow() && waiter.wasSignalled()) {
       // It was for whoever waits longest, and that was this one.
-      queues.forEach(this::wake);
+      wanted.queues().forEach(this::wake);
     }
     if (!waiter.answer().isDone()) {
       waiters.endAfter(waitSeconds, waiter, ClaimWaiter::waitIsOver);
@@ -74,12 +74,15 @@ public final class ClaimWaiters implements AutoCloseable {
   }
 
   private void letTry(String queue) {
-    for (ClaimWaiter waiter = waiters.first(queue); waiter != null; waiter = waiters.first(queue)) {
-      if (!waiter.tryNow()) {
+    List<ClaimWaiter> next = waiters.first(queue, 1);
+    while (!next.isEmpty()) {
+      List<ClaimWaiter> answered = ClaimWaiter.tryNow(next);
+      if (answered.isEmpty()) {
         return;
       }
-      // Its other queues may hold more for others.
-      waiter.names().stream().filter(other -> !other.equals(queue)).forEach(this::wake);
+      // Their other queues may hold more for others.
+      answered.get(0).names().stream().filter(other -> !other.equals(queue)).forEach(this::wake);
+      next = waiters.first(queue, Math.min(2 * answered.size(), TOGETHER_MAX));
     }
   }
 
