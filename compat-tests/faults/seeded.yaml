@@ -1,5 +1,6 @@
 # Faults for the server of this build, each put into a copy of it to see that the checker tells it: `run --seeded`. What `from` says must stand in the
-# file once; a change of the product that moves it moves it here too. Without `on` the server runs on SQLite.
+# file once; a change of the product that moves it moves it here too. Without `on` the server runs on SQLite. With `retention`
+# it looks each second for jobs to remove, as in the runs.
 
 - fault: a stale token is not looked at
   patches:
@@ -379,3 +380,45 @@
         audit.dropSegments(eventIds) + audit.dropPending(eventIds) != eventIds.length
       to: |-
         eventIds.length == 0
+
+- fault: a job is removed that is in no file of the archive
+  retention: true
+  patches:
+    - file: dev/agwp/server/retention/EndedJobs.java
+      from: |-
+        if (file.lines() > 0) {
+      to: |-
+        if (file.lines() % 2 == 1) {
+
+- fault: a job is archived without its attestation
+  retention: true
+  patches:
+    - file: dev/agwp/server/retention/ArchivedJobs.java
+      from: |-
+        if (attestation != null) {
+      to: |-
+        if (false) {
+
+- fault: a job is removed before its time
+  retention: true
+  patches:
+    - file: dev/agwp/server/retention/RetentionMapper.xml
+      from: |-
+        - kept_seconds * 1000 as ended_until
+      to: |-
+        - kept_seconds as ended_until
+
+- fault: a job that is retried while it is archived is removed all the same
+  retention: true
+  patches:
+    - file: dev/agwp/server/retention/RetentionMapper.xml
+      from: |2
+               and state = #{shelf.state}
+               and finished_at &lt;= #{shelf.endedUntil}
+      to: ''
+    # As on a slow disk.
+    - file: dev/agwp/server/archive/ArchiveFile.java
+      from: |-
+        file.force(true);
+      to: |-
+        java.util.concurrent.locks.LockSupport.parkNanos(2_000_000_000);

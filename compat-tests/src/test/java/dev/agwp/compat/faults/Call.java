@@ -21,7 +21,9 @@ record Call(String subject, Action action, String by, Long token, String request
   static final long NEVER = Long.MAX_VALUE;
 
   enum Action {
-    ENQUEUE, CLAIM, HEARTBEAT, COMPLETE, FAIL, RELEASE, CANCEL, RETRY, GET, ACQUIRE, RENEW, GIVE_BACK, INTEGRATE;
+    ENQUEUE, CLAIM, HEARTBEAT, COMPLETE, FAIL, RELEASE, CANCEL, RETRY, GET,
+    /** What retention does, as the archive tells of it. */
+    REMOVE, ACQUIRE, RENEW, GIVE_BACK, INTEGRATE;
 
     boolean isOfJob() {
       return compareTo(ACQUIRE) < 0;
@@ -43,6 +45,24 @@ record Call(String subject, Action action, String by, Long token, String request
 
   boolean isRefused() {
     return answer == Answer.REFUSED;
+  }
+
+  /** Whether it was a caller's, and done or refused. */
+  boolean wasAnswered() {
+    return answer != Answer.UNKNOWN && action != Action.REMOVE;
+  }
+
+  /** The answer to a call that has to succeed. */
+  JsonNode orThrow() {
+    if (!isOk()) {
+      throw new IllegalStateException("a call was " + answer + ": " + told);
+    }
+    return told;
+  }
+
+  /** Whether it was refused because its job is no longer kept. */
+  boolean saysRemoved() {
+    return isRefused() && "removed".equals(told("reason"));
   }
 
   /** Whether it asks for the same as another of which nobody knows either. */

@@ -1,6 +1,6 @@
 package dev.agwp.compat.faults;
 
-import dev.agwp.testing.Command;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -36,9 +36,14 @@ public final class ClockAgent implements ClassFileTransformer {
 
   private ClockAgent() {}
 
-  /** The command line of a server whose clock is so far ahead of that of its machine, or behind. */
-  static List<String> program(Path server, Duration ahead) {
-    return Command.java("-javaagent:" + Packed.JAR + "=" + ahead.toMillis(), "-jar", server.toString());
+  /** What a JVM needs to be given the agent: the classes of the JDK see no others. Not in the manifest, with which no archive of classes is used. */
+  static String bootClassPath() {
+    return "-Xbootclasspath/a:" + Packed.JAR + File.pathSeparator + ClassReader.class.getProtectionDomain().getCodeSource().getLocation().getPath();
+  }
+
+  /** The option of a JVM whose clock is so far ahead of that of its machine, or behind. */
+  static String option(Duration ahead) {
+    return "-javaagent:" + Packed.JAR + "=" + ahead.toMillis();
   }
 
   /** Called by the JVM before {@code main}. */
@@ -77,9 +82,6 @@ public final class ClockAgent implements ClassFileTransformer {
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
         manifest.getMainAttributes().putValue("Premain-Class", ClockAgent.class.getName());
         manifest.getMainAttributes().putValue("Can-Retransform-Classes", "true");
-        // The classes of the JDK see no others.
-        manifest.getMainAttributes().putValue("Boot-Class-Path",
-            jar + " " + ClassReader.class.getProtectionDomain().getCodeSource().getLocation().getPath());
         try (OutputStream file = Files.newOutputStream(jar); JarOutputStream entries = new JarOutputStream(file, manifest)) {
           for (Class<?> type : List.of(ClockAgent.class, InClass.class, InMethod.class, WrongClock.class)) {
             String name = type.getName().replace('.', '/') + ".class";

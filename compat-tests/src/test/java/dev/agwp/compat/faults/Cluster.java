@@ -1,9 +1,7 @@
 package dev.agwp.compat.faults;
 
-import dev.agwp.testing.Scratch;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,20 +12,26 @@ import org.awaitility.Awaitility;
 
 /** What a run sets upon: replicas on one PostgreSQL, or one server on SQLite. */
 final class Cluster implements AutoCloseable {
+  /** How long jobs are kept after they ended. */
+  static final Duration RETAINED = Duration.ofSeconds(1);
   private static final Duration DEAD_WITHIN = Duration.ofSeconds(30);
 
-  private final Path folder = Scratch.folder("agwp-cluster");
+  private final Disk disk;
+  private final ArchivedJobs archive;
   /** Null for SQLite. */
   private final FaultyPostgres postgres;
   private final List<Replica> replicas = new ArrayList<>();
 
-  private Cluster(FaultyPostgres postgres) {
+  private Cluster(Disk disk, FaultyPostgres postgres) {
+    this.disk = disk;
+    this.archive = new ArchivedJobs(disk.pathFromOutside("archive"));
     this.postgres = postgres;
   }
 
   /** @param programs the command lines of the servers, one for each */
   static Cluster onPostgres(List<List<String>> programs, long seed) {
-    Cluster cluster = new Cluster(new FaultyPostgres());
+    Disk disk = new Disk();
+    Cluster cluster = new Cluster(disk, new FaultyPostgres(disk));
     try {
       // The first makes the schema.
       cluster.add(programs.get(0), seed);
@@ -40,27 +44,30 @@ final class Cluster implements AutoCloseable {
   }
 
   static Cluster onSqlite(List<String> program, long seed) {
-    Cluster cluster = new Cluster(null);
-    cluster.replicas.add(new Replica(program, "jdbc:sqlite:" + cluster.folder.resolve("agwp.db"), null, seed, cluster.options()));
+    Cluster cluster = new Cluster(new Disk(), null);
+    cluster.replicas.add(new Replica(cluster.disk.inside(program), "jdbc:sqlite:" + cluster.disk.path("agwp.db"), null, seed, cluster.options()));
     return cluster;
   }
 
   private void add(List<String> program, long seed) {
     Link database = new Link(postgres.port(), seed);
-    Replica replica = new Replica(program, FaultyPostgres.url(database.port()), database, seed, options());
+    Replica replica = new Replica(disk.inside(program), FaultyPostgres.url(database.port()), database, seed, options());
     synchronized (replicas) {
       replicas.add(replica);
     }
   }
 
   private List<String> options() {
-    return List.of("--require-fencing", "--archive", folder.resolve("archive").toString());
+    String retained = RETAINED.toSeconds() + "s";
+    return List.of("--require-fencing", "--archive", disk.path("archive").toString(), "--retain-succeeded", retained, "--retain-dead", retained,
+        "--retain-cancelled", retained);
   }
 
   /** What can go wrong here and must lose nothing. */
   List<Fault.Kind> kinds() {
     return Stream.of(Fault.Kind.values())
         .filter(kind -> kind != Fault.Kind.FAILED_OVER_TO_OLDER_DATABASE && (postgres != null || !kind.isOfPostgres()))
+        .filter(kind -> kind != Fault.Kind.FULL_DISK || Disk.CAN_BE_FILLED)
         .toList();
   }
 
@@ -94,8 +101,24 @@ final class Cluster implements AutoCloseable {
     return postgres;
   }
 
-  String databaseUrl() {
-    return postgres == null ? "jdbc:sqlite:" + folder.resolve("agwp.db") : FaultyPostgres.url(postgres.port());
+  boolean isOnPostgres() {
+    return postgres != null;
+  }
+
+  ArchivedJobs archive() {
+    return archive;
+  }
+
+  /** That of the database and the archive, to the last byte. */
+  void fillDisk() {
+    disk.fill();
+  }
+
+  void freeDisk() {
+    disk.free();
+    if (postgres != null) {
+      postgres.startIfEnded();
+    }
   }
 
   @Override
@@ -104,6 +127,6 @@ final class Cluster implements AutoCloseable {
     if (postgres != null) {
       postgres.close();
     }
-    Scratch.delete(folder);
+    disk.close();
   }
 }

@@ -11,9 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 
 /** The workers of all SDKs, one of each language, as people run them: what they tell of their jobs becomes part of the history. */
@@ -25,7 +23,7 @@ final class DrivenWorkers implements AutoCloseable {
   private final String queue;
   private final List<One> workers;
   private final Map<String, Long> orphanedNanos = new ConcurrentHashMap<>();
-  private final Queue<Duration> claimedAgain = new ConcurrentLinkedQueue<>();
+  private final Map<String, Duration> claimedAgain = new ConcurrentHashMap<>();
 
   /** @param queue that they work on */
   DrivenWorkers(Cluster cluster, History history, String queue, List<String> languages) {
@@ -35,9 +33,14 @@ final class DrivenWorkers implements AutoCloseable {
     this.workers = IntStream.range(0, languages.size()).parallel().mapToObj(i -> new One(languages.get(i), i)).toList();
   }
 
-  /** How long after the death of a worker its jobs had another. */
-  List<Duration> claimedAgain() {
-    return List.copyOf(claimedAgain);
+  /** How long after the death of its worker a job had another; null while it has none. */
+  Duration claimedAgain(String jobId) {
+    return claimedAgain.get(jobId);
+  }
+
+  /** The job that a worker keeps until it is killed; null before it has had one. */
+  String held(int whom) {
+    return worker(whom).held;
   }
 
   /** The next life of a worker goes by the same name. */
@@ -115,7 +118,7 @@ final class DrivenWorkers implements AutoCloseable {
       long now = History.nowNanos();
       Long orphaned = orphanedNanos.remove(jobId);
       if (orphaned != null) {
-        claimedAgain.add(Duration.ofNanos(now - orphaned));
+        claimedAgain.put(jobId, Duration.ofNanos(now - orphaned));
       }
       history.add(new Call(jobId, Action.CLAIM, language, token, null, null, 0, now, Answer.OK, MissingNode.getInstance()));
       Call before = finishing.put(jobId, new Call(jobId, Action.COMPLETE, language, token, null,

@@ -17,7 +17,7 @@ record Fault(long beginsMs, long forMs, Kind kind, int whom) {
     SLOW_CALLERS, CUT_CALLERS, RESET_CALLERS, HALF_CLOSED_CALLERS, LOST_CALLERS, SLOW_DATABASE, CUT_DATABASE, RESET_DATABASE, LOST_DATABASE,
     STOPPED_REPLICA, KILLED_REPLICA, KILLED_AFTER_UPDATE, KILLED_BEFORE_COMMIT, KILLED_AFTER_COMMIT, KILLED_BEFORE_REPLY, STOPPED_WORKER,
     KILLED_WORKER, ENDED_CONNECTIONS, FROZEN_DATABASE, KILLED_DATABASE, FAILED_OVER_DATABASE,
-    HELD_SNAPSHOT, LOCKED_JOBS,
+    HELD_SNAPSHOT, LOCKED_JOBS, FULL_DISK, EXHAUSTED_POOL,
     /** No commit waited for the standby: the last of them are lost. */
     FAILED_OVER_TO_OLDER_DATABASE;
 
@@ -28,7 +28,16 @@ record Fault(long beginsMs, long forMs, Kind kind, int whom) {
 
     /** Whether it needs PostgreSQL. */
     boolean isOfPostgres() {
-      return name().endsWith("DATABASE") || this == ENDED_CONNECTIONS || this == HELD_SNAPSHOT || this == LOCKED_JOBS;
+      return name().endsWith("DATABASE") || this == ENDED_CONNECTIONS || this == HELD_SNAPSHOT || this == LOCKED_JOBS || this == EXHAUSTED_POOL;
+    }
+
+    /** How long it must last before it shows: a worker sleeps longer than its lease lasts, a call waits for a connection until it gives up. */
+    private int showsAfterMs() {
+      return switch (this) {
+        case STOPPED_WORKER -> DrivenWorkers.LEASE_SECONDS * 1_000;
+        case EXHAUSTED_POOL -> 5_000;
+        default -> 0;
+      };
     }
   }
 
@@ -45,8 +54,7 @@ record Fault(long beginsMs, long forMs, Kind kind, int whom) {
         left.addAll(kinds);
       }
       Kind kind = left.remove(random.nextInt(left.size()));
-      // A worker sleeps longer than its lease lasts.
-      int forMs = FOR_MS_MIN + random.nextInt(FOR_MS_MORE) + (kind == Kind.STOPPED_WORKER ? DrivenWorkers.LEASE_SECONDS * 1_000 : 0);
+      int forMs = FOR_MS_MIN + random.nextInt(FOR_MS_MORE) + kind.showsAfterMs();
       plan.add(new Fault(at, forMs, kind, random.nextInt(1_000)));
     }
     plan.sort(Comparator.comparingLong(Fault::beginsMs));

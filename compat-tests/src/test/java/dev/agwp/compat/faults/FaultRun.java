@@ -35,18 +35,21 @@ final class FaultRun {
    * What came of a run.
    *
    * @param troubles that were made
-   * @param claimedAgain how long after the death of a worker its jobs had another
    * @param faults what no server that keeps its promises does
    */
-  record Result(History history, List<Trouble> troubles, List<Duration> claimedAgain, List<String> faults) {}
+  record Result(History history, List<Trouble> troubles, List<String> faults) {}
 
   /** @param languages of the workers that take part */
   Result run(List<Fault> plan, Duration length, List<String> languages) throws InterruptedException, IOException {
-    Session operator = new Session(cluster.uris(), history, seed);
+    try (Session operator = new Session(cluster.uris(), history, seed)) {
+      return run(plan, length, languages, operator);
+    }
+  }
+
+  private Result run(List<Fault> plan, Duration length, List<String> languages, Session operator) throws InterruptedException, IOException {
     AuditCheck audit = new AuditCheck(operator);
     List<Thread> callers = IntStream.range(0, CALLERS).mapToObj(i -> new Thread(() -> call(i), "caller-" + i)).toList();
     List<Trouble> made;
-    List<Duration> claimedAgain;
     try (DrivenWorkers workers = new DrivenWorkers(cluster, history, workersQueue, languages)) {
       callers.forEach(Thread::start);
       Troubles troubles = new Troubles(cluster, workers, plan);
@@ -54,17 +57,16 @@ final class FaultRun {
         TimeUnit.NANOSECONDS.timedJoin(callers.get(0), length.toNanos());
       }
       made = troubles.made();
-      claimedAgain = workers.claimedAgain();
     } finally {
       over = true;
       for (Thread caller : callers) {
         caller.join();
       }
     }
-    List<String> faults = new ArrayList<>(new LastLook(operator, history).faults());
+    List<String> faults = new ArrayList<>(new LastLook(operator, history, cluster.archive()).faults());
     faults.addAll(new HistoryCheck(history).faults());
     faults.addAll(audit.faults(history, lastJob(operator)));
-    return new Result(history, made, claimedAgain, faults);
+    return new Result(history, made, faults);
   }
 
   private String lastJob(Session operator) {
@@ -73,16 +75,21 @@ final class FaultRun {
   }
 
   private void call(int number) {
-    Session caller = new Session(cluster.uris(), history, seed + number);
-    while (!over) {
-      int dice = caller.random.nextInt(20);
-      if (dice == 0) {
-        enqueueForWorkers(caller);
-      } else if (dice < 4) {
-        leases.step(caller);
-      } else {
-        jobs.step(caller);
+    try (Session caller = new Session(cluster.uris(), history, seed * CALLERS + number)) {
+      while (!over) {
+        step(caller);
       }
+    }
+  }
+
+  private void step(Session caller) {
+    int dice = caller.random.nextInt(20);
+    if (dice == 0) {
+      enqueueForWorkers(caller);
+    } else if (dice < 4) {
+      leases.step(caller);
+    } else {
+      jobs.step(caller);
     }
   }
 

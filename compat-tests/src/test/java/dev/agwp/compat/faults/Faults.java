@@ -1,9 +1,9 @@
 package dev.agwp.compat.faults;
 
-import dev.agwp.compat.Driver;
+import dev.agwp.compat.faults.Goal.Measured;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -12,24 +12,32 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Sets upon servers run after run, as long as asked. */
+/** Sets upon servers run after run, as long as asked, or measures one thing; and prints the page of all that was found so far. */
 @Command(name = "run", mixinStandardHelpOptions = true, sortOptions = false,
-    description = "Has everything fail around servers of this build, and judges what their callers were told. Exit code 1: a promise was broken.")
+    description = "Has everything fail around servers of this build, and judges what their callers were told.",
+    footer = {"", "--built, as the first option, builds nothing anew.",
+        "Exit code 1: a promise was broken, a run broke off, a seeded fault was not told, or a goal that was measured now is missed."})
 public final class Faults implements Callable<Integer> {
-  static final long FAULT_EVERY_MS = 1_500;
-  private static final Duration RUN = Duration.ofSeconds(60);
-  /** How far the clocks of the servers are ahead of that of the database. */
-  private static final List<Duration> CLOCKS = List.of(Duration.ofHours(1), Duration.ofHours(-1), Duration.ZERO);
-  /** Every so many runs one is on SQLite. */
-  private static final int SQLITE_EVERY = 4;
-  private static final Path HISTORIES = Path.of("target/faults");
+  private static final Duration RUN = Duration.ofSeconds(15);
 
-  @Option(names = "--minutes", paramLabel = "N", defaultValue = "10", description = "Begin no run after so long (default: ${DEFAULT-VALUE}).")
+  @Option(names = "--minutes", paramLabel = "N", defaultValue = "10",
+      description = "Begin no run after so long; 0 only prints the page (default: ${DEFAULT-VALUE}).")
   private int minutes;
 
-  @Option(names = "--seed", paramLabel = "N", defaultValue = "1",
-      description = "Of the first run; the next has the next. It settles which faults come when (default: ${DEFAULT-VALUE}).")
-  private long seed;
+  @Option(names = "--enough", description = "Nor once the results have 200 runs and a million fenced calls.")
+  private boolean enough;
+
+  @Option(names = "--seconds", paramLabel = "N",
+      description = "How long a run takes, or a figure is measured (default: 15, and what the figure needs).")
+  private Integer seconds;
+
+  @Option(names = "--seed", paramLabel = "N",
+      description = "Of the first run; the next has the next. It settles which faults come when (default: the one after the last of the results).")
+  private Long seed;
+
+  @Option(names = "--figure", paramLabel = "NAME", split = ",", arity = "0..1", fallbackValue = "killed-worker,dead-replica,drain,clocks,"
+      + "hot-heartbeats,held-snapshot,waiting-claims", description = "Measure instead all figures, or these: ${COMPLETION-CANDIDATES}.")
+  private List<Figure> figures;
 
   @Option(names = "--seeded", paramLabel = "REGEX", arity = "0..1", fallbackValue = ".*",
       description = "See instead whether the faults of seeded.yaml are told, or those whose names match.")
@@ -38,54 +46,72 @@ public final class Faults implements Callable<Integer> {
   @Option(names = "--judge", paramLabel = "FILE", description = "Judge a history again that a run left, and run nothing.")
   private Path judged;
 
+  @Option(names = "--results", paramLabel = "FOLDER", defaultValue = "faults/results",
+      description = "Where what is found adds up, from compat-tests (default: ${DEFAULT-VALUE}).")
+  private Path folder;
+
+  @Option(names = "--note", paramLabel = "TEXT", description = "What the page is to say of the machine, such as that it was shared.")
+  private String note;
+
   public static void main(String[] args) {
-    System.exit(new CommandLine(new Faults()).execute(args));
+    // Also after Ctrl-C: a process that is frozen would stay for ever.
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> ProcessHandle.current().descendants().toList().forEach(ProcessHandle::destroyForcibly)));
+    // Standard error is the log.
+    CommandLine command = new CommandLine(new Faults());
+    System.exit(command.setErr(command.getOut()).execute(args));
   }
 
   @Override
-  public Integer call() throws IOException, InterruptedException {
+  public Integer call() throws IOException, InterruptedException, SQLException {
     if (judged != null) {
-      return told(new HistoryCheck(History.read(judged)).faults());
+      List<String> faults = new HistoryCheck(History.read(judged)).faults();
+      faults.forEach(System.out::println);
+      return faults.isEmpty() ? 0 : 1;
     }
-    return seeded == null ? setUpon() : hunt();
+    Results results = new Results(folder, note);
+    boolean isWell = seeded != null ? hunt(results) : figures != null ? measure(results) : setUpon(results);
+    System.out.println("\n" + results.writePage());
+    return isWell ? 0 : 1;
   }
 
-  private static int told(List<String> faults) {
-    faults.forEach(System.out::println);
-    return faults.isEmpty() ? 0 : 1;
-  }
-
-  private int setUpon() throws IOException, InterruptedException {
-    Figures figures = new Figures();
+  private boolean setUpon(Results results) throws IOException, InterruptedException {
+    boolean isWell = true;
     long endNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(minutes);
-    for (long next = seed; next == seed || System.nanoTime() < endNanos; next++) {
-      FaultRun.Result run = run(next, next % SQLITE_EVERY != 0);
-      figures.add(run);
-      System.out.println("seed " + next + ": " + run.history().calls().size() + " calls, " + run.faults().size() + " wrong answers");
-      if (told(run.faults()) != 0) {
-        Path file = Files.createDirectories(HISTORIES).resolve(next + ".jsonl");
-        run.history().write(file);
-        System.out.println("The history is " + file.toAbsolutePath());
+    try (Runs runs = new Runs(seconds == null ? RUN : Duration.ofSeconds(seconds))) {
+      for (long next = seed == null ? results.nextSeed() : seed; System.nanoTime() < endNanos && !(enough && results.figures().hasEnoughRuns());
+          next++) {
+        long beganNanos = System.nanoTime();
+        RunCounts run = runs.run(next);
+        results.add(run);
+        isWell &= run.wrong() == 0 && run.brokenOff() == null;
+        System.out.println("seed " + next + ": " + (run.brokenOff() != null ? "broke off: " + run.brokenOff()
+            : Figures.text("%d faults, %,d calls answered, %,d fenced, %d wrong, %.0f s", run.troubled().times(), run.answered(), run.fenced(),
+                run.wrong(), (System.nanoTime() - beganNanos) / 1e9)));
       }
     }
-    System.out.println(figures.page());
-    return figures.faults() == 0 ? 0 : 1;
+    return isWell;
   }
 
-  private static FaultRun.Result run(long seed, boolean onPostgres) throws IOException, InterruptedException {
-    List<List<String>> programs = CLOCKS.stream().map(ahead -> ClockAgent.program(MortalServer.JAR, ahead)).toList();
-    try (Cluster cluster = onPostgres ? Cluster.onPostgres(programs, seed) : Cluster.onSqlite(programs.get(0), seed)) {
-      return new FaultRun(cluster, seed).run(Fault.plan(seed, RUN.toMillis(), FAULT_EVERY_MS, cluster.kinds()), RUN, Driver.languages());
+  private boolean measure(Results results) throws IOException, InterruptedException, SQLException {
+    boolean isWell = true;
+    for (Figure figure : figures) {
+      for (Measured measured : figure.measure(seconds == null ? null : Duration.ofSeconds(seconds))) {
+        results.add(measured);
+        isWell &= measured.met();
+        System.out.println(figure + ": " + measured.text());
+      }
     }
+    return isWell;
   }
 
-  private int hunt() throws IOException, InterruptedException {
-    int missed = 0;
+  private boolean hunt(Results results) throws IOException, InterruptedException {
+    boolean isWell = true;
     for (SeededFault fault : SeededFault.all().stream().filter(each -> each.name().matches(seeded)).toList()) {
-      SeededFault.Outcome outcome = fault.hunt(seed);
-      missed += outcome.told() == null ? 1 : 0;
+      SeededFault.Outcome outcome = fault.hunt(seed == null ? 1 : seed);
+      results.add(new Results.Hunted(fault.name(), outcome.told() != null, outcome.after().toSeconds()));
+      isWell &= outcome.told() != null;
       System.out.printf("%s, %.1f s: %s%n", outcome.name(), outcome.after().toMillis() / 1e3, outcome.told() == null ? "MISSED" : outcome.told());
     }
-    return missed == 0 ? 0 : 1;
+    return isWell;
   }
 }

@@ -1,25 +1,33 @@
 package dev.agwp.compat.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.agwp.compat.Driver;
 import dev.agwp.compat.Releases;
 import dev.agwp.sdk.testing.ServerProcess;
+import dev.agwp.testing.Command;
 import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The short form of {@code faults/run}: ADR-0041. */
 final class FaultsTest {
   private static final List<String> SERVER = ServerProcess.program(Releases.serverJar(Releases.CURRENT));
   private static final Duration SHORT = Duration.ofSeconds(8);
   private static final long SEED = 1;
+  private static final Set<Fault.Kind> LONG = Set.of(Fault.Kind.FAILED_OVER_DATABASE, Fault.Kind.FULL_DISK, Fault.Kind.EXHAUSTED_POOL);
 
   @Test
   void replicas_keep_what_they_told_their_callers_whatever_fails_around_them() throws IOException, InterruptedException {
@@ -37,8 +45,8 @@ final class FaultsTest {
   }
 
   private static void assertKept(Cluster cluster) throws IOException, InterruptedException {
-    // To make a standby takes too long, and a server that dies at a place is one of its own: they have their tests below.
-    List<Fault.Kind> kinds = cluster.kinds().stream().filter(kind -> kind != Fault.Kind.FAILED_OVER_DATABASE && kind.place() == null).toList();
+    // Some take too long, and a server that dies at a place is one of its own: they have their tests below.
+    List<Fault.Kind> kinds = cluster.kinds().stream().filter(kind -> !LONG.contains(kind) && kind.place() == null).toList();
     List<Fault> plan = Fault.plan(SEED, SHORT.toMillis(), 1_000, kinds);
 
     FaultRun.Result run = new FaultRun(cluster, SEED).run(plan, SHORT, Driver.languages());
@@ -51,8 +59,7 @@ final class FaultsTest {
   @Test
   @Thorough
   void clocks_of_servers_that_are_an_hour_wrong_change_nothing() throws IOException, InterruptedException {
-    List<List<String>> programs =
-        Stream.of(1, -1).map(hours -> ClockAgent.program(Releases.serverJar(Releases.CURRENT), Duration.ofHours(hours))).toList();
+    List<List<String>> programs = Stream.of(1, -1).map(hours -> MortalServer.program(Duration.ofHours(hours))).toList();
     try (Cluster cluster = Cluster.onPostgres(programs, SEED)) {
       assertThat(new FaultRun(cluster, SEED).run(List.of(), SHORT, Driver.languages()).faults()).isEmpty();
     }
@@ -62,13 +69,52 @@ final class FaultsTest {
   @Thorough
   void a_server_that_dies_in_the_middle_of_a_change_has_made_it_or_not() throws IOException, InterruptedException {
     List<Fault.Kind> kills = Stream.of(Fault.Kind.values()).filter(kind -> kind.place() != null).toList();
-    try (Cluster cluster = Cluster.onPostgres(Collections.nCopies(2, ServerProcess.program(MortalServer.JAR)), SEED)) {
+    try (Cluster cluster = Cluster.onPostgres(Collections.nCopies(2, MortalServer.program(Duration.ZERO)), SEED)) {
       for (Fault.Kind kill : kills) {
         FaultRun.Result run = new FaultRun(cluster, kill.ordinal()).run(List.of(new Fault(0, 0, kill, 0)), Duration.ofSeconds(1), List.of());
 
         assertThat(run.faults()).as(kill.name()).isEmpty();
         assertThat(run.troubles()).hasSize(1);
       }
+    }
+  }
+
+  @Thorough
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_disk_that_is_full_for_a_while_loses_nothing_and_what_retention_removes_is_in_the_archive(boolean onPostgres)
+      throws IOException, InterruptedException {
+    assumeTrue(Disk.CAN_BE_FILLED || Command.inCi(), "skipped: this machine cannot mount a tmpfs");
+    List<String> program = MortalServer.program(Duration.ZERO);
+    try (Cluster cluster = onPostgres ? Cluster.onPostgres(List.of(program, program), SEED) : Cluster.onSqlite(program, SEED)) {
+      List<Call> calls = new ArrayList<>();
+      // PostgreSQL has room in its files for some calls, and on a slow machine no more come in one run.
+      for (long seed = SEED; calls.stream().noneMatch(FaultsTest::metFullDisk) || calls.stream().noneMatch(Call::saysRemoved); seed++) {
+        assertThat(seed).as("runs until a call has met the full disk, and one a job that was removed").isLessThan(SEED + 10);
+        FaultRun.Result run = new FaultRun(cluster, seed).run(List.of(new Fault(1_000, 4_000, Fault.Kind.FULL_DISK, 0)), SHORT, List.of());
+
+        assertThat(run.faults()).isEmpty();
+        calls.addAll(run.history().calls());
+      }
+    }
+  }
+
+  private static boolean metFullDisk(Call call) {
+    return String.valueOf(call.told("detail")).contains("disk");
+  }
+
+  @Test
+  @Thorough
+  void a_server_whose_connections_are_all_taken_tells_nothing_untrue() throws IOException, InterruptedException {
+    try (Cluster cluster = Cluster.onPostgres(List.of(SERVER), SEED)) {
+      // The tenth of its pool listens to other replicas.
+      CompletableFuture<Void> allTaken = CompletableFuture.runAsync(() -> await().atMost(Duration.ofMinutes(1))
+          .until(() -> cluster.postgres().count("select count(*) from pg_stat_activity where wait_event = 'relation'") >= 9));
+
+      FaultRun.Result run = new FaultRun(cluster, SEED).run(List.of(new Fault(1_000, 6_000, Fault.Kind.EXHAUSTED_POOL, 0)), SHORT, List.of());
+
+      allTaken.join();
+      assertThat(run.faults()).isEmpty();
     }
   }
 

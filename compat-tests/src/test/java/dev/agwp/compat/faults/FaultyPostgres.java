@@ -2,7 +2,6 @@ package dev.agwp.compat.faults;
 
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Scratch;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -13,39 +12,26 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /** A PostgreSQL that can be killed, frozen and started again on what it has written. */
 final class FaultyPostgres implements AutoCloseable {
   private static final Duration STANDBY_WITHIN = Duration.ofSeconds(30);
-  private static final String CONNECTIONS_MAX = "200";
 
-  private final Path folder = Scratch.folder("agwp-faults");
+  private final Disk disk;
   private int copies;
-  private Path data = folder.resolve("0");
-  private EmbeddedPostgres process = start(data, 0);
-  private Path standbyData;
-  private EmbeddedPostgres standby;
+  private PostgresProcess process;
+  private PostgresProcess standby;
   /** From the standby to the one it follows. */
   private Link replication;
 
-  private static EmbeddedPostgres start(Path data, int port) {
-    try {
-      EmbeddedPostgres.Builder builder = EmbeddedPostgres.builder().setDataDirectory(data).setCleanDataDirectory(false).setRegisterShutdownHook(false)
-          // A process that is killed leaves what it wrote to the kernel: no disk need be waited for.
-          .setServerConfig("fsync", "off")
-          // It was turned off to make tests fast, and then a crash takes answered commits along.
-          .setServerConfig("synchronous_commit", "on")
-          .setServerConfig("max_connections", CONNECTIONS_MAX);
-      return (port == 0 ? builder : builder.setPort(port)).start();
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
-    }
+  FaultyPostgres(Disk disk) {
+    this.disk = disk;
+    process = PostgresProcess.startEmpty(disk, "postgres-0");
   }
 
   int port() {
-    return process.getPort();
+    return process.port();
   }
 
   /** @param port that of this one, or of a link to it */
@@ -55,15 +41,17 @@ final class FaultyPostgres implements AutoCloseable {
 
   /** Kills all of it at once, as a crash of its machine does, and starts it again. */
   void crash() {
-    kill();
-    process = start(data, process.getPort());
+    process.kill();
+    process.start();
   }
 
-  private void kill() {
-    List<ProcessHandle> all = processes();
-    all.forEach(ProcessHandle::destroyForcibly);
-    all.forEach(each -> each.onExit().join());
-    end(process);
+  /** It may have ended by itself, as when it had no room for its log. */
+  void startIfEnded() {
+    process.start();
+  }
+
+  Connection connect() throws SQLException {
+    return process.connect();
   }
 
   /**
@@ -72,11 +60,11 @@ final class FaultyPostgres implements AutoCloseable {
    * @param isWaitedFor whether each commit waits for it from now on, as one with {@code synchronous_standby_names} does
    */
   void addStandby(boolean isWaitedFor) throws SQLException {
-    standbyData = folder.resolve(String.valueOf(++copies));
+    standby = new PostgresProcess(disk, "postgres-" + ++copies);
     replication = new Link(port(), 0);
-    try (Connection connection = process.getPostgresDatabase().getConnection(); Statement run = connection.createStatement()) {
+    try (Connection connection = connect(); Statement run = connection.createStatement()) {
       copy(run);
-      standby = start(standbyData, 0);
+      standby.start();
       run.execute("alter system set synchronous_standby_names = '" + (isWaitedFor ? "*" : "") + "'");
       run.execute("select pg_reload_conf()");
       Awaitility.await("a standby that follows").atMost(STANDBY_WITHIN).pollInterval(Duration.ofMillis(20)).until(() -> {
@@ -91,9 +79,10 @@ final class FaultyPostgres implements AutoCloseable {
   }
 
   private void copy(Statement run) throws SQLException {
+    Path standbyData = standby.data();
     run.execute("select pg_backup_start('standby', true)");
     // Files that are gone before they are copied are not needed.
-    Command.run(folder, List.of("cp", "-a", data.toString(), standbyData.toString()));
+    Command.run(Path.of("."), List.of("cp", "-a", process.data().toString(), standbyData.toString()));
     try (ResultSet label = run.executeQuery("select labelfile from pg_backup_stop(false)")) {
       label.next();
       Files.writeString(standbyData.resolve("backup_label"), label.getString(1));
@@ -113,9 +102,8 @@ final class FaultyPostgres implements AutoCloseable {
 
   /** Kills it, and has the standby take its place. */
   void failOver() {
-    kill();
-    Scratch.delete(data);
-    data = standbyData;
+    process.kill();
+    Scratch.delete(process.data());
     process = standby;
     standby = null;
     replication.close();
@@ -123,11 +111,11 @@ final class FaultyPostgres implements AutoCloseable {
   }
 
   void freeze() {
-    processes().forEach(each -> Command.signal("STOP", each));
+    process.signal("STOP");
   }
 
   void thaw() {
-    processes().forEach(each -> Command.signal("CONT", each));
+    process.signal("CONT");
   }
 
   /** Has it end the connections of all servers. */
@@ -136,39 +124,27 @@ final class FaultyPostgres implements AutoCloseable {
   }
 
   void run(String statement) {
-    try (Connection connection = process.getPostgresDatabase().getConnection(); Statement run = connection.createStatement()) {
+    try (Connection connection = connect(); Statement run = connection.createStatement()) {
       run.execute(statement);
     } catch (SQLException failed) {
       throw new IllegalStateException(failed);
     }
   }
 
-  /** The first is the one that all others are children of. */
-  private List<ProcessHandle> processes() {
-    try {
-      long pid = Long.parseLong(Files.readAllLines(data.resolve("postmaster.pid")).get(0).strip());
-      return ProcessHandle.of(pid).stream().flatMap(postmaster -> Stream.concat(Stream.of(postmaster), postmaster.descendants())).toList();
-    } catch (IOException ended) {
-      return List.of();
-    }
-  }
-
-  private static void end(EmbeddedPostgres ended) {
-    try {
-      ended.close();
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
+  /** The one number that a query answers. */
+  long count(String query) throws SQLException {
+    try (Connection connection = connect(); Statement run = connection.createStatement(); ResultSet row = run.executeQuery(query)) {
+      row.next();
+      return row.getLong(1);
     }
   }
 
   @Override
   public void close() {
-    thaw();
-    end(process);
+    process.close();
     if (standby != null) {
-      end(standby);
+      standby.close();
       replication.close();
     }
-    Scratch.delete(folder);
   }
 }

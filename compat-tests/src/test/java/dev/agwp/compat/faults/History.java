@@ -34,10 +34,6 @@ final class History {
     return calls;
   }
 
-  long answered() {
-    return calls.stream().filter(call -> call.answer() != Answer.UNKNOWN).count();
-  }
-
   /** A line a call, which {@link #read} reads. */
   void write(Path file) throws IOException {
     try (Writer lines = Files.newBufferedWriter(file)) {

@@ -18,11 +18,11 @@ import java.util.stream.Stream;
 
 /** Judges the history of each job, and of the leases of each repo, by itself. */
 final class HistoryCheck {
+  /** How far apart two readings of one clock may be. */
+  static final long CLOCK_MS = 100;
   private static final Set<Action> HOLDING = Set.of(Action.CLAIM, Action.HEARTBEAT);
   /** Of leases of jobs and of files. */
   private static final long LEASE_MS = JobCalls.LEASE_SECONDS * 1_000L;
-  /** How far apart two readings of one clock may be. */
-  private static final long CLOCK_MS = 100;
 
   private final History history;
   private final AtomicLong lostClaims = new AtomicLong();

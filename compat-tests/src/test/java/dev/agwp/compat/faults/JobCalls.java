@@ -20,6 +20,8 @@ final class JobCalls {
 
   private final String queue;
   private final Recent<String> jobs = new Recent<>(8);
+  /** Many of them have ended, and are being removed or gone. */
+  private final Recent<String> olderJobs = new Recent<>(300);
   private final Recent<Claim> claims = new Recent<>(12);
 
   /** @param run no other run on the same cluster has the number */
@@ -38,7 +40,7 @@ final class JobCalls {
     } else if (dice < 30 || claim == null) {
       claim(caller);
     } else if (dice < 45) {
-      ofOperator(caller, jobs.any(caller.random), dice);
+      ofOperator(caller, (caller.random.nextInt(5) == 0 ? olderJobs : jobs).any(caller.random), dice);
     } else {
       ofHolder(caller, claim, dice);
     }
@@ -49,6 +51,7 @@ final class JobCalls {
     Call call = caller.post("/v1/jobs", Session.body().put("queue", queue).put("max_attempts", attempts), null, Action.ENQUEUE, null, null, null);
     if (call.isOk()) {
       jobs.add(call.told("job_id"));
+      olderJobs.add(call.told("job_id"));
       caller.keep(call.of(call.told("job_id"), Action.ENQUEUE, null, call.told()));
     }
   }

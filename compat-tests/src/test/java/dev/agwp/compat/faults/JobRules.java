@@ -25,10 +25,14 @@ final class JobRules implements Rules<JobState> {
 
   @Override
   public Stream<JobState> after(JobState before, Call call) {
+    if (before.is(Phase.REMOVED) || call.saysRemoved()) {
+      return before.is(Phase.REMOVED) && call.saysRemoved() ? Stream.of(before) : Stream.empty();
+    }
     return switch (call.action()) {
       case ENQUEUE -> before.is(Phase.ABSENT) ? Stream.of(JobState.queued(before.usedMax())) : Stream.empty();
       case CLAIM -> claimed(before, call);
       case GET -> call.isRefused() ? Stream.empty() : byItself(before).filter(state -> !call.isOk() || agrees(state, call));
+      case REMOVE -> byItself(before).filter(state -> state.hasEnded() && agrees(state, call)).map(state -> state.ended(Phase.REMOVED));
       // A refusal changes nothing, and is only right where the call could not be applied.
       default -> byItself(before).flatMap(state -> !call.isRefused() ? applied(state, call)
           : applied(state, call.unanswered()).findAny().isEmpty() ? Stream.of(state) : Stream.empty());

@@ -13,7 +13,7 @@ import java.util.Objects;
  */
 record JobState(Phase phase, long attempts, long used, long usedMax, String holder, long freeAtMs, String result) {
   enum Phase {
-    ABSENT, QUEUED, CLAIMED, SUCCEEDED, DEAD, CANCELLED
+    ABSENT, QUEUED, CLAIMED, SUCCEEDED, DEAD, CANCELLED, REMOVED
   }
 
   static JobState queued(long usedMax) {
@@ -22,6 +22,10 @@ record JobState(Phase phase, long attempts, long used, long usedMax, String hold
 
   boolean is(Phase one) {
     return phase == one;
+  }
+
+  boolean hasEnded() {
+    return is(Phase.SUCCEEDED) || is(Phase.DEAD) || is(Phase.CANCELLED);
   }
 
   boolean isHeldBy(Call call) {

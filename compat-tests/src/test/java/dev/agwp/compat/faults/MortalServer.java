@@ -1,15 +1,21 @@
 package dev.agwp.compat.faults;
 
 import dev.agwp.compat.faults.PatchedServer.Patch;
+import dev.agwp.testing.Command;
 import dev.agwp.testing.Scratch;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
-/** A copy of the server that can be told to die at a place: of all that run it, the first to come there does, in the middle of a change. */
+/**
+ * A copy of the server that can be told to die at a place: of all that run it, the first to come there does, in the middle of a change. And it is in
+ * a hurry to remove what has ended.
+ */
 final class MortalServer {
   private static final String FILE = "dev/agwp/server/storage/Transaction.java";
   private static final List<Patch> PATCHES = List.of(
@@ -27,7 +33,9 @@ final class MortalServer {
       new Patch(FILE, "  void afterCommit() {\n", "  void afterCommit() {\n    place(\"after_commit\");\n"),
       new Patch(FILE, "forEach(Participant::afterCommit);\n", "forEach(Participant::afterCommit);\n    place(\"before_reply\");\n"));
 
-  static final Path JAR = make();
+  private static final Path JAR = make();
+  /** Its classes as a JVM has them in memory: it is started hundreds of times. */
+  private static final Path ARCHIVE = train();
 
   private MortalServer() {}
 
@@ -43,7 +51,24 @@ final class MortalServer {
   private static Path make() {
     Path folder = Path.of("target/mortal").toAbsolutePath();
     Scratch.delete(folder);
-    return PatchedServer.jar(PATCHES, folder);
+    return PatchedServer.jar(Stream.concat(PATCHES.stream(), PatchedServer.HURRIED_RETENTION.stream()).toList(), folder);
+  }
+
+  /** Its command line. @param ahead how far its clock is of that of the machine, or behind */
+  static List<String> program(Duration ahead) {
+    String archive = "-XX:SharedArchiveFile=" + ARCHIVE;
+    return ahead.isZero() ? java(archive) : java(archive, ClockAgent.option(ahead));
+  }
+
+  private static List<String> java(String... options) {
+    return Command.java(Stream.of(Stream.of("-Xlog:disable", ClockAgent.bootClassPath()), Stream.of(options), Stream.of("-jar", JAR.toString()))
+        .flatMap(each -> each).toArray(String[]::new));
+  }
+
+  private static Path train() {
+    Path archive = JAR.resolveSibling("classes.jsa");
+    Command.run(JAR.getParent(), Stream.concat(java("-XX:ArchiveClassesAtExit=" + archive).stream(), Stream.of("train")).toList()).orThrow();
+    return archive;
   }
 
   /** From now on the next to come there dies. */

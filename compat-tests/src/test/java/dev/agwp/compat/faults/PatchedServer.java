@@ -17,6 +17,11 @@ import javax.tools.ToolProvider;
 
 /** The server of this build with some of its files changed: a small jar that has those, and names the server's jar for all else. */
 final class PatchedServer {
+  private static final String TURN = "dev/agwp/server/retention/Turn.java";
+  /** Retention looks each second and not each hour, and so soon takes the turn from a server that hangs that two are at it at once. */
+  static final List<Patch> HURRIED_RETENTION = List.of(new Patch(TURN, " MS = 300_000;", " MS = 1_000;"),
+      new Patch(TURN, "TAKEN_FOR_MS = 5_000;", "TAKEN_FOR_MS = 100;"), new Patch(TURN, "MINUTE_MS = 60_000;", "MINUTE_MS = 500;"),
+      new Patch(TURN, "HOUR_MS = 3_600_000;", "HOUR_MS = 500;"));
   private static final Path SOURCES = Path.of("../server/src/main");
   private static final Path JAR = Releases.serverJar(Releases.CURRENT).toAbsolutePath().normalize();
 

@@ -31,13 +31,19 @@ final class Replica implements AutoCloseable {
 
   /** Again and again, as whoever supervises servers does: the way to the database may be in trouble, too. */
   void start() {
-    process = Awaitility.await("a server that starts").atMost(STARTED_WITHIN).pollInSameThread().ignoreException(IllegalStateException.class)
+    process = Awaitility.await("a server that starts").atMost(STARTED_WITHIN).pollInSameThread().pollDelay(Duration.ZERO)
+        .ignoreException(IllegalStateException.class)
         .until(() -> ServerProcess.start(program, databaseUrl, options.toArray(String[]::new)), Objects::nonNull);
     callers.leadTo(process.uri().getPort());
   }
 
   URI uri() {
     return URI.create("http://127.0.0.1:" + callers.port());
+  }
+
+  /** Past the link, until it is started anew. */
+  URI directUri() {
+    return process.uri();
   }
 
   Link callers() {

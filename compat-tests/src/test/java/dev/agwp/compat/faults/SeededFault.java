@@ -20,6 +20,8 @@ import java.util.List;
 record SeededFault(String name, boolean onPostgres, List<Patch> patches) {
   private static final Path FILE = Path.of("faults/seeded.yaml");
   private static final Duration ROUND = Duration.ofSeconds(2);
+  /** Jobs are removed while callers are still at them. */
+  private static final Duration ROUND_WITH_RETENTION = Duration.ofSeconds(6);
   private static final int ROUNDS_MAX = 30;
 
   /** @param told what the checker said first; null when it saw nothing wrong */
@@ -30,6 +32,9 @@ record SeededFault(String name, boolean onPostgres, List<Patch> patches) {
     for (JsonNode fault : new YAMLMapper().readTree(FILE.toFile())) {
       List<Patch> patches = new ArrayList<>();
       fault.get("patches").forEach(patch -> patches.add(new Patch(patch.get("file").asText(), patch.get("from").asText(), patch.get("to").asText())));
+      if (fault.path("retention").asBoolean()) {
+        patches.addAll(PatchedServer.HURRIED_RETENTION);
+      }
       faults.add(new SeededFault(fault.get("fault").asText(), fault.path("on").asText().equals("postgresql"), patches));
     }
     return faults;
@@ -47,9 +52,10 @@ record SeededFault(String name, boolean onPostgres, List<Patch> patches) {
     try (Cluster cluster = onPostgres
         ? Cluster.onPostgres(List.of(ServerProcess.program(faulty), ServerProcess.program(Releases.serverJar(Releases.CURRENT))), seed)
         : Cluster.onSqlite(ServerProcess.program(faulty), seed)) {
+      Duration length = patches.containsAll(PatchedServer.HURRIED_RETENTION) ? ROUND_WITH_RETENTION : ROUND;
       long began = System.nanoTime();
       for (int round = 0; round < ROUNDS_MAX; round++) {
-        List<String> told = new FaultRun(cluster, seed + round).run(List.of(), ROUND, List.of()).faults();
+        List<String> told = new FaultRun(cluster, seed + round).run(List.of(), length, List.of()).faults();
         if (!told.isEmpty()) {
           return new Outcome(name, Duration.ofNanos(System.nanoTime() - began), told.get(0));
         }

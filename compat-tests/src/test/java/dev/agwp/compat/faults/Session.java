@@ -8,26 +8,30 @@ import dev.agwp.compat.faults.Call.Action;
 import dev.agwp.compat.faults.Call.Answer;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
+import okhttp3.ConnectionPool;
+import okhttp3.MediaType;
+import okhttp3.OkHttpClient;
+import okhttp3.Request;
+import okhttp3.RequestBody;
+import okhttp3.Response;
 import org.awaitility.Awaitility;
 
 /**
  * One caller, who goes to another replica when one does not answer, and now and then without a reason. It never asks twice by itself: what became
  * of a call is for the checker to find out.
  */
-final class Session {
-  private static final HttpClient HTTP =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(1)).build();
+final class Session implements AutoCloseable {
+  /** Not the client of the JDK, which takes as much of a processor for a call as the server does. */
+  private static final OkHttpClient HTTP = new OkHttpClient.Builder().retryOnConnectionFailure(false).readTimeout(Duration.ZERO).build();
+  private static final MediaType JSON = MediaType.get("application/json");
   private static final Duration PATIENCE = Duration.ofSeconds(2);
+  /** Longer than a server takes to refuse what it cannot do. */
+  private static final Duration MUCH_PATIENCE = Duration.ofSeconds(15);
   private static final Duration FOUND_AGAIN_WITHIN = Duration.ofSeconds(60);
   /** After a call without an answer. */
   private static final Duration REST = Duration.ofMillis(20);
@@ -37,14 +41,25 @@ final class Session {
 
   final Random random;
   private final List<URI> servers;
+  private final OkHttpClient http;
   private int server;
   private final History history;
 
   Session(List<URI> servers, History history, long seed) {
+    this(servers, history, seed, PATIENCE);
+  }
+
+  private Session(List<URI> servers, History history, long seed, Duration patience) {
     this.servers = servers;
+    this.http = HTTP.newBuilder().connectionPool(new ConnectionPool()).callTimeout(patience).build();
     this.history = history;
     this.random = new Random(seed);
     this.server = random.nextInt(servers.size());
+  }
+
+  /** For calls that nobody judges. */
+  static Session patient(URI server) {
+    return new Session(List.of(server), new History(), 0, MUCH_PATIENCE);
   }
 
   static ObjectNode body() {
@@ -53,31 +68,33 @@ final class Session {
 
   /** Posts what it is given, and keeps what came of it. */
   Call post(String path, ObjectNode body, String subject, Action action, String by, Long token, String said) {
-    return ask(HttpRequest.newBuilder().header("Content-Type", "application/json").POST(BodyPublishers.ofString(body.toString())), path,
+    return ask(new Request.Builder().post(RequestBody.create(body.toString().getBytes(StandardCharsets.UTF_8), JSON)), path,
         new Call(subject, action, by, token, body.path("request_id").textValue(), said, 0, 0, null, null));
   }
 
+  /** Of which no checker is told. */
+  Call post(String path, ObjectNode body) {
+    return post(path, body, null, null, null, null, null);
+  }
+
   Call get(String path, String subject) {
-    return ask(HttpRequest.newBuilder(), path, new Call(subject, Action.GET, null, null, null, null, 0, 0, null, null));
+    return ask(new Request.Builder(), path, new Call(subject, Action.GET, null, null, null, null, 0, 0, null, null));
   }
 
   /** As {@link #get}, until there is an answer: replicas may still be finding their database again. */
   Call answered(String path) {
     return Awaitility.await("an answer to " + path).atMost(FOUND_AGAIN_WITHIN).pollInterval(Duration.ofMillis(100)).pollDelay(Duration.ZERO)
-        .until(() -> get(path, null), call -> call.answer() != Answer.UNKNOWN);
+        .pollInSameThread().until(() -> get(path, null), call -> call.answer() != Answer.UNKNOWN);
   }
 
-  private Call ask(HttpRequest.Builder request, String path, Call asked) {
+  private Call ask(Request.Builder request, String path, Call asked) {
     long began = History.nowNanos();
     JsonNode told = MissingNode.getInstance();
     Answer answer = Answer.UNKNOWN;
-    try {
-      HttpResponse<String> response = HTTP.send(request.uri(servers.get(server).resolve(path)).timeout(PATIENCE).build(), BodyHandlers.ofString());
-      told = response.headers().firstValue("Content-Type").orElse("").contains("json") ? History.JSON.readTree(response.body())
-          : body().put("digest", Sha256.of(response.body().getBytes(StandardCharsets.UTF_8)));
-      answer = response.statusCode() < REFUSED ? Answer.OK : response.statusCode() < NOBODY_KNOWS ? Answer.REFUSED : Answer.UNKNOWN;
-    } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt();
+    try (Response response = http.newCall(request.url(servers.get(server) + path).build()).execute()) {
+      byte[] bytes = response.body().bytes();
+      told = response.header("Content-Type", "").contains("json") ? History.JSON.readTree(bytes) : body().put("digest", Sha256.of(bytes));
+      answer = response.code() < REFUSED ? Answer.OK : response.code() < NOBODY_KNOWS ? Answer.REFUSED : Answer.UNKNOWN;
     } catch (IOException none) {
       LockSupport.parkNanos(REST.toNanos());
     }
@@ -91,5 +108,10 @@ final class Session {
   Call keep(Call call) {
     history.add(call);
     return call;
+  }
+
+  @Override
+  public void close() {
+    http.connectionPool().evictAll();
   }
 }

@@ -1,8 +1,8 @@
 package dev.agwp.compat.faults;
 
 import dev.agwp.testing.Command;
+import java.io.UncheckedIOException;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
@@ -10,9 +10,13 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.core.ConditionTimeoutException;
 
 /** Has the faults of a plan come and go: those of links beside all others, which come one after the other. */
 final class Troubles implements AutoCloseable {
+  /** Three times as many as a server has connections. */
+  private static final int STUCK_CALLS = 30;
+
   private final Cluster cluster;
   private final DrivenWorkers workers;
   private final CountDownLatch over = new CountDownLatch(1);
@@ -45,7 +49,7 @@ final class Troubles implements AutoCloseable {
       }
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
-    } catch (SQLException | IllegalStateException broken) {
+    } catch (SQLException | IllegalStateException | UncheckedIOException | ConditionTimeoutException | AssertionError broken) {
       failed = new IllegalStateException("a fault could not be made", broken);
     }
   }
@@ -101,6 +105,12 @@ final class Troubles implements AutoCloseable {
       }
       case HELD_SNAPSHOT -> during(fault, "begin isolation level repeatable read; select count(*) from job");
       case LOCKED_JOBS -> during(fault, "begin; select seq from job order by seq desc limit 5 for update");
+      case FULL_DISK -> {
+        cluster.fillDisk();
+        last(fault);
+        cluster.freeDisk();
+      }
+      case EXHAUSTED_POOL -> exhaustPool(fault, replica);
       default -> {
         Link link = fault.kind().isOfPostgres() ? replica.database() : replica.callers();
         link.trouble(trouble(fault));
@@ -116,10 +126,28 @@ final class Troubles implements AutoCloseable {
   }
 
   private void during(Fault fault, String transaction) throws InterruptedException, SQLException {
-    try (Connection connection = DriverManager.getConnection(cluster.databaseUrl()); Statement statement = connection.createStatement()) {
+    try (Connection connection = cluster.postgres().connect(); Statement statement = connection.createStatement()) {
       statement.execute(transaction);
       last(fault);
       statement.execute("rollback");
+    }
+  }
+
+  /** All connections of one server wait for a table that no call of the run needs; the other servers go on. */
+  private void exhaustPool(Fault fault, Replica replica) throws InterruptedException, SQLException {
+    try (Connection connection = cluster.postgres().connect(); Statement statement = connection.createStatement()) {
+      statement.execute("begin; lock table schedule");
+      for (int i = 0; i < STUCK_CALLS; i++) {
+        new Thread(() -> listSchedules(replica), "stuck").start();
+      }
+      last(fault);
+      statement.execute("rollback");
+    }
+  }
+
+  private static void listSchedules(Replica replica) {
+    try (Session stuck = Session.patient(replica.directUri())) {
+      stuck.get("/v1/schedules", null);
     }
   }
 

@@ -1,0 +1,80 @@
+package dev.agwp.compat.faults;
+
+import dev.agwp.compat.faults.Call.Action;
+import dev.agwp.compat.faults.Call.Answer;
+import dev.agwp.compat.faults.Troubles.Trouble;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * What one run came to.
+ *
+ * @param wrong what the checker told, of whatever kind
+ * @param fenced answered calls that sent a token
+ * @param fencedOff those of them that were refused
+ * @param removed jobs that retention took, and the checker found in the archive
+ * @param troubled while any fault lasted
+ * @param brokenOff why it could not be judged; null where it was
+ */
+record RunCounts(long seed, boolean onPostgres, List<String> languages, int wrong, long answered, long fenced, long fencedOff, long unanswered,
+    long removed, Meanwhile troubled, Map<Fault.Kind, Meanwhile> kinds, String brokenOff) {
+
+  /** What callers met while faults lasted. */
+  record Meanwhile(int times, long ms, long answered, long unanswered, long silentMsMax) {
+    static final Meanwhile NEVER = new Meanwhile(0, 0, 0, 0, 0);
+
+    Meanwhile plus(Meanwhile other) {
+      return new Meanwhile(times + other.times, ms + other.ms, answered + other.answered, unanswered + other.unanswered,
+          Math.max(silentMsMax, other.silentMsMax));
+    }
+
+    double answersASecond() {
+      return 1e3 * answered / Math.max(1, ms);
+    }
+  }
+
+  static RunCounts of(long seed, boolean onPostgres, List<String> languages, FaultRun.Result run) {
+    List<Call> calls = List.copyOf(run.history().calls());
+    long[] answers = calls.stream().filter(Call::wasAnswered).mapToLong(Call::endedNanos).sorted().toArray();
+    long[] unanswered = calls.stream().filter(call -> call.answer() == Answer.UNKNOWN).mapToLong(Call::beganNanos).toArray();
+    List<Call> fenced = calls.stream()
+        .filter(call -> call.wasAnswered() && call.token() != null && call.action() != Action.CLAIM && call.action() != Action.ACQUIRE).toList();
+    Map<Fault.Kind, Meanwhile> kinds = new TreeMap<>();
+    Meanwhile troubled = Meanwhile.NEVER;
+    long countedNanos = 0;
+    for (Trouble trouble : run.troubles().stream().sorted(Comparator.comparingLong(Trouble::beganNanos)).toList()) {
+      kinds.merge(trouble.kind(), between(trouble.beganNanos(), trouble.endedNanos(), answers, unanswered), Meanwhile::plus);
+      // A time in which two lasted counts once.
+      long fromNanos = Math.max(countedNanos, trouble.beganNanos());
+      countedNanos = Math.max(countedNanos, trouble.endedNanos());
+      troubled = troubled.plus(between(fromNanos, countedNanos, answers, unanswered));
+    }
+    return new RunCounts(seed, onPostgres, languages, run.faults().size(), answers.length, fenced.size(),
+        fenced.stream().filter(Call::isRefused).count(), unanswered.length, calls.stream().filter(call -> call.action() == Action.REMOVE).count(),
+        troubled, kinds, null);
+  }
+
+  static RunCounts brokenOff(long seed, boolean onPostgres, String why) {
+    return new RunCounts(seed, onPostgres, List.of(), 0, 0, 0, 0, 0, 0, Meanwhile.NEVER, Map.of(), why);
+  }
+
+  /** @param answers when they came, the first first */
+  private static Meanwhile between(long fromNanos, long untilNanos, long[] answers, long[] unanswered) {
+    long answered = 0;
+    long silentNanos = 0;
+    long last = fromNanos;
+    for (long at : answers) {
+      if (at >= fromNanos && last < untilNanos) {
+        answered += at < untilNanos ? 1 : 0;
+        silentNanos = Math.max(silentNanos, at - last);
+        last = at;
+      }
+    }
+    return new Meanwhile(1, TimeUnit.NANOSECONDS.toMillis(untilNanos - fromNanos), answered,
+        Arrays.stream(unanswered).filter(at -> at >= fromNanos && at < untilNanos).count(), TimeUnit.NANOSECONDS.toMillis(silentNanos));
+  }
+}

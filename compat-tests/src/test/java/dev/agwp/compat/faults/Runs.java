@@ -1,0 +1,70 @@
+package dev.agwp.compat.faults;
+
+import dev.agwp.compat.Driver;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
+
+/** Run after run, several on one cluster: to start one takes about as long as a run does. */
+final class Runs implements AutoCloseable {
+  private static final long FAULT_EVERY_MS = 1_500;
+  /** How far the clocks of the servers are ahead of that of the database. */
+  private static final List<Duration> CLOCKS = List.of(Duration.ofHours(1), Duration.ofHours(-1), Duration.ZERO);
+  /** Of so many seeds the last quarter is on SQLite. */
+  private static final int SEEDS_A_ROUND = 16;
+  private static final int LANGUAGES_A_RUN = 3;
+  private static final Path HISTORIES = Path.of("target/faults");
+
+  private final Duration length;
+  private final List<String> languages = Driver.languages();
+  /** Null before the first run, and after one that may have left it broken. */
+  private Cluster cluster;
+
+  Runs(Duration length) {
+    this.length = length;
+  }
+
+  /** Prints what the checker tells, and keeps the history then. */
+  RunCounts run(long seed) throws IOException, InterruptedException {
+    boolean onPostgres = Math.floorMod(seed - 1, SEEDS_A_ROUND) < SEEDS_A_ROUND * 3 / 4;
+    List<String> some =
+        LongStream.range(seed, seed + LANGUAGES_A_RUN).mapToObj(i -> languages.get(Math.floorMod(i, languages.size()))).distinct().toList();
+    try {
+      prepare(seed, onPostgres);
+      FaultRun.Result run = new FaultRun(cluster, seed).run(Fault.plan(seed, length.toMillis(), FAULT_EVERY_MS, cluster.kinds()), length, some);
+      if (!run.faults().isEmpty()) {
+        Path file = Files.createDirectories(HISTORIES).resolve(seed + ".jsonl");
+        run.history().write(file);
+        Stream.concat(run.faults().stream(), Stream.of("The history is " + file.toAbsolutePath())).forEach(System.out::println);
+        close();
+      }
+      return RunCounts.of(seed, onPostgres, some, run);
+    } catch (IllegalStateException | UncheckedIOException | ConditionTimeoutException | AssertionError broken) {
+      broken.printStackTrace();
+      close();
+      return RunCounts.brokenOff(seed, onPostgres, String.valueOf(broken.getMessage()).lines().findFirst().orElse(""));
+    }
+  }
+
+  private void prepare(long seed, boolean onPostgres) {
+    if (cluster == null || cluster.isOnPostgres() != onPostgres) {
+      close();
+      List<List<String>> programs = CLOCKS.stream().map(MortalServer::program).toList();
+      cluster = onPostgres ? Cluster.onPostgres(programs, seed) : Cluster.onSqlite(programs.get(0), seed);
+    }
+  }
+
+  @Override
+  public void close() {
+    if (cluster != null) {
+      cluster.close();
+      cluster = null;
+    }
+  }
+}

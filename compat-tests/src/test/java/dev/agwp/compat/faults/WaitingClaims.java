@@ -1,0 +1,69 @@
+package dev.agwp.compat.faults;
+
+import dev.agwp.compat.faults.Goal.Measured;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+
+/** As many claims wait at one server as may, and then a job comes for each. */
+final class WaitingClaims {
+  private static final int CLAIMS = 10_000;
+  private static final String QUEUE = "awaited";
+  private static final long MEBIBYTES_MAX = 1_024;
+  private static final double PERCENT_MAX = 5;
+  private static final double SERVED_SECONDS_MAX = 5;
+  /** For the JVM to compile what it took them in with. */
+  private static final Duration SETTLED_AFTER = Duration.ofSeconds(5);
+
+  private WaitingClaims() {}
+
+  /** @param length for which the server is watched while they wait */
+  static List<Measured> measure(Duration length) throws IOException {
+    // Who enqueues needs a connection, too.
+    try (Alone alone = new Alone("--connections-max", String.valueOf(CLAIMS + 100))) {
+      // A server that has as many workers has served them before.
+      try (OpenClaims before = new OpenClaims(alone.uri(), QUEUE, CLAIMS)) {
+        serve(alone, before);
+      }
+      try (OpenClaims claims = new OpenClaims(alone.uri(), QUEUE, CLAIMS)) {
+        LockSupport.parkNanos(SETTLED_AFTER.toNanos());
+        Measured processor = processor(alone.process(), length);
+        Measured served = serve(alone, claims);
+        long mebibytes = peakMebibytes(alone.process());
+        return List.of(Goal.WAITING_MEMORY.measured(mebibytes < MEBIBYTES_MAX, "%d MiB resident at most, with -Xmx512m", mebibytes), processor,
+            served);
+      }
+    }
+  }
+
+  private static Measured processor(ProcessHandle server, Duration length) {
+    Duration before = used(server);
+    long beganNanos = System.nanoTime();
+    LockSupport.parkNanos(length.toNanos());
+    double percent = 100.0 * used(server).minus(before).toNanos() / (System.nanoTime() - beganNanos);
+    return Goal.WAITING_PROCESSOR.measured(percent < PERCENT_MAX, "%.1f %% over %d s in which no wait began or ended", percent, length.toSeconds());
+  }
+
+  private static Measured serve(Alone alone, OpenClaims claims) {
+    Duration before = used(alone.process());
+    long beganNanos = System.nanoTime();
+    alone.enqueue(QUEUE, CLAIMS);
+    long served = claims.answers().stream().filter(answer -> answer.startsWith("HTTP/1.1 200") && answer.contains("\"job_id\"")).count();
+    double seconds = (System.nanoTime() - beganNanos) / 1e9;
+    return Goal.WAITING_SERVED.measured(served == CLAIMS && seconds <= SERVED_SECONDS_MAX,
+        "%,d in %.1f s from the first enqueue on, with %.1f s of the server's processor time", served, seconds,
+        used(alone.process()).minus(before).toMillis() / 1e3);
+  }
+
+  private static Duration used(ProcessHandle server) {
+    return server.info().totalCpuDuration().orElseThrow();
+  }
+
+  private static long peakMebibytes(ProcessHandle server) throws IOException {
+    return Files.readAllLines(Path.of("/proc/" + server.pid() + "/status")).stream().filter(line -> line.startsWith("VmHWM:"))
+        .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) / 1_024).findFirst().orElseThrow();
+  }
+}
