@@ -6,7 +6,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * The memory for large answers of all calls together, from when their rows are read until their clients have taken them (ADR-0060). Answers that
+ * The memory for large answers of all calls together, from when their rows are read until their clients have taken them (ADR-0058). Answers that
  * can be shorter have half of it; so there is room for those that cannot, as that to a hundred heartbeats.
  */
 public final class AnswerMemory {

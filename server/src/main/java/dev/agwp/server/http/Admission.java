@@ -25,7 +25,7 @@ import org.glassfish.grizzly.http.server.Request;
 import org.glassfish.grizzly.http.server.RequestExecutorProvider;
 
 /**
- * Which request is worked on next, and which is refused since there are too many (ADR-0037, ADR-0060). What holders say of their claims and leases
+ * Which request is worked on next, and which is refused since there are too many (ADR-0037, ADR-0058). What holders say of their claims and leases
  * has a queue of its own, and goes before all else: nobody loses one because others ask for work.
  */
 final class Admission implements RequestExecutorProvider {

@@ -3,7 +3,7 @@ package dev.agwp.server.http;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tells a crowd that comes at once, which is served, from one that does not end, of which only so many may wait as are answered soon (ADR-0060).
+ * Tells a crowd that comes at once, which is served, from one that does not end, of which only so many may wait as are answered soon (ADR-0058).
  * For one thread at a time.
  */
 final class Crowd {

@@ -124,7 +124,7 @@ public final class HttpListener {
 
   /**
    * Answers /healthz and /readyz, and nothing else, on one more port of its host, in plain HTTP. It has threads of its own to accept and read, so a
-   * probe does not wait behind thousands of connections that have just come (ADR-0060).
+   * probe does not wait behind thousands of connections that have just come (ADR-0058).
    *
    * @param port 0 takes a free one
    * @return that port
