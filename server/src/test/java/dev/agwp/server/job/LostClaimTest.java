@@ -2,6 +2,7 @@ package dev.agwp.server.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agwp.server.allowance.AnswerShare;
 import dev.agwp.server.job.store.FencingToken;
 import dev.agwp.server.job.store.Holder;
 import dev.agwp.server.job.store.HolderCall;
@@ -76,7 +77,7 @@ final class LostClaimTest {
   /** Between the UPDATE and the look at the row, where no test can put a claim. */
   @Test
   void a_call_that_its_own_new_claim_has_overtaken_is_refused_all_the_same() {
-    HolderCall call = new HolderCall("j", new Holder("local", "w1"), FencingToken.of(null, false), "r");
+    HolderCall call = new HolderCall("j", new Holder("local", "w1"), FencingToken.of(null, false), "r", AnswerShare.NONE);
 
     assertThat(LostClaim.justClaimedAgain(call, ErrorCode.NOT_FOUND).reason()).isEqualTo(Reason.NOT_HOLDER);
   }

@@ -65,7 +65,7 @@ final class ManyEndedJobsTest {
   }
 
   @Test
-  void the_depth_and_the_oldest_of_a_backlog_are_told_without_reading_it() throws SQLException {
+  void a_backlog_is_counted_and_its_oldest_found_without_reading_it() throws SQLException {
     try (TestDatabase database = TestDatabase.postgresql()) {
       database.change(waiting(ROWS).replace("% " + QUEUES, "% 1").replace("0, n, 5", "n % 3, n, 5"));
       database.change("vacuum analyze job");
