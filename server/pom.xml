@@ -446,7 +446,7 @@
                     <include>dev/agwp/server/cli/ProgressLine.class</include>
                     <include>dev/agwp/server/cli/Table.class</include>
                     <include>dev/agwp/server/cli/Version.class</include>
-                    <include>dev/agwp/server/http/connection/PemFiles.class</include>
+                    <include>dev/agwp/server/http/tls/PemFiles.class</include>
                     <include>dev/agwp/spec/Contract*.class</include>
                     <include>dev/agwp/spec/Trees*.class</include>
                     <include>dev/agwp/spec/openapi.*</include>

@@ -93,7 +93,7 @@ final class FrontHandler extends HttpHandler {
     response.setHeader(Header.Date, FastHttpDateFormat.getCurrentDate());
     OpenConnection client = OpenConnection.of(request.getRequest().getConnection());
     // Whoever stands between may read chunks otherwise, so what comes after them is not read as another request (RFC 9112, 6.1).
-    if (request.getRequest().isChunked() || client.isSpare()) {
+    if (request.getHeader(Header.TransferEncoding) != null || client.isSpare()) {
       response.setHeader(Header.Connection, "close");
     }
     request.addAfterServiceListener(answered -> client.isAnswered());

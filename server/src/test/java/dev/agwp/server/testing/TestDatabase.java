@@ -13,7 +13,7 @@ import dev.agwp.server.cli.ServerOptions;
 import dev.agwp.server.http.AllowedOrigins;
 import dev.agwp.server.http.CallLimits;
 import dev.agwp.server.http.connection.Limits;
-import dev.agwp.server.http.connection.TlsFiles;
+import dev.agwp.server.http.tls.TlsFiles;
 import dev.agwp.server.retention.Retention;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.webhook.Destinations;

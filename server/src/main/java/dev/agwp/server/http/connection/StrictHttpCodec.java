@@ -92,11 +92,19 @@ public final class StrictHttpCodec extends HttpServerFilter {
 
   @Override
   public NextAction handleWrite(FilterChainContext context) throws IOException {
-    if (context.getMessage() instanceof HttpPacket packet && packet.getHttpHeader() instanceof HttpResponsePacket response
-        && response.getStatus() == TOO_MANY_REQUESTS.getStatusCode() && !response.isCommitted()) {
+    if (!(context.getMessage() instanceof HttpPacket packet && packet.getHttpHeader() instanceof HttpResponsePacket response)) {
+      return super.handleWrite(context);
+    }
+    if (response.getStatus() == TOO_MANY_REQUESTS.getStatusCode() && !response.isCommitted()) {
       response.setStatus(TOO_MANY_REQUESTS);
     }
-    return super.handleWrite(context);
+    NextAction next = super.handleWrite(context);
+    // Grizzly would serve the next request while it closes the connection (RFC 9112, 9.6).
+    OpenConnection client = OpenConnection.of(context.getConnection());
+    if (response.isCommitted() && !response.getProcessingState().isStayAlive() && client.owes(What.NOTHING)) {
+      client.giveUp();
+    }
+    return next;
   }
 
   private static void withoutEmptyLines(FilterChainContext context, RequestHead head) {

@@ -1,6 +1,6 @@
 package dev.agwp.server.remote.call;
 
-import dev.agwp.server.http.connection.PemFiles;
+import dev.agwp.server.http.tls.PemFiles;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -93,6 +93,27 @@ final class SmugglingTest {
     assertThat(DATABASE.everything()).isEqualTo(before);
   }
 
+  static Stream<Arguments> lastOnes() {
+    String ofOld = HEALTH.replace("1.1", "1.0") + "Connection: keep-alive\r\n";
+    return Stream.of(
+        Arguments.of("chunks", HEALTH + "Transfer-Encoding: chunked\r\n\r\n" + NO_CHUNKS, 200),
+        Arguments.of("chunks in HTTP/1.0, which has none", ofOld + "Transfer-Encoding: chunked\r\n\r\n", 200),
+        Arguments.of("a wish to close", HEALTH + "Connection: close\r\n\r\n", 200),
+        Arguments.of("a refusal", POST + "\r\n", 400));
+  }
+
+  /** Many times, since the next request would have to be quicker than the end of the connection. */
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("lastOnes")
+  void nothing_is_done_for_what_comes_behind_the_last_answer_of_a_connection(String what, String request, int status) throws IOException {
+    List<String> before = DATABASE.everything();
+
+    for (int i = 0; i < 100; i++) {
+      assertThat(statuses(request + HIDDEN)).containsExactly(status);
+    }
+    assertThat(DATABASE.everything()).isEqualTo(before);
+  }
+
   @Test
   void the_same_request_is_served_where_it_is_not_hidden() throws IOException {
     assertThat(statuses(HEALTH + "\r\n" + HIDDEN)).containsExactly(200, 201, 200);

@@ -1,4 +1,4 @@
-package dev.agwp.server.http.connection;
+package dev.agwp.server.http.tls;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

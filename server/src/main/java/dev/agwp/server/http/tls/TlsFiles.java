@@ -1,4 +1,4 @@
-package dev.agwp.server.http.connection;
+package dev.agwp.server.http.tls;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
