@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import ssl
 from types import TracebackType
 from typing import Optional, Type, TypeVar, Union
@@ -57,6 +58,8 @@ class Client(Operations):
         allow_insecure_token: bool = False,
         ca_file: Optional[Union[str, os.PathLike[str]]] = None,
     ) -> None:
+        # A user and a password were never sent, and errors would show them.
+        server = re.sub(r"^([^/]*//)?[^/]*@", r"\1", server)
         url = urlsplit(server)
         if url.scheme not in ("http", "https") or not url.hostname:
             raise ValueError(f"the server must be an http or https URL such as http://127.0.0.1:8080, got {server!r}")
@@ -69,6 +72,8 @@ class Client(Operations):
             request_timeout=positive("request_timeout", request_timeout),
             tries_max=checked_tries(tries_max),
             authorities=None if ca_file is None else _authorities(ca_file),
+            # Plain HTTP is safe for a token only as long as it stays on this machine.
+            direct=token is not None and not allow_insecure_token and url.scheme == "http",
         )
 
     def close(self) -> None:

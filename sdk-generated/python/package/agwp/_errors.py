@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Any, Dict, List, Optional, Sequence, Tuple, cast
+from typing import Any, Dict, List, Optional, Sequence, Tuple, Type, cast
 
 
 @dataclass(frozen=True)
@@ -49,6 +49,14 @@ class AgwpError(Exception):
         self.field_errors: Tuple[FieldError, ...] = tuple(field_errors)
         self.request_id = request_id
         self._retry_after = 0.0
+
+    def __reduce__(self) -> Tuple[Any, ...]:
+        # Else a copy would be made of the detail alone, which fails, and takes a pool of processes down with it.
+        return _blank, (type(self), *self.args), self.__dict__
+
+
+def _blank(kind: Type[Exception], *args: object) -> Exception:
+    return kind.__new__(kind, *args)
 
 
 class AccessRefused(AgwpError):
@@ -113,3 +121,6 @@ class UnfencedServer(RuntimeError):
             "the server does not say that it checks fencing tokens (fencing_enforced), as servers do from release 1.2.0 on; "
             "what it gave was handed back. Upgrade the server, or work without require_fencing"
         )
+
+    def __reduce__(self) -> Tuple[Any, ...]:
+        return type(self), ()

@@ -73,6 +73,16 @@ class Page(Answer):
     # Where the items are, where it says what comes next (in a list: its last item), and the parameter that asks for that.
     _page: ClassVar[Tuple[str, str, str]]
 
+    def __copy__(self) -> Self:
+        return self._going_on(super().__copy__())
+
+    def __deepcopy__(self, memo: Optional[Dict[int, Any]] = None) -> Self:
+        return self._going_on(super().__deepcopy__(memo))
+
+    def _going_on(self, copy: Self) -> Self:
+        object.__setattr__(copy, "_ask", getattr(self, "_ask", None))
+        return copy
+
 
 def follow_by(page: Page, ask: Callable[[Dict[str, Any]], Page]) -> None:
     object.__setattr__(page, "_ask", ask)

@@ -48,7 +48,15 @@ class Transport:
     """The way to one server. Threads share it."""
 
     def __init__(
-        self, server: str, bearer: Bearer, *, connect_timeout: float, request_timeout: float, tries_max: int, authorities: Optional[str]
+        self,
+        server: str,
+        bearer: Bearer,
+        *,
+        connect_timeout: float,
+        request_timeout: float,
+        tries_max: int,
+        authorities: Optional[str],
+        direct: bool,
     ) -> None:
         self._server = server
         self._bearer = bearer
@@ -57,7 +65,7 @@ class Transport:
         self._tries_max = tries_max
         self._closed = threading.Event()
         self.alarms = Alarms()
-        self._connections = pools_for(server, authorities)
+        self._connections = pools_for(server, authorities, direct)
         self._headers = {"User-Agent": "agwp-python/@VERSION@"}
 
     def close(self) -> None:

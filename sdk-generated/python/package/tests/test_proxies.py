@@ -39,6 +39,21 @@ class ProxiesTest(unittest.TestCase):
             with self.subTest(rules):
                 self.assertEqual(who, who_answers(host, HTTP_PROXY="{proxy}", NO_PROXY=rules))
 
+    def test_a_token_for_plain_http_on_this_machine_is_not_shown_to_a_proxy(self) -> None:
+        with Stub(answer(200, JOB)) as server, patch.dict(os.environ, {"HTTP_PROXY": "http://127.0.0.1:1"}, clear=True):
+            with agwp.Client(server.url, token="secret", tries_max=1) as client:
+                self.assertEqual(JOB["queue"], client.get_job("j1").queue)
+
+    def test_a_proxy_is_told_its_login_and_needs_no_scheme(self) -> None:
+        with Stub(answer(200, JOB)) as proxy, patch.dict(os.environ, {"HTTP_PROXY": proxy.url.replace("http://", "me:p%40ss@")}, clear=True):
+            with agwp.Client("http://example.invalid", tries_max=1) as client:
+                client.get_job("j1")
+        self.assertEqual("Basic bWU6cEBzcw==", {name.lower(): value for name, value in proxy.requests[0]["headers"].items()}["proxy-authorization"])
+
+    def test_a_proxy_of_another_kind_is_refused_with_what_to_do(self) -> None:
+        with self.assertRaisesRegex(ValueError, "socks5; name an http or https one"):
+            who_answers("127.0.0.1", ALL_PROXY="socks5://127.0.0.1:1")
+
 
 if __name__ == "__main__":
     unittest.main()
