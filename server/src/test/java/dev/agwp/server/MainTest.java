@@ -248,6 +248,7 @@ final class MainTest {
 
     assertThat(here("serve", "--database", url).err()).contains("'--database', 'jdbc:postgresql:...'").doesNotContain("secret");
     assertThat(here("serve", "--database=" + url).err()).contains("'--database=jdbc:postgresql:...'").doesNotContain("secret");
+    assertThat(here("serve", "postgres://me:secret@db/agwp").err()).contains("'postgres:...'").doesNotContain("secret");
   }
 
   @Test

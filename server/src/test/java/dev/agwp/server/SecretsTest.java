@@ -65,7 +65,8 @@ final class SecretsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"//127.0.0.1:1/a/b?password=" + SECRET, "//127.0.0.1/a?password=" + SECRET + "%zz",
-      "//me:" + SECRET + "@127.0.0.1/a", "//me:" + SECRET + "@127.0.0.1:1/a"})
+      "//me:" + SECRET + "@127.0.0.1/a", "//me:" + SECRET + "@127.0.0.1:1/a", "//127.0.0.1:1/a&user=me&password=" + SECRET,
+      "//127.0.0.1:1/a?user=me?password=" + SECRET, "//127.0.0.1:1/a?sslmode=require,password=" + SECRET})
   void a_mistyped_url_of_the_database_is_refused_with_its_form_and_without_its_password(String mistyped) {
     Finished refused = new AgwpCommand(folder).run("token", "list", "--db", "jdbc:postgresql:" + mistyped);
 

@@ -1,6 +1,8 @@
 package dev.agwp.server.remote;
 
 import dev.agwp.server.cli.Version;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParameterException;
@@ -15,7 +17,7 @@ import picocli.CommandLine.ParameterException;
         Agwp.Audit.class, DoctorCommand.class, CompletionCommand.class},
     footer = {"", "What needs the database is in agwp-server: --db, token, key, audit verify."})
 public final class Agwp {
-  private static final String DATABASE = "jdbc:postgresql:";
+  private static final Pattern DATABASE = Pattern.compile("postgres(ql)?:");
 
   private Agwp() {}
 
@@ -41,8 +43,8 @@ public final class Agwp {
   private static String withoutDatabases(String message, String[] args) {
     String shown = message;
     for (String arg : args) {
-      int url = arg.indexOf(DATABASE);
-      shown = url < 0 ? shown : shown.replace(arg.substring(url), DATABASE + "...");
+      Matcher url = DATABASE.matcher(arg);
+      shown = url.find() ? shown.replace(arg.substring(url.start()), url.group() + "...") : shown;
     }
     return shown;
   }
