@@ -249,10 +249,11 @@
             {
     - file: dev/agwp/server/storage/Database.java
       from: |2-
-                session.commit(true);
+                commit(transaction);
                 transaction.afterCommit();
                 return answer;
       to: |2-
+                transaction.beforeCommit();
                 CompletableFuture.delayedExecutor(pool == readPool && pool != writePool ? 0 : 30, TimeUnit.MILLISECONDS).execute(() -> {
                   session.commit(true);
                   session.close();
@@ -272,8 +273,7 @@
   patches:
     - file: dev/agwp/server/storage/Database.java
       from: |2-
-                transaction.beforeCommit();
-                session.commit(true);
+                commit(transaction);
                 transaction.afterCommit();
                 return answer;
       to: |2-
@@ -281,8 +281,7 @@
                   session.rollback(true);
                   return answer;
                 }
-                transaction.beforeCommit();
-                session.commit(true);
+                commit(transaction);
                 transaction.afterCommit();
                 return answer;
 
