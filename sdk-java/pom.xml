@@ -11,6 +11,11 @@
   <name>AGWP SDK for Java</name>
   <description>The client, the worker runtime, ag-worker and ag-lease.</description>
 
+  <properties>
+    <!-- The module descriptor is added to the jar, and a second build would find it there. -->
+    <maven.jar.forceCreation>true</maven.jar.forceCreation>
+  </properties>
+
   <dependencies>
     <!-- For dev.agwp.attestation, which needs Jackson alone; what else is in it nobody gets. -->
     <dependency>
