@@ -19,8 +19,8 @@ _OF_SERVER = object()
 class Message(BaseModel):
     """A message that is sent: an argument that is mistyped, unknown or out of range is a ``ValueError``."""
 
-    # What a model needs for its checks is made when it is first used: most programs use few of them.
-    model_config: ClassVar[ConfigDict] = ConfigDict(extra="forbid", validate_assignment=True, protected_namespaces=(), defer_build=True)
+    # Not defer_build: pydantic would make the checks at their first use, and two threads at once fail at that. An import has its lock.
+    model_config: ClassVar[ConfigDict] = ConfigDict(extra="forbid", validate_assignment=True, protected_namespaces=())
 
     # The field that names a call, so that its repeat is known as one: made where the caller gives none.
     _made_by_client: ClassVar[Optional[str]] = None
