@@ -257,6 +257,9 @@ final class MainTest {
       Ran taken = here("serve", "--db", database(), "--port", String.valueOf(server.address().getPort()));
       assertThat(taken.status()).isEqualTo(1);
       assertThat(taken.output()).contains("Could not start").contains("Address already in use").doesNotContain("\tat ");
+      Ran ofProbes = here("serve", "--db", database(), "--port", "0", "--health-port", String.valueOf(server.address().getPort()));
+      assertThat(ofProbes.status()).isEqualTo(1);
+      assertThat(ofProbes.output()).contains("Could not start", "for probes: Address already in use").doesNotContain("\tat ");
     }
     Ran down = here("serve", "--port", "0", "--db", "jdbc:postgresql://127.0.0.1:1/agwp?user=u&password=secret");
     assertThat(down.status()).isEqualTo(1);

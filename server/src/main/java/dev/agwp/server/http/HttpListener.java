@@ -21,6 +21,8 @@ import dev.agwp.spec.WireSchema;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.ExecutionException;
@@ -131,6 +133,14 @@ public final class HttpListener {
    * @throws IOException when it cannot be bound
    */
   public int listenForProbes(int port) throws IOException {
+    String cannot = "cannot listen on " + listener.getHost() + ":" + port + " for probes";
+    // Tried first, since Grizzly tells the log why it could not, with a stack trace, and not us.
+    try (ServerSocket tried = new ServerSocket()) {
+      tried.setReuseAddress(true);
+      tried.bind(new InetSocketAddress(listener.getHost(), port));
+    } catch (IOException cannotBind) {
+      throw new IOException(cannot + ": " + cannotBind.getMessage(), cannotBind);
+    }
     NetworkListener probes = listener(Admission.PROBE_PORT, listener.getHost(), port, 1, front, OF_PROBES);
     probes.getTransport().setName(Admission.PROBE_PORT);
     probes.getTransport().setSelectorRunnersCount(1);
@@ -139,7 +149,7 @@ public final class HttpListener {
     probes.registerAddOn((each, filters) -> guard(filters, each, ofProbes, OF_PROBES, problems));
     server.addListener(probes);
     if (!probes.isStarted()) {
-      throw new IOException("cannot listen on " + listener.getHost() + ":" + port + " for probes; is that port taken?");
+      throw new IOException(cannot + "; is that port taken?");
     }
     return probes.getPort();
   }

@@ -15,8 +15,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -37,6 +39,8 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
   private final Problems problems;
   private final MeterRegistry metrics;
   private final Set<OpenConnection> open = ConcurrentHashMap.newKeySet();
+  /** Those beyond the limit, the oldest first. */
+  private final Queue<OpenConnection> spare = new ConcurrentLinkedQueue<>();
   private final Map<InetAddress, Integer> byAddress = new ConcurrentHashMap<>();
   private final AtomicLong heldBytes = new AtomicLong();
   private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(task -> {
@@ -60,14 +64,25 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
     open.add(client);
     int ofAddress = byAddress.merge(client.address(), 1, Integer::sum);
     if (ofAddress > limits.connectionsPerAddressMax() && limits.connectionsPerAddressMax() < limits.connectionsMax()
-        || open.size() > limits.connectionsMax() + Limits.SPARE_CONNECTIONS) {
+        || open.size() > limits.connectionsMax() + Limits.SPARE_CONNECTIONS && !makeRoom()) {
       end(client, "too_many");
       return context.getStopAction();
     }
     if (open.size() > limits.connectionsMax()) {
       client.takesSparePlace();
+      spare.add(client);
     }
     return context.getInvokeAction();
+  }
+
+  /** Or connections that say nothing would keep a probe or a heartbeat out. */
+  private boolean makeRoom() {
+    Optional<OpenConnection> silent = spare.stream().filter(OpenConnection::isSilent).findFirst();
+    silent.ifPresent(client -> {
+      client.giveUp();
+      end(client, "too_many");
+    });
+    return silent.isPresent();
   }
 
   @Override
@@ -91,6 +106,9 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
 
   private boolean forget(OpenConnection client) {
     boolean known = open.remove(client);
+    if (client.isSpare()) {
+      spare.remove(client);
+    }
     if (known) {
       byAddress.computeIfPresent(client.address(), (address, count) -> count == 1 ? null : count - 1);
     }
