@@ -3,4 +3,4 @@ name: agwp
 description: Replicas of the AGWP job-claim server on a PostgreSQL of yours
 type: application
 # Of the chart alone. Which server runs is said by the value image.
-version: 1.0.0
+version: 1.1.0

@@ -17,6 +17,8 @@ insecureBehindProxy: false
 replicas: 3
 # For so long after it is told to stop a replica still answers, while calls are led to the others. The grace period follows it.
 drainSeconds: 10
+# Such as 8081, with thousands of workers: probes then have a port of their own and wait behind none of them. An image before 1.8.0 needs 0.
+healthPort: 0
 # More options of serve, such as [--require-fencing, --retain-succeeded=30d].
 extraArgs: []
 # More variables, as a container has them, such as the OTEL_* of --otlp-endpoint.

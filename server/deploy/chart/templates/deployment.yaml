@@ -1,7 +1,10 @@
 {{- if eq (empty .Values.tlsSecretName) (empty .Values.insecureBehindProxy) }}
 {{- fail "Say one of --set tlsSecretName=SECRET, to serve HTTPS, and --set insecureBehindProxy=true, where the network of the cluster may see tokens" }}
 {{- end }}
-{{- $scheme := include "agwp.scheme" . }}
+{{- $probed := printf "port: api, scheme: %s" (upper (include "agwp.scheme" .)) }}
+{{- if .Values.healthPort }}
+{{- $probed = "port: health, scheme: HTTP" }}
+{{- end }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -36,6 +39,9 @@ spec:
             - serve
             - --host=0.0.0.0
             - --drain={{ .Values.drainSeconds }}s
+            {{- if .Values.healthPort }}
+            - --health-port={{ .Values.healthPort }}
+            {{- end }}
             {{- if .Values.tlsSecretName }}
             - --tls-cert=/tls/tls.crt
             - --tls-key=/tls/tls.key
@@ -48,20 +54,24 @@ spec:
           ports:
             - name: api
               containerPort: 8080
+            {{- if .Values.healthPort }}
+            - name: health
+              containerPort: {{ .Values.healthPort }}
+            {{- end }}
           # Ten minutes: a server listens once the schema is up to date, which on a large database takes a while.
           startupProbe:
-            httpGet: {path: /healthz, port: api, scheme: {{ upper $scheme }}}
+            httpGet: {path: /healthz, {{ $probed -}} }
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 300
           # Not /readyz: a restart does not bring back a database.
           livenessProbe:
-            httpGet: {path: /healthz, port: api, scheme: {{ upper $scheme }}}
+            httpGet: {path: /healthz, {{ $probed -}} }
             periodSeconds: 10
             timeoutSeconds: 3
             failureThreshold: 3
           readinessProbe:
-            httpGet: {path: /readyz, port: api, scheme: {{ upper $scheme }}}
+            httpGet: {path: /readyz, {{ $probed -}} }
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 3

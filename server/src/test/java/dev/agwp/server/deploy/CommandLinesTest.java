@@ -15,6 +15,7 @@ import dev.agwp.testing.Thorough;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -46,6 +47,8 @@ final class CommandLinesTest {
 
   @TempDir
   private Path folder;
+  /** 0 for none. */
+  private int healthPort;
 
   /** The real one is made after the tests. */
   @BeforeEach
@@ -111,6 +114,15 @@ final class CommandLinesTest {
   }
 
   @Test
+  void a_replica_of_the_chart_is_probed_on_a_port_of_its_own_when_it_has_one() throws IOException, InterruptedException {
+    try (ServerSocket free = new ServerSocket(0)) {
+      healthPort = free.getLocalPort();
+    }
+
+    assertAReplicaServesAndDrains(Deploy.PLAIN + ",healthPort=" + healthPort, HttpClient.newHttpClient());
+  }
+
+  @Test
   void the_unit_starts_a_server_that_stops_when_it_is_told() throws IOException, InterruptedException {
     List<String> line = List.of(Deploy.line("agwp.service", "ExecStart=").replace("$AGWP_OPTIONS", "").split(" "));
 
@@ -147,9 +159,11 @@ final class CommandLinesTest {
     }
   }
 
-  private static int ask(HttpClient kubelet, Running server, JsonNode probe) throws IOException, InterruptedException {
+  private int ask(HttpClient kubelet, Running server, JsonNode probe) throws IOException, InterruptedException {
     String scheme = probe.at("/httpGet/scheme").asText().toLowerCase(Locale.ROOT);
-    URI address = URI.create(scheme + "://127.0.0.1:" + server.address().getPort() + probe.at("/httpGet/path").asText());
+    assertThat(probe.at("/httpGet/port").asText()).isEqualTo(healthPort == 0 ? "api" : "health");
+    URI address =
+        URI.create(scheme + "://127.0.0.1:" + (healthPort == 0 ? server.address().getPort() : healthPort) + probe.at("/httpGet/path").asText());
     return kubelet.send(HttpRequest.newBuilder(address).build(), BodyHandlers.discarding()).statusCode();
   }
 

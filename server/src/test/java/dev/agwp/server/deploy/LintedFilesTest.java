@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class LintedFilesTest {
   private static final String ALL_ELSE = ",imagePullSecrets={pull},extraArgs={--archive=/archive},extraVolumes[0].name=archive,"
       + "extraVolumes[0].persistentVolumeClaim.claimName=archive,extraVolumeMounts[0].name=archive,extraVolumeMounts[0].mountPath=/archive,"
-      + "extraEnv[0].name=OTEL_SERVICE_NAME,extraEnv[0].value=jobs,podAnnotations.a=b,nodeSelector.a=b,tolerations[0].operator=Exists";
+      + "extraEnv[0].name=OTEL_SERVICE_NAME,extraEnv[0].value=jobs,podAnnotations.a=b,nodeSelector.a=b,tolerations[0].operator=Exists,"
+      + "healthPort=8081";
 
   @TempDir
   private Path folder;
@@ -65,6 +66,7 @@ final class LintedFilesTest {
       "image=agwp:1 | --set tlsSecretName=",
       Deploy.TLS + ",insecureBehindProxy=true | Say one of",
       Deploy.PLAIN + ",replicaCount=5 | replicaCount",
+      Deploy.PLAIN + ",healthPort=8080 | healthPort",
       Deploy.PLAIN + ",drainSeconds=0 | drainSeconds"})
   void the_chart_refuses_values_that_lack_something_or_are_wrong(String values, String says) {
     Finished refused = Deploy.chart(values);
