@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Date;
 import java.util.List;
+import java.util.Set;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
@@ -33,6 +34,8 @@ public final class ClockAgent implements ClassFileTransformer {
   private static final String WRONG = WrongClock.class.getName().replace('.', '/');
   private static final String MILLIS = "currentTimeMillis";
   private static final String INSTANT = "currentInstant";
+  private static final Set<String> REPLACED =
+      Set.of("java/lang/System.currentTimeMillis()J", "java/util/concurrent/locks/LockSupport.parkUntil(J)V");
 
   private ClockAgent() {}
 
@@ -120,7 +123,7 @@ public final class ClockAgent implements ClassFileTransformer {
 
     @Override
     public void visitMethodInsn(int code, String owner, String name, String descriptor, boolean isInterface) {
-      super.visitMethodInsn(code, name.equals(MILLIS) && owner.equals("java/lang/System") ? WRONG : owner, name, descriptor, isInterface);
+      super.visitMethodInsn(code, REPLACED.contains(owner + "." + name + descriptor) ? WRONG : owner, name, descriptor, isInterface);
     }
 
     @Override
