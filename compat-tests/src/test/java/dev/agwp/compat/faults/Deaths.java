@@ -47,7 +47,7 @@ final class Deaths {
     return SOON.until(() -> workers.claimedAgain(jobId), Objects::nonNull);
   }
 
-  /** At each place of a change and anywhere, each at least once; the next dies when the last is back. */
+  /** At each place of a change and anywhere, each at least once. The next dies when all have found the last again: no call meets two deaths. */
   static List<Measured> ofReplicas(Duration length) {
     MortalServer.Place[] places = MortalServer.Place.values();
     int deaths = 0;
@@ -56,6 +56,8 @@ final class Deaths {
       callers = Stream.generate(() -> new SteadyWorker(cluster.uris())).limit(CALLERS).toList();
       try (Crowd crowd = new Crowd(callers.stream())) {
         for (long endNanos = System.nanoTime() + length.toNanos(); deaths <= places.length || System.nanoTime() < endNanos; deaths++) {
+          long backNanos = System.nanoTime();
+          SOON.until(() -> callers.stream().allMatch(caller -> caller.hasFoundAllSince(backNanos)));
           int place = deaths % (places.length + 1);
           if (place < places.length) {
             cluster.killAt(places[place]);

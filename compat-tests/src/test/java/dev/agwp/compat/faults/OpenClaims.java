@@ -15,6 +15,8 @@ import org.awaitility.Awaitility;
 /** Claims that wait, each on a connection of its own. They are bare sockets: a client would take a thread for each. */
 final class OpenClaims implements AutoCloseable {
   static final Duration WAIT = Duration.ofSeconds(60);
+  /** A job whose lease ran out would serve a later claim. */
+  private static final Duration LEASE = Duration.ofHours(1);
   /** No more begin at once than a server admits. */
   private static final int AT_ONCE = 1_000;
   private static final int PIECE_BYTES = 4_096;
@@ -49,7 +51,7 @@ final class OpenClaims implements AutoCloseable {
   }
 
   private Socket begin(int number) throws IOException {
-    String body = Alone.claim(queue, "w" + number).put("wait_seconds", WAIT.toSeconds()).toString();
+    String body = Alone.claim(queue, "w" + number).put("wait_seconds", WAIT.toSeconds()).put("lease_seconds", LEASE.toSeconds()).toString();
     Socket socket = new Socket(server.getHost(), server.getPort());
     socket.setSoTimeout((int) WAIT.multipliedBy(2).toMillis());
     socket.getOutputStream().write(("POST /v1/jobs/claim HTTP/1.1\r\nHost: " + server.getAuthority() + "\r\nContent-Type: application/json\r\n"

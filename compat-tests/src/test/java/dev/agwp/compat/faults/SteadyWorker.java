@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.compat.faults.Call.Answer;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Enqueues a job, claims one and completes it. Each call goes to any replica, and while there is no answer to the next. */
@@ -15,6 +17,8 @@ final class SteadyWorker implements Runnable {
 
   private final String name = UUID.randomUUID().toString();
   private final List<Session> replicas;
+  /** When the last call began that each has answered. */
+  private final Map<Session, Long> answeredNanos = new ConcurrentHashMap<>();
   long completed;
   long retried;
   long refused;
@@ -34,6 +38,11 @@ final class SteadyWorker implements Runnable {
     }
   }
 
+  /** Whether each replica has answered a call that began after then. */
+  boolean hasFoundAllSince(long nanos) {
+    return replicas.stream().allMatch(replica -> answeredNanos.getOrDefault(replica, nanos) - nanos > 0);
+  }
+
   private Call ask(String path, ObjectNode body) {
     long beganNanos = System.nanoTime();
     int first = ThreadLocalRandom.current().nextInt(replicas.size());
@@ -41,6 +50,9 @@ final class SteadyWorker implements Runnable {
     Call call = replicas.get(first).post(path, body);
     while (call.answer() == Answer.UNKNOWN && retries < RETRIES_MAX) {
       call = replicas.get((first + ++retries) % replicas.size()).post(path, body);
+    }
+    if (call.isOk()) {
+      answeredNanos.put(replicas.get((first + retries) % replicas.size()), beganNanos);
     }
     retried += retries > 0 ? 1 : 0;
     refused += call.isOk() ? 0 : 1;

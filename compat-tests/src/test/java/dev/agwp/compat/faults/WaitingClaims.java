@@ -5,8 +5,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 
 /** As many claims wait at one server as may, and then a job comes for each. */
 final class WaitingClaims {
@@ -17,24 +19,30 @@ final class WaitingClaims {
   private static final double SERVED_SECONDS_MAX = 5;
   /** For the JVM to compile what it took them in with. */
   private static final Duration SETTLED_AFTER = Duration.ofSeconds(5);
+  /** In the first ones the JVM's compiler takes as much of the processor as the server does. */
+  private static final int ROUNDS = 5;
 
   private WaitingClaims() {}
+
+  private record Served(long claims, double seconds) {}
 
   /** @param length for which the server is watched while they wait */
   static List<Measured> measure(Duration length) throws IOException {
     // Who enqueues needs a connection, too.
     try (Alone alone = new Alone("--connections-max", String.valueOf(CLAIMS + 100))) {
-      // A server that has as many workers has served them before.
-      try (OpenClaims before = new OpenClaims(alone.uri(), QUEUE, CLAIMS)) {
-        serve(alone, before);
+      List<Served> rounds = new ArrayList<>();
+      while (rounds.size() < ROUNDS - 1) {
+        try (OpenClaims before = new OpenClaims(alone.uri(), QUEUE, CLAIMS)) {
+          rounds.add(serve(alone, before));
+        }
       }
       try (OpenClaims claims = new OpenClaims(alone.uri(), QUEUE, CLAIMS)) {
         LockSupport.parkNanos(SETTLED_AFTER.toNanos());
         Measured processor = processor(alone.process(), length);
-        Measured served = serve(alone, claims);
+        rounds.add(serve(alone, claims));
         long mebibytes = peakMebibytes(alone.process());
         return List.of(Goal.WAITING_MEMORY.measured(mebibytes < MEBIBYTES_MAX, "%d MiB resident at most, with -Xmx512m", mebibytes), processor,
-            served);
+            served(rounds));
       }
     }
   }
@@ -47,15 +55,20 @@ final class WaitingClaims {
     return Goal.WAITING_PROCESSOR.measured(percent < PERCENT_MAX, "%.1f %% over %d s in which no wait began or ended", percent, length.toSeconds());
   }
 
-  private static Measured serve(Alone alone, OpenClaims claims) {
-    Duration before = used(alone.process());
+  private static Served serve(Alone alone, OpenClaims claims) {
     long beganNanos = System.nanoTime();
     alone.enqueue(QUEUE, CLAIMS);
     long served = claims.answers().stream().filter(answer -> answer.startsWith("HTTP/1.1 200") && answer.contains("\"job_id\"")).count();
-    double seconds = (System.nanoTime() - beganNanos) / 1e9;
-    return Goal.WAITING_SERVED.measured(served == CLAIMS && seconds <= SERVED_SECONDS_MAX,
-        "%,d in %.1f s from the first enqueue on, with %.1f s of the server's processor time", served, seconds,
-        used(alone.process()).minus(before).toMillis() / 1e3);
+    return new Served(served, (System.nanoTime() - beganNanos) / 1e9);
+  }
+
+  /** The last round counts; the others tell what it takes a server that has just started. */
+  private static Measured served(List<Served> rounds) {
+    Served last = rounds.get(rounds.size() - 1);
+    long fewest = rounds.stream().mapToLong(Served::claims).min().orElseThrow();
+    return Goal.WAITING_SERVED.measured(fewest == CLAIMS && last.seconds() <= SERVED_SECONDS_MAX,
+        "%,d in %.1f s from the first enqueue on; from its start on the server took %s s", fewest, last.seconds(),
+        rounds.stream().map(round -> Figures.text("%.1f", round.seconds())).collect(Collectors.joining(", ")));
   }
 
   private static Duration used(ProcessHandle server) {
