@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * One call as its client saw it; a line of a history file.
@@ -19,6 +20,8 @@ import java.util.Objects;
 record Call(String subject, Action action, String by, Long token, String requestId, String said, long beganNanos, long endedNanos, Answer answer,
     JsonNode told) {
   static final long NEVER = Long.MAX_VALUE;
+  /** The codes that come with 5xx. */
+  private static final Set<String> NOBODY_KNOWS = Set.of("unavailable", "internal");
 
   enum Action {
     ENQUEUE, CLAIM, HEARTBEAT, COMPLETE, FAIL, RELEASE, CANCEL, RETRY, GET,
@@ -87,6 +90,20 @@ record Call(String subject, Action action, String by, Long token, String request
   Call of(String otherSubject, Action otherAction, Long otherToken, JsonNode otherTold) {
     return new Call(otherSubject, otherAction, by, otherToken, requestId, said, beganNanos, endedNanos, answer,
         otherTold == null ? NullNode.instance : otherTold);
+  }
+
+  /** What was asked, with what became of this request. */
+  Call of(Call asked) {
+    return new Call(asked.subject, asked.action, asked.by, asked.token, null, asked.said, beganNanos, endedNanos, answer, told);
+  }
+
+  /** What became of one of the calls that went together in this request: of each by itself where there is a result for each. */
+  Call of(Call asked, int place) {
+    JsonNode result = told.path("results").path(place);
+    JsonNode itsTold = !isOk() ? told : result.has("job") ? result.get("job") : result.path("error");
+    boolean nobodyKnows = answer == Answer.UNKNOWN || isOk() && NOBODY_KNOWS.contains(itsTold.path("code").asText());
+    return new Call(asked.subject, asked.action, asked.by, asked.token, null, asked.said, beganNanos, nobodyKnows ? NEVER : endedNanos,
+        nobodyKnows ? Answer.UNKNOWN : result.has("job") ? Answer.OK : Answer.REFUSED, itsTold);
   }
 
   Call unanswered() {

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
     footer = {"", "--built, as the first option, builds nothing anew.",
         "Exit code 1: a promise was broken, a run broke off, a seeded fault was not told, or a goal that was measured now is missed."})
 public final class Faults implements Callable<Integer> {
-  private static final Duration RUN = Duration.ofSeconds(15);
+  private static final Duration RUN = Duration.ofSeconds(10);
 
   @Option(names = "--minutes", paramLabel = "N", defaultValue = "10",
       description = "Begin no run after so long; 0 only prints the page (default: ${DEFAULT-VALUE}).")
@@ -28,7 +28,7 @@ public final class Faults implements Callable<Integer> {
   private boolean enough;
 
   @Option(names = "--seconds", paramLabel = "N",
-      description = "How long a run takes, or a figure is measured (default: 15, and what the figure needs).")
+      description = "How long a run takes, or a figure is measured (default: 10, and what the figure needs).")
   private Integer seconds;
 
   @Option(names = "--seed", paramLabel = "N",
@@ -85,7 +85,8 @@ public final class Faults implements Callable<Integer> {
         results.add(run);
         isWell &= run.wrong() == 0 && run.brokenOff() == null;
         System.out.println("seed " + next + ": " + (run.brokenOff() != null ? "broke off: " + run.brokenOff()
-            : Figures.text("%d faults, %,d calls answered, %,d fenced, %d wrong, %.0f s", run.troubled().times(), run.answered(), run.fenced(),
+            : Figures.text("%d faults, %,d requests answered, %,d fenced calls, %d wrong, %.0f s", run.troubled().times(), run.answered(),
+                run.fenced(),
                 run.wrong(), (System.nanoTime() - beganNanos) / 1e9)));
       }
     }

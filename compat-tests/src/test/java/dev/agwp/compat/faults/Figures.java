@@ -57,7 +57,7 @@ record Figures(List<Line<RunCounts>> runs, List<Line<Measured>> measured, List<L
 
   private String answersASecond() {
     Meanwhile all = judged().map(RunCounts::troubled).reduce(Meanwhile.NEVER, Meanwhile::plus);
-    return row("calls a second that are answered while faults last", "at least " + ANSWERS_A_SECOND_MIN,
+    return row("requests a second that are answered while faults last", "at least " + ANSWERS_A_SECOND_MIN,
         text("%,.0f over %,d faults in %,d s", all.answersASecond(), all.times(), all.ms() / 1_000),
         all.times() == 0 ? NOT_MEASURED : all.answersASecond() >= ANSWERS_A_SECOND_MIN ? MET : MISSED);
   }
@@ -91,16 +91,17 @@ record Figures(List<Line<RunCounts>> runs, List<Line<Measured>> measured, List<L
         ## The runs
 
         %d on PostgreSQL and %d on SQLite, with workers in %s.
-        %,d calls were answered and %,d were not. Of the fenced ones, which are those that sent a token, %,d were refused.
+        %,d requests were answered and %,d were not.
+        A fenced call is one that sent a token. They came in %,d requests, since one for many jobs has a call for each, and %,d were refused.
         %,d jobs were removed meanwhile, and found in the archive.
 
         """, judged().filter(RunCounts::onPostgres).count(), judged().filter(run -> !run.onPostgres()).count(),
         judged().flatMap(run -> run.languages().stream()).distinct().sorted().collect(joining(", ")), sum(RunCounts::answered),
-        sum(RunCounts::unanswered), sum(RunCounts::fencedOff), sum(RunCounts::removed)));
+        sum(RunCounts::unanswered), sum(RunCounts::fencedRequests), sum(RunCounts::fencedOff), sum(RunCounts::removed)));
     runs.stream().map(Line::found).filter(run -> run.wrong() > 0 || run.brokenOff() != null).forEach(run -> page.append(text("**Seed %d** %s.\n\n",
         run.seed(), run.brokenOff() == null ? "had " + run.wrong() + " wrong answers" : "broke off, and does not count: " + run.brokenOff())));
     page.append(
-        "| meanwhile | times | answers a second | calls without an answer, each time | longest silence |\n| --- | ---: | ---: | ---: | ---: |\n");
+        "| meanwhile | times | answers a second | requests without an answer, each time | longest silence |\n| --- | ---: | ---: | ---: | ---: |\n");
     kinds.forEach((kind, met) -> page.append(text("| %s | %d | %,.0f | %.1f | %.1f s |\n", kind.name().toLowerCase(Locale.ROOT).replace('_', ' '),
         met.times(), met.answersASecond(), (double) met.unanswered() / met.times(), met.silentMsMax() / 1e3)));
     return page.toString();

@@ -1,15 +1,22 @@
 package dev.agwp.compat.faults;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.attestation.Sha256;
 import dev.agwp.compat.faults.Call.Action;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 
-/** What workers and operators do to a few jobs at a time, rightly and wrongly: stale tokens, other names, the same again. */
+/** What workers and operators do to a few jobs at a time, rightly and wrongly: stale tokens, other names, the same again, alone and many at once. */
 final class JobCalls {
   static final String QUEUES = "calls-";
   /** Of leases of files, too. */
@@ -17,6 +24,8 @@ final class JobCalls {
   private static final int NAMES = 3;
   private static final int FEW_ATTEMPTS = 2;
   static final int MANY_ATTEMPTS = 1_000;
+  /** What a call is named in a request for many. */
+  private static final Map<Action, String> ONE_OF_MANY = Map.of(Action.HEARTBEAT, "heartbeat", Action.COMPLETE, "completion", Action.FAIL, "failure");
 
   private final String queue;
   private final Recent<String> jobs = new Recent<>(8);
@@ -31,6 +40,9 @@ final class JobCalls {
 
   /** @param by a name that several callers go by, as the lives of one worker do */
   private record Claim(String jobId, String by, long token) {}
+
+  /** What a holder is about to ask. */
+  private record Asked(Call call, ObjectNode body) {}
 
   void step(Session caller) {
     int dice = caller.random.nextInt(100);
@@ -94,41 +106,64 @@ final class JobCalls {
   }
 
   private void ofHolder(Session caller, Claim claim, int dice) {
-    // Now and then somebody else who has seen the token, or a worker that sends none where one is required.
-    String by = caller.random.nextInt(20) == 0 ? "w" + caller.random.nextInt(NAMES) : claim.by();
-    Long token = caller.random.nextInt(30) == 0 ? null : claim.token();
-    ObjectNode body = Session.body().put("worker", by).put("fencing_token", token);
-    if (dice < 62) {
-      body.put("lease_seconds", LEASE_SECONDS);
-      apply(caller, Action.HEARTBEAT, claim, by, token, null, body);
-    } else if (dice < 78) {
-      complete(caller, claim, by, token, body);
-    } else if (dice < 92) {
-      boolean terminal = caller.random.nextInt(6) == 0;
-      body.put("terminal", terminal).put("retry_delay_seconds", caller.random.nextInt(8) == 0 ? 1 : 0);
-      apply(caller, Action.FAIL, claim, by, token, terminal ? JobRules.TERMINAL : null, body);
+    Action action = dice < 62 ? Action.HEARTBEAT : dice < 78 ? Action.COMPLETE : dice < 92 ? Action.FAIL : Action.RELEASE;
+    if (action != Action.RELEASE && caller.random.nextInt(action == Action.HEARTBEAT ? 2 : 4) == 0) {
+      together(caller, action, claim);
     } else {
-      apply(caller, Action.RELEASE, claim, by, token, null, body);
+      Asked asked = ask(caller.random, action, claim);
+      told(caller, asked, caller.post("/v1/jobs/" + claim.jobId() + "/" + word(action), asked.body()).of(asked.call()));
     }
   }
 
-  private void complete(Session caller, Claim claim, String by, Long token, ObjectNode body) {
-    byte[] evidence = (claim + " " + caller.random.nextInt(2)).getBytes(StandardCharsets.UTF_8);
+  /** In one request with a claim of each other job that was claimed lately. */
+  private void together(Session caller, Action action, Claim first) {
+    Set<String> named = new HashSet<>();
+    List<Asked> all = Stream.concat(Stream.of(first), claims.all().stream()).filter(claim -> named.add(claim.jobId()))
+        .map(claim -> ask(caller.random, action, claim)).toList();
+    ObjectNode body = Session.body();
+    ArrayNode calls = body.putArray(ONE_OF_MANY.get(action) + "s");
+    all.forEach(asked -> calls.addObject().put("job_id", asked.call().subject()).set(ONE_OF_MANY.get(action), asked.body()));
+    Call request = caller.post("/v1/jobs/" + word(action), body);
+    for (int i = 0; i < all.size(); i++) {
+      told(caller, all.get(i), request.of(all.get(i).call(), i));
+    }
+  }
+
+  private Asked ask(Random random, Action action, Claim claim) {
+    // Now and then somebody else who has seen the token, or a worker that sends none where one is required.
+    String by = random.nextInt(20) == 0 ? "w" + random.nextInt(NAMES) : claim.by();
+    Long token = random.nextInt(30) == 0 ? null : claim.token();
+    ObjectNode body = Session.body().put("worker", by).put("fencing_token", token);
+    if (action == Action.HEARTBEAT) {
+      body.put("lease_seconds", LEASE_SECONDS);
+    }
+    String said = action == Action.COMPLETE ? complete(random, claim, body) : action == Action.FAIL ? fail(random, body) : null;
+    return new Asked(new Call(claim.jobId(), action, by, token, null, said, 0, 0, null, null), body);
+  }
+
+  private String complete(Random random, Claim claim, ObjectNode body) {
+    byte[] evidence = (claim + " " + random.nextInt(2)).getBytes(StandardCharsets.UTF_8);
     body.put("outcome", "passed").putObject("attestation").put("media_type", "text/plain").put("body", Base64.getEncoder().encodeToString(evidence));
-    String requestId = UUID.randomUUID().toString();
-    ObjectNode next = body.putObject("claim_next").put("lease_seconds", LEASE_SECONDS).put("request_id", requestId);
-    next.putArray("queues").add(queue);
-    Call call = apply(caller, Action.COMPLETE, claim, by, token, "passed " + Sha256.of(evidence), body);
-    JsonNode job = call.told().path("next_job");
-    if (call.isOk() && job.isObject()) {
-      claimed(caller, new Call(null, Action.CLAIM, by, null, requestId, null, call.beganNanos(), call.endedNanos(), call.answer(), job), job);
-    } else if (!call.isOk() && !call.isRefused()) {
-      caller.keep(new Call(null, Action.CLAIM, by, null, requestId, null, call.beganNanos(), Call.NEVER, call.answer(), call.told()));
-    }
+    body.putObject("claim_next").put("lease_seconds", LEASE_SECONDS).put("request_id", UUID.randomUUID().toString()).putArray("queues").add(queue);
+    return "passed " + Sha256.of(evidence);
   }
 
-  private static Call apply(Session caller, Action action, Claim claim, String by, Long token, String said, ObjectNode body) {
-    return caller.keep(caller.post("/v1/jobs/" + claim.jobId() + "/" + word(action), body, claim.jobId(), action, by, token, said));
+  private static String fail(Random random, ObjectNode body) {
+    boolean terminal = random.nextInt(6) == 0;
+    body.put("terminal", terminal).put("retry_delay_seconds", random.nextInt(8) == 0 ? 1 : 0);
+    return terminal ? JobRules.TERMINAL : null;
+  }
+
+  /** Keeps the call, and the claim that came with a completion. */
+  private void told(Session caller, Asked asked, Call call) {
+    caller.keep(call);
+    String requestId = asked.body().at("/claim_next/request_id").textValue();
+    Call next = new Call(null, Action.CLAIM, call.by(), null, requestId, null, call.beganNanos(), call.endedNanos(), call.answer(), call.told());
+    if (call.isOk() && call.told().path("next_job").isObject()) {
+      claimed(caller, next, call.told().get("next_job"));
+    } else if (requestId != null && !call.wasAnswered()) {
+      caller.keep(next);
+    }
   }
 
   private static String word(Action action) {

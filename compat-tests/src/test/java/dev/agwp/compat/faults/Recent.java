@@ -1,6 +1,7 @@
 package dev.agwp.compat.faults;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 
@@ -18,6 +19,13 @@ final class Recent<T> {
       things.remove(0);
     }
     things.add(thing);
+  }
+
+  /** The last first. */
+  synchronized List<T> all() {
+    List<T> all = new ArrayList<>(things);
+    Collections.reverse(all);
+    return all;
   }
 
   /** One of them, rather a late one; null for none. */

@@ -14,14 +14,16 @@ import java.util.concurrent.TimeUnit;
  * What one run came to.
  *
  * @param wrong what the checker told, of whatever kind
- * @param fenced answered calls that sent a token
- * @param fencedOff those of them that were refused
+ * @param answered requests, also those for many jobs
+ * @param fenced answered calls that sent a token, each of those that went together by itself
+ * @param fencedRequests in how many they came
+ * @param fencedOff the fenced calls that were refused
  * @param removed jobs that retention took, and the checker found in the archive
  * @param troubled while any fault lasted
  * @param brokenOff why it could not be judged; null where it was
  */
-record RunCounts(long seed, boolean onPostgres, List<String> languages, int wrong, long answered, long fenced, long fencedOff, long unanswered,
-    long removed, Meanwhile troubled, Map<Fault.Kind, Meanwhile> kinds, String brokenOff) {
+record RunCounts(long seed, boolean onPostgres, List<String> languages, int wrong, long answered, long fenced, long fencedRequests,
+    long fencedOff, long unanswered, long removed, Meanwhile troubled, Map<Fault.Kind, Meanwhile> kinds, String brokenOff) {
 
   /** What callers met while faults lasted. */
   record Meanwhile(int times, long ms, long answered, long unanswered, long silentMsMax) {
@@ -39,8 +41,9 @@ record RunCounts(long seed, boolean onPostgres, List<String> languages, int wron
 
   static RunCounts of(long seed, boolean onPostgres, List<String> languages, FaultRun.Result run) {
     List<Call> calls = List.copyOf(run.history().calls());
-    long[] answers = calls.stream().filter(Call::wasAnswered).mapToLong(Call::endedNanos).sorted().toArray();
-    long[] unanswered = calls.stream().filter(call -> call.answer() == Answer.UNKNOWN).mapToLong(Call::beganNanos).toArray();
+    // Calls that went in one request began and ended at once.
+    long[] answers = calls.stream().filter(Call::wasAnswered).mapToLong(Call::endedNanos).sorted().distinct().toArray();
+    long[] unanswered = calls.stream().filter(call -> call.answer() == Answer.UNKNOWN).mapToLong(Call::beganNanos).distinct().toArray();
     List<Call> fenced = calls.stream()
         .filter(call -> call.wasAnswered() && call.token() != null && call.action() != Action.CLAIM && call.action() != Action.ACQUIRE).toList();
     Map<Fault.Kind, Meanwhile> kinds = new TreeMap<>();
@@ -54,12 +57,12 @@ record RunCounts(long seed, boolean onPostgres, List<String> languages, int wron
       troubled = troubled.plus(between(fromNanos, countedNanos, answers, unanswered));
     }
     return new RunCounts(seed, onPostgres, languages, run.faults().size(), answers.length, fenced.size(),
-        fenced.stream().filter(Call::isRefused).count(), unanswered.length, calls.stream().filter(call -> call.action() == Action.REMOVE).count(),
-        troubled, kinds, null);
+        fenced.stream().mapToLong(Call::endedNanos).distinct().count(), fenced.stream().filter(Call::isRefused).count(), unanswered.length,
+        calls.stream().filter(call -> call.action() == Action.REMOVE).count(), troubled, kinds, null);
   }
 
   static RunCounts brokenOff(long seed, boolean onPostgres, String why) {
-    return new RunCounts(seed, onPostgres, List.of(), 0, 0, 0, 0, 0, 0, Meanwhile.NEVER, Map.of(), why);
+    return new RunCounts(seed, onPostgres, List.of(), 0, 0, 0, 0, 0, 0, 0, Meanwhile.NEVER, Map.of(), why);
   }
 
   /** @param answers when they came, the first first */

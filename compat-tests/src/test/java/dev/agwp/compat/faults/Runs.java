@@ -17,7 +17,7 @@ final class Runs implements AutoCloseable {
   /** How far the clocks of the servers are ahead of that of the database. */
   private static final List<Duration> CLOCKS = List.of(Duration.ofHours(1), Duration.ofHours(-1), Duration.ZERO);
   /** Of so many seeds the last quarter is on SQLite. */
-  private static final int SEEDS_A_ROUND = 16;
+  private static final int SEEDS_A_ROUND = 40;
   private static final int LANGUAGES_A_RUN = 3;
   private static final Path HISTORIES = Path.of("target/faults");
 
