@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
@@ -32,6 +33,8 @@ final class JobCalls {
   /** Many of them have ended, and are being removed or gone. */
   private final Recent<String> olderJobs = new Recent<>(300);
   private final Recent<Claim> claims = new Recent<>(12);
+  /** These get heartbeats for a while and nothing else, so that leases run out however fast all other claims end. */
+  private final Recent<Claim> keptAlive = new Recent<>(4);
 
   /** @param run no other run on the same cluster has the number */
   JobCalls(long run) {
@@ -53,8 +56,10 @@ final class JobCalls {
       claim(caller);
     } else if (dice < 45) {
       ofOperator(caller, (caller.random.nextInt(5) == 0 ? olderJobs : jobs).any(caller.random), dice);
+    } else if (dice < 49) {
+      ofHolder(caller, Objects.requireNonNullElse(keptAlive.any(caller.random), claim), Action.HEARTBEAT);
     } else {
-      ofHolder(caller, claim, dice);
+      ofHolder(caller, claim, dice < 62 ? Action.HEARTBEAT : dice < 78 ? Action.COMPLETE : dice < 92 ? Action.FAIL : Action.RELEASE);
     }
   }
 
@@ -88,7 +93,7 @@ final class JobCalls {
     String jobId = job.get("job_id").asText();
     long token = job.get("attempts").asLong();
     caller.keep(call.of(jobId, Action.CLAIM, token, job));
-    claims.add(new Claim(jobId, call.by(), token));
+    (caller.random.nextInt(10) == 0 ? keptAlive : claims).add(new Claim(jobId, call.by(), token));
     jobs.add(jobId);
   }
 
@@ -105,8 +110,7 @@ final class JobCalls {
     }
   }
 
-  private void ofHolder(Session caller, Claim claim, int dice) {
-    Action action = dice < 62 ? Action.HEARTBEAT : dice < 78 ? Action.COMPLETE : dice < 92 ? Action.FAIL : Action.RELEASE;
+  private void ofHolder(Session caller, Claim claim, Action action) {
     if (action != Action.RELEASE && caller.random.nextInt(action == Action.HEARTBEAT ? 2 : 4) == 0) {
       together(caller, action, claim);
     } else {
