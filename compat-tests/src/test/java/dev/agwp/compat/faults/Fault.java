@@ -26,6 +26,10 @@ record Fault(long beginsMs, long forMs, Kind kind, int whom) {
       return Stream.of(MortalServer.Place.values()).filter(place -> name().equals("KILLED_" + place)).findFirst().orElse(null);
     }
 
+    boolean isDeathOfServer() {
+      return this == KILLED_REPLICA || place() != null;
+    }
+
     /** Whether it needs PostgreSQL. */
     boolean isOfPostgres() {
       return name().endsWith("DATABASE") || this == ENDED_CONNECTIONS || this == HELD_SNAPSHOT || this == LOCKED_JOBS || this == EXHAUSTED_POOL;

@@ -37,7 +37,7 @@ final class Runs implements AutoCloseable {
         LongStream.range(seed, seed + LANGUAGES_A_RUN).mapToObj(i -> languages.get(Math.floorMod(i, languages.size()))).distinct().toList();
     try {
       prepare(seed, onPostgres);
-      FaultRun.Result run = new FaultRun(cluster, seed).run(Fault.plan(seed, length.toMillis(), FAULT_EVERY_MS, cluster.kinds()), length, some);
+      FaultRun.Result run = new FaultRun(cluster, seed).run(Fault.plan(seed, length.toMillis(), FAULT_EVERY_MS, kinds(seed)), length, some);
       if (!run.faults().isEmpty()) {
         Path file = Files.createDirectories(HISTORIES).resolve(seed + ".jsonl");
         run.history().write(file);
@@ -52,11 +52,19 @@ final class Runs implements AutoCloseable {
     }
   }
 
+  /** Runs take turns with the ways to die: a start takes as long as half a run, and with all of them little else would happen. */
+  private List<Fault.Kind> kinds(long seed) {
+    List<Fault.Kind> deaths = cluster.kinds().stream().filter(Fault.Kind::isDeathOfServer).toList();
+    Fault.Kind death = deaths.get(Math.floorMod(seed, deaths.size()));
+    return cluster.kinds().stream().filter(kind -> kind == death || !kind.isDeathOfServer()).toList();
+  }
+
   private void prepare(long seed, boolean onPostgres) {
     if (cluster == null || cluster.isOnPostgres() != onPostgres) {
       close();
-      List<List<String>> programs = CLOCKS.stream().map(MortalServer::program).toList();
-      cluster = onPostgres ? Cluster.onPostgres(programs, seed) : Cluster.onSqlite(programs.get(0), seed);
+      // SQLite has no other clock than its server has.
+      cluster = onPostgres ? Cluster.onPostgres(CLOCKS.stream().map(MortalServer::program).toList(), seed)
+          : Cluster.onSqlite(MortalServer.program(Duration.ZERO), seed);
     }
   }
 
