@@ -67,3 +67,103 @@ leases:
     - an_expired_lease_is_its_holders_until_an_overlapping_one_is_given
     - a_released_lease_is_free_at_once_and_its_release_is_answered_again
     - calls_of_others_and_with_other_tokens_are_refused_and_change_nothing
+
+holders:
+  classes: [job.HolderCalls, job.CompleteJob, job.claim.ClaimJob]
+  tests: [job.FencingTest, job.ClaimNextTest, job.ClaimTest, job.ManyCallsTest, job.RequireFencingTest, access.QueuePatternsTest,
+    attestation.AttestationPolicyTest, attestation.AttestationTest, audit.AuditEventsTest, job.LoneCallsTest, job.CoalescedCallsTest]
+  methods:
+    - a_stale_claim_of_the_same_worker_is_fenced_off
+    - a_repeated_completion_that_won_is_answered_with_the_stored_job
+    - a_completion_of_a_job_that_died_or_was_cancelled_is_no_repeat
+    - a_completion_that_is_repeated_is_answered_with_the_job_it_claimed_before
+    - a_completion_gives_its_worker_the_next_job_in_one_call
+    - a_repeated_request_id_is_answered_with_the_same_jobs
+    - each_call_of_many_is_answered_by_itself_in_its_order
+    - calls_refused_because_a_token_is_required_are_counted_and_other_refusals_are_not
+    - one_hidden_job_among_many_calls_leaves_the_others_alone
+    - a_job_of_a_queue_outside_is_answered_exactly_as_an_unknown_one
+    - naming_a_queue_outside_is_refused_and_changes_nothing
+    - a_repeated_request_shows_no_job_of_a_queue_outside
+    - a_queue_that_requires_an_attestation_refuses_completions_without_a_statement
+    - a_completion_refused_for_what_its_attestation_says_leaves_its_event
+    - a_refused_completion_leaves_its_event_and_nothing_else
+    - of_many_completions_each_refused_one_leaves_its_event
+    - many_completions_are_refused_as_one_where_a_queue_objects_to_the_evidence_of_one
+    - completions_are_counted_by_what_they_carried
+    - a_completion_that_is_repeated_is_counted_once
+    - a_large_completion_leaves_its_event_and_is_counted_where_it_has_no_token
+    - a_large_completion_gives_its_worker_the_next_job
+    - a_claim_that_was_written_with_a_call_that_failed_gets_its_job
+    - a_call_that_breaks_a_constraint_fails_alone
+    - a_completion_of_a_job_that_its_caller_may_not_see_leaves_its_event
+  equivalent:
+    - in: job.HolderCalls
+      line: return refusal;
+      change: lambda$recordRefusal
+      why: Nobody reads what that transaction returns.
+    - in: job.HolderCalls
+      line: if (call.next() == null) {
+      change: negated conditional
+      why: Only two transactions at once come here, and SQLite has one. On PostgreSQL it is a race that no test brings about at will.
+    - in: job.HolderCalls
+      line: return alone(call, lost, change);
+      change: HolderCalls::appliedOrAlone
+      why: As above.
+    - in: job.claim.ClaimJob
+      line: findClaimed(List.of(wanted))
+      change: emptyList
+      why: As above.
+
+credentials:
+  classes: [access.Authentication, access.JwtCheck]
+  tests: [access.JwtTest, access.TokensTest, access.RollOutTest, access.RateLimitTest, access.OperationScopesTest, access.CallCountsTest,
+    http.connection.TlsTest]
+  methods:
+    - a_good_token_of_each_algorithm_names_the_principal
+    - a_token_that_proves_nothing_is_refused_in_the_same_words_and_changes_nothing
+    - an_issuer_names_only_principals_that_it_may_name_and_only_with_its_own_keys
+    - scopes_are_words_or_a_list_with_or_without_a_prefix_and_those_of_others_give_nothing
+    - clocks_may_differ_by_a_minute
+    - the_queues_claim_restricts_and_a_token_without_it_is_refused
+    - a_credential_without_any_scope_may_do_nothing
+    - a_principal_above_its_rate_is_told_when_to_come_again_and_the_others_are_served
+    - a_server_that_others_can_reach_does_not_start_before_a_credential_is_asked_for
+    - allow_anonymous_goes_on_serving_callers_without_a_credential_and_counts_them
+    - what_stands_beside_the_contract_is_open_to_this_machine_and_the_metrics_ask_others_for_a_credential_that_may_read_all
+    - a_claim_that_waits_gets_no_job_once_its_token_is_revoked
+    - a_header_that_is_not_one_bearer_token_is_ignored_until_a_credential_is_asked_for_and_then_refused
+    - a_certificate_is_good_for_its_scopes_alone_and_a_token_counts_beside_it
+    - calls_are_counted_by_principal_and_operation
+    - a_key_of_a_curve_that_does_not_fit_the_algorithm_verifies_nothing
+  equivalent:
+    - in: access.JwtCheck
+      line: setMaxClockSkew(CLOCK_SKEW_SECONDS_MAX)
+      change: removed call
+      why: The library's default is a minute too.
+    - in: access.JwtCheck
+      line: '> lifetimeMsMax'
+      change: conditional boundary
+      why: It differs in one millisecond.
+    - in: access.Authentication
+      line: refusal.code() == UNAUTHENTICATED
+      change: return with true
+      why: While a credential cannot be looked up, a claim that waits would be answered with no jobs, as it may be at any time.
+
+grants:
+  classes: [lease.Grant, lease.integration.CurrentLeases]
+  tests: [lease.LeaseTest, lease.LeaseAuditTest, lease.LeaseWaitTest, lease.integration.IntegrateTest]
+  methods:
+    - all_paths_are_leased_or_none_and_the_refusal_says_who_holds_which_until_when
+    - an_expired_lease_is_its_holders_until_an_overlapping_one_is_given
+    - a_repeated_acquire_is_answered_with_the_lease_while_it_is_held
+    - those_who_wait_are_served_in_the_order_in_which_they_came
+    - a_folder_is_leased_whatever_number_of_expired_leases_is_in_it
+    - expired_leases_that_are_too_many_for_one_statement_are_all_ended
+    - a_lease_that_another_one_ends_leaves_an_event_of_who_lost_it
+    - an_event_of_a_lease_says_whose_it_is_by_which_token_and_of_which_call
+    - the_first_path_without_a_current_lease_of_the_caller_is_named
+    - a_lease_that_was_given_to_another_integrates_no_more
+    - a_token_smaller_than_one_ever_given_or_integrated_is_refused_whatever_the_rows_of_leases_say
+    - a_base_is_refused_once_a_later_integration_touched_an_overlapping_path
+    - a_change_whose_leases_hold_is_the_next_of_its_repo

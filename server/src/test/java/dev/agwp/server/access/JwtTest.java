@@ -2,6 +2,10 @@ package dev.agwp.server.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.jwk.Curve;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jose.util.Base64URL;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.Scope;
@@ -185,6 +189,18 @@ final class JwtTest {
   }
 
   @Test
+  void a_key_of_a_curve_that_does_not_fit_the_algorithm_verifies_nothing() throws IOException, JOSEException {
+    JWKSet other = new JWKSet(new ECKeyGenerator(Curve.P_384).keyID("ec").generate());
+    Files.writeString(Path.of(jwks), other.toString());
+    try (TestDatabase database = TestDatabase.sqlite()) {
+      Api api = serve(database, TestIssuer.trusted(jwks));
+
+      api.as(ISSUER.signedBy("ES256", Map.of("alg", "ES256", "kid", "ec"), TestIssuer.claims(AS_EVER))).get("/v1/queues")
+          .refused(401, "unauthenticated");
+    }
+  }
+
+  @Test
   void clocks_may_differ_by_a_minute() {
     try (TestDatabase database = TestDatabase.sqlite()) {
       Api api = serve(database, TestIssuer.trusted(jwks));
@@ -225,6 +241,8 @@ final class JwtTest {
         api.as(ISSUER.token(Map.of("agwp_queues", queues))).get("/v1/queues").refused(401, "unauthenticated");
       }
       api.as(ISSUER.token(AS_EVER)).get("/v1/queues").refused(401, "unauthenticated");
+      api.as(ISSUER.token(Map.of("agwp_queues", " q".repeat(32)))).get("/v1/queues").ok();
+      api.as(ISSUER.token(Map.of("agwp_queues", " q".repeat(33)))).get("/v1/queues").refused(401, "unauthenticated");
     }
   }
 

@@ -161,6 +161,17 @@ final class AuditEventsTest {
   }
 
   @EveryDatabase
+  void a_completion_of_a_job_that_its_caller_may_not_see_leaves_its_event(TestDatabase database) {
+    Api api = database.serve();
+    String jobId = api.as(database.aToken("ci", Scope.ENQUEUE, Scope.WORK)).aClaimedJob("w");
+
+    api.as(database.aToken("ci", new NamePatterns(List.of("other")), Scope.WORK)).call("complete", jobId, "w").refused(404, "not_found");
+
+    assertThat(AuditRows.events(database)).last().extracting(event -> event.text(Field.KIND), event -> event.text(Field.JOB_ID))
+        .containsExactly("completion_refused", jobId);
+  }
+
+  @EveryDatabase
   void a_completion_refused_for_what_its_attestation_says_leaves_its_event(TestDatabase database) {
     Api api = database.serve();
     String jobId = api.aClaimedJob("w1");

@@ -27,6 +27,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 final class CoalescedCallsTest {
   private static final String TOKEN = "\"fencing_token\": 1";
+  private static final String ATTESTED =
+      TOKEN + ", \"outcome\": \"passed\", \"attestation\": {\"media_type\": \"text/plain\", \"body\": \"eA==\"}";
 
   @EveryDatabase
   void calls_of_every_kind_that_wait_at_the_same_moment_are_written_in_one_transaction(TestDatabase database) throws SQLException {
@@ -119,17 +121,14 @@ final class CoalescedCallsTest {
   void a_call_that_breaks_a_constraint_fails_alone(TestDatabase database) throws SQLException {
     Api api = database.serve();
     List<String> held = IntStream.range(0, 5).mapToObj(i -> api.aClaimedJob("w" + i)).toList();
-    // Cannot be: the attestation of a job that has not ended. Whoever completes that job meets the primary key.
-    database.change("insert into attestation (job_id, attempts, media_type, digest, body, stored_at) values ('" + held.get(2)
-        + "', 1, 'text/plain', 'sha256:0', " + (database.isPostgresql() ? "''" : "x''") + ", 1)");
+    attestBeforehand(database, held.get(2));
     List<CompletableFuture<Answer>> calls = new ArrayList<>();
 
     try (Connection inTheWay = heldUp(database)) {
       CompletableFuture<Answer> first = api.postLater("/v1/jobs", "{\"queue\": \"first\"}");
       await().until(() -> metric(api, "agwp_calls_in_work") == 1);
       for (int i = 0; i < held.size(); i++) {
-        calls.add(call(api, "complete", held.get(i), "w" + i,
-            TOKEN + ", \"outcome\": \"passed\", \"attestation\": {\"media_type\": \"text/plain\", \"body\": \"eA==\"}"));
+        calls.add(call(api, "complete", held.get(i), "w" + i, ATTESTED));
       }
       await().until(() -> metric(api, "agwp_calls_waiting") == held.size());
       inTheWay.rollback();
@@ -140,6 +139,36 @@ final class CoalescedCallsTest {
     }
     assertThat(api.job(held.get(2)).get("state").asText()).isEqualTo("claimed");
     assertThat(database.number("select count(*) from attestation where digest <> 'sha256:0'")).isEqualTo(4);
+  }
+
+  @EveryDatabase
+  void a_claim_that_was_written_with_a_call_that_failed_gets_its_job(TestDatabase database) throws SQLException {
+    Api api = database.serve();
+    String held = api.aClaimedJob("w1");
+    String orphaned = api.aClaimedJob("gone");
+    attestBeforehand(database, held);
+    database.expireLease(orphaned);
+    CompletableFuture<Answer> completion;
+    CompletableFuture<Answer> claim;
+
+    try (Connection inTheWay = heldUp(database)) {
+      api.postLater("/v1/jobs", "{\"queue\": \"first\"}");
+      await().until(() -> metric(api, "agwp_calls_in_work") == 1);
+      completion = call(api, "complete", held, "w1", ATTESTED);
+      claim = api.postLater("/v1/jobs/claim", "{\"queues\": [\"q\"], \"worker\": \"w2\", " + Api.SOON + "}");
+      await().until(() -> metric(api, "agwp_calls_waiting") == 2);
+      inTheWay.rollback();
+    }
+
+    assertThat(completion.join().status()).isEqualTo(500);
+    assertThat(claim.join().ok().get("jobs").findValuesAsText("job_id")).containsExactly(orphaned);
+    await().until(() -> metric(api, "agwp_leases_expired_total") == 1);
+  }
+
+  /** Cannot be: the attestation of a job that has not ended. Whoever completes that job meets the primary key. */
+  private static void attestBeforehand(TestDatabase database, String jobId) {
+    database.change("insert into attestation (job_id, attempts, media_type, digest, body, stored_at) values ('" + jobId
+        + "', 1, 'text/plain', 'sha256:0', " + (database.isPostgresql() ? "''" : "x''") + ", 1)");
   }
 
   @EveryDatabase

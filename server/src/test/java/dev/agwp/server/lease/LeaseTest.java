@@ -214,10 +214,19 @@ final class LeaseTest {
   /** More than a statement takes parameters on PostgreSQL. */
   @EveryDatabase
   void a_folder_is_leased_whatever_number_of_expired_leases_is_in_it(TestDatabase database) {
+    assertAFolderIsLeasedOver(66_000, database);
+  }
+
+  @EveryDatabase
+  void expired_leases_that_are_too_many_for_one_statement_are_all_ended(TestDatabase database) {
+    assertAFolderIsLeasedOver(250, database);
+  }
+
+  private static void assertAFolderIsLeasedOver(int expired, TestDatabase database) {
     Leases leases = Leases.of(database.serve());
     leases.given("alice", "a/f1");
-    String numbers = "with recursive numbers (n) as (select 2 union all select n + 1 from numbers where n < 66000) ";
-    database.change("update lease_repo set last_token = 66000");
+    String numbers = "with recursive numbers (n) as (select 2 union all select n + 1 from numbers where n < " + expired + ") ";
+    database.change("update lease_repo set last_token = " + expired);
     database.change("update lease set expires_at = 1");
     database.change(numbers + "insert into lease (repo, fencing_token, lease_id, paths, holder, state, acquired_at, expires_at) "
         + "select 'r', n, 'l' || n, '[]', 'local|w', 'held', 0, 1 from numbers");
@@ -226,9 +235,9 @@ final class LeaseTest {
     // On a busy machine it takes longer than a call may: the next one goes on.
     Api.Answer given = await().atMost(Duration.ofMinutes(1)).until(() -> leases.acquire("bob", List.of("a/")), answer -> answer.status() != 503);
 
-    assertThat(given.ok().get("fencing_token").asLong()).isEqualTo(66_001);
+    assertThat(given.ok().get("fencing_token").asLong()).isEqualTo(expired + 1);
 
-    assertThat(database.number("select count(*) from lease where state = 'expired'")).isEqualTo(66_000);
+    assertThat(database.number("select count(*) from lease where state = 'expired'")).isEqualTo(expired);
     assertThat(database.number("select count(*) from lease_path where held")).isEqualTo(1);
   }
 
