@@ -25,6 +25,7 @@ import dev.agwp.server.job.graph.BlockedJobs;
 import dev.agwp.server.job.write.DueJobs;
 import dev.agwp.server.job.write.JobTimes;
 import dev.agwp.server.job.write.JobWrites;
+import dev.agwp.server.job.write.QueueHeads;
 import dev.agwp.server.lease.LeaseResource;
 import dev.agwp.server.lease.LeaseWaiters;
 import dev.agwp.server.lease.integration.IntegrationResource;
@@ -84,6 +85,7 @@ public final class AgwpServer implements RunningServer {
   private final EndedJobs endedJobs;
   private final OldRecords oldRecords;
   private final CutLog cutLog;
+  private final QueueHeads queueHeads;
   private final EndedCounts endedCounts;
   private final ScheduledRuns scheduledRuns;
   private final JobChanges jobChanges;
@@ -106,7 +108,8 @@ public final class AgwpServer implements RunningServer {
     replicas = database.hasReplicas() ? replicaSignals() : null;
     QueueSignals signals = new QueueSignals(waiters::wake, queue -> tellReplicas(QueueSignals.CHANNEL, queue));
     limitedQueues = new LimitedQueues(database, signals);
-    JobWrites writes = new JobWrites(new ValidatedChanges(), limitedQueues, signals, new JobTimes(metrics), jobWaiters::wake);
+    queueHeads = new QueueHeads(database);
+    JobWrites writes = new JobWrites(new ValidatedChanges(), limitedQueues, queueHeads, signals, new JobTimes(metrics), jobWaiters::wake);
     dueJobs = new DueJobs(database, writes, signals, expiredLeases);
     sequencer = new Sequencer(database, counter(metrics, "agwp.audit.events.sealed", "Events of the audit log that this server sealed"),
         eventWaiters::wake, options.compress());
@@ -148,11 +151,12 @@ public final class AgwpServer implements RunningServer {
     http = HttpListener.start(options.host(), options.port(), options.limits(), options.calls(), options.tls(), options.origins(), contract,
         metrics, resources);
     uri = URI.create((options.tls() == null ? "http://" : "https://") + bracketed(options.host()) + ":" + http.port());
-    startWork(only);
+    startWork(only, options.relaxedOrder());
   }
 
   private void gauges(PrometheusMeterRegistry metrics, ReadAudit readAudit) {
     gauge(metrics, "agwp.claims.waiting", "Claims that wait for a job", waiters::waiting);
+    gauge(metrics, "agwp.queues.relaxed", "Queues that are claimed from in relaxed order, since a snapshot is held", queueHeads::relaxed);
     gauge(metrics, "agwp.jobs.waited", "Calls that wait for a job to end", jobWaiters::waiting);
     gauge(metrics, "agwp.leases.waiting", "Acquires that wait for a file lease", leaseWaiters::waiting);
     gauge(metrics, "agwp.events.waited", "Calls and streams that wait for events", eventWaiters::waiting);
@@ -163,7 +167,7 @@ public final class AgwpServer implements RunningServer {
         .register(metrics);
   }
 
-  private void startWork(OneCaller only) {
+  private void startWork(OneCaller only, boolean relaxedOrder) {
     if (replicas != null) {
       replicas.start();
     }
@@ -181,6 +185,9 @@ public final class AgwpServer implements RunningServer {
     jobChanges.start();
     blockedJobs.start();
     deliveries.start();
+    if (relaxedOrder && database.hasReplicas()) {
+      queueHeads.start();
+    }
     if (checkpoints != null) {
       checkpoints.start();
     }
@@ -287,6 +294,7 @@ public final class AgwpServer implements RunningServer {
     deliveries.close();
     dueJobs.close();
     limitedQueues.close();
+    queueHeads.close();
     endedJobs.close();
     oldRecords.close();
     cutLog.close();

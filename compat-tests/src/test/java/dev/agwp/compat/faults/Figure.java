@@ -17,7 +17,7 @@ enum Figure {
   CLOCKS(20, WrongClocks::measure),
   HOT_HEARTBEATS(130, Heartbeats::measure),
   HELD_SNAPSHOT(120, HeldSnapshot::measure),
-  WAITING_CLAIMS(10, WaitingClaims::measure);
+  WAITING_CLAIMS(20, WaitingClaims::measure);
 
   /** The command line of a server as docs/limits.md has it, and not as tests start one that is soon to end. */
   static final List<String> DEPLOYED = deployed();

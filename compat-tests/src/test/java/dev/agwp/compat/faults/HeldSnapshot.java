@@ -17,6 +17,7 @@ final class HeldSnapshot {
   private static final int CALLERS = 16;
   private static final Duration TURN = Duration.ofSeconds(1);
   private static final double PERCENT_MIN = 80;
+  private static final String RELAXED = "--relaxed-order";
 
   private final List<SteadyWorker> ofHeld;
   private final List<SteadyWorker> ofFree;
@@ -35,7 +36,7 @@ final class HeldSnapshot {
 
   /** @param length for which it is held, of which the last quarter counts */
   static List<Measured> measure(Duration length) throws SQLException {
-    try (Alone held = new Alone(); Alone free = new Alone(); Connection holder = held.postgres.connect();
+    try (Alone held = new Alone(RELAXED); Alone free = new Alone(RELAXED); Connection holder = held.postgres.connect();
         Statement statement = holder.createStatement()) {
       HeldSnapshot both = new HeldSnapshot(held, free);
       Duration quarter = length.dividedBy(4);
@@ -46,7 +47,8 @@ final class HeldSnapshot {
       Jobs last = both.work(quarter);
       double percent = 100.0 * last.held() / last.free();
       return List.of(
-          Goal.HELD_SNAPSHOT.measured(percent >= PERCENT_MIN, "%.0f %% in the last %d s of %d, %,d jobs against %,d; %,d had ended under it before",
+          Goal.HELD_SNAPSHOT.measured(percent >= PERCENT_MIN,
+              "with `" + RELAXED + "` %.0f %% in the last %d s of %d, %,d jobs against %,d; %,d had ended under it before",
               percent, quarter.toSeconds(), length.toSeconds(), last.held(), last.free(), before.held()));
     }
   }

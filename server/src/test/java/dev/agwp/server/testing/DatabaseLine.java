@@ -51,7 +51,7 @@ public final class DatabaseLine implements AutoCloseable {
   /** Starts a server at its near end. */
   public Api serve(CallLimits calls) throws IOException {
     AgwpServer server = AgwpServer.start(new ServerOptions("127.0.0.1", 0, url(), false, AccessOptions.DEFAULTS, Limits.of(1_000, 1_000), calls, null,
-        AuditOptions.NONE, Retention.FOR_EVER, Destinations.NONE, false, null, AllowedOrigins.NONE));
+        AuditOptions.NONE, Retention.FOR_EVER, Destinations.NONE, false, null, AllowedOrigins.NONE, false));
     servers.add(server);
     return new Api(server.uri(), server);
   }

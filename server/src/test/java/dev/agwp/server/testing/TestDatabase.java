@@ -196,25 +196,31 @@ public final class TestDatabase implements AutoCloseable {
   /** As {@link #serve}, with other limits for calls. */
   public Api serve(CallLimits calls) {
     return start(new ServerOptions("127.0.0.1", 0, url, false, AccessOptions.DEFAULTS, ANY_NUMBER, calls, null, AuditOptions.NONE,
-        Retention.FOR_EVER, Destinations.NONE, false, null, AllowedOrigins.NONE));
+        Retention.FOR_EVER, Destinations.NONE, false, null, AllowedOrigins.NONE, false));
   }
 
   /** As {@link #serve}, with {@code --webhook-host} and {@code --webhook-network}. */
   public Api serve(Destinations webhooks) {
     return start(new ServerOptions("127.0.0.1", 0, url, false, AccessOptions.DEFAULTS, ANY_NUMBER, CallLimits.DEFAULT, null, AuditOptions.NONE,
-        Retention.FOR_EVER, webhooks, false, null, AllowedOrigins.NONE));
+        Retention.FOR_EVER, webhooks, false, null, AllowedOrigins.NONE, false));
   }
 
   /** As {@link #serve}, with {@code --allow-origin}. */
   public Api serve(AllowedOrigins origins, CallLimits calls) {
     return start(new ServerOptions("127.0.0.1", 0, url, false, AccessOptions.DEFAULTS, ANY_NUMBER, calls, null, AuditOptions.NONE,
-        Retention.FOR_EVER, Destinations.NONE, false, null, origins));
+        Retention.FOR_EVER, Destinations.NONE, false, null, origins, false));
   }
 
   /** As {@link #serve}, with {@code --compress}. */
   public Api serveCompressing() {
     return start(new ServerOptions("127.0.0.1", 0, url, false, AccessOptions.DEFAULTS, ANY_NUMBER, CallLimits.DEFAULT, null, AuditOptions.NONE,
-        Retention.FOR_EVER, Destinations.NONE, true, null, AllowedOrigins.NONE));
+        Retention.FOR_EVER, Destinations.NONE, true, null, AllowedOrigins.NONE, false));
+  }
+
+  /** As {@link #serve}, with {@code --relaxed-order}. */
+  public Api serveInRelaxedOrder() {
+    return start(new ServerOptions("127.0.0.1", 0, url, false, AccessOptions.DEFAULTS, ANY_NUMBER, CallLimits.DEFAULT, null, AuditOptions.NONE,
+        Retention.FOR_EVER, Destinations.NONE, false, null, AllowedOrigins.NONE, true));
   }
 
   /** As {@link #serve}, over HTTPS. */
@@ -230,7 +236,7 @@ public final class TestDatabase implements AutoCloseable {
   private Api serve(boolean requireFencing, AccessOptions access, Limits limits, TlsFiles.Options tls, AuditOptions audit,
       Retention retention) {
     return start(new ServerOptions("127.0.0.1", 0, url, requireFencing, access, limits, CallLimits.DEFAULT, tls, audit, retention,
-        Destinations.NONE, false, null, AllowedOrigins.NONE));
+        Destinations.NONE, false, null, AllowedOrigins.NONE, false));
   }
 
   private Api start(ServerOptions options) {

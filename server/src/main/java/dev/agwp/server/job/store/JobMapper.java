@@ -36,6 +36,16 @@ public interface JobMapper {
   List<JobRow> claimFromAny(@Param("queues") List<String> queues, @Param("rows") List<Claiming> requests, @Param("maxJobs") int maxJobs,
       @Param("jobsMax") int jobsMax);
 
+  /** As {@link #claimFromAny}, among the jobs whose {@code run_at} is no earlier. On PostgreSQL alone, as the next two. */
+  List<JobRow> claimSince(@Param("queues") List<String> queues, @Param("runAtMin") long runAtMin, @Param("rows") List<Claiming> requests,
+      @Param("maxJobs") int maxJobs, @Param("jobsMax") int jobsMax);
+
+  /** The least {@code run_at} of the claimable jobs, and no later than now; null where they have more than 100 priorities. */
+  Long earliestClaimable(@Param("queue") String queue);
+
+  /** What tells the oldest snapshot from others, where it keeps thousands of old rows of jobs; else null. */
+  String costlySnapshot();
+
   /** As {@link #claim}, from queues of which some are limited; {@link dev.agwp.server.queue.LimitedQueues#lock} comes before. */
   List<JobRow> claimLimited(@Param("queues") List<String> queues, @Param("rows") List<Claiming> requests, @Param("maxJobs") int maxJobs,
       @Param("jobsMax") int jobsMax);

@@ -39,14 +39,16 @@ public final class JobWrites {
 
   private final JobListener listener;
   private final LimitedQueues limited;
+  private final QueueHeads heads;
   private final QueueSignals signals;
   private final JobTimes times;
   private final Consumer<String> ended;
 
   /** @param ended is told the id of each job that has ended, once that is committed */
-  public JobWrites(JobListener listener, LimitedQueues limited, QueueSignals signals, JobTimes times, Consumer<String> ended) {
+  public JobWrites(JobListener listener, LimitedQueues limited, QueueHeads heads, QueueSignals signals, JobTimes times, Consumer<String> ended) {
     this.listener = listener;
     this.limited = limited;
+    this.heads = heads;
     this.signals = signals;
     this.times = times;
     this.ended = ended;
@@ -114,9 +116,10 @@ public final class JobWrites {
       repeatable.forEach(request -> claimed.put(request, inOrder(before.stream().filter(request::gave).toList())));
       repeatable.forEach(request -> claimed.get(request).forEach(job -> request.answer().need(job.jobId(), job.bytes())));
     }
-    Map<List<Object>, List<Claiming>> byWish = requests.stream()
-        .filter(request -> claimed.getOrDefault(request, List.of()).isEmpty())
-        .collect(groupingBy(request -> List.of(request.queues(), request.maxJobs()), LinkedHashMap::new, toList()));
+    if (heads.isSnapshotHeld()) {
+      withoutJobs(requests, claimed).values().forEach(alike -> claimBehindHeads(tx, alike, claimed));
+    }
+    Map<List<Object>, List<Claiming>> byWish = withoutJobs(requests, claimed);
     List<SettledJob> settled = byWish.isEmpty() ? List.of() : settle(tx, SETTLED_PER_CLAIM_MAX);
     List<String> counted = byWish.values().stream().map(alike -> alike.get(0).queues()).filter(limited::isAmong).flatMap(List::stream).toList();
     if (!counted.isEmpty()) {
@@ -124,6 +127,23 @@ public final class JobWrites {
     }
     byWish.values().forEach(alike -> claimAlike(tx, alike, claimed));
     return settled;
+  }
+
+  /** By what they want. */
+  private static Map<List<Object>, List<Claiming>> withoutJobs(List<Claiming> requests, Map<JobCall, List<JobRow>> claimed) {
+    return requests.stream()
+        .filter(request -> claimed.getOrDefault(request, List.of()).isEmpty())
+        .collect(groupingBy(request -> List.of(request.queues(), request.maxJobs()), LinkedHashMap::new, toList()));
+  }
+
+  /** Who gets nothing here goes on as ever, so none is told that there is no job while there is one (ADR-0059). */
+  private void claimBehindHeads(Transaction tx, List<Claiming> requests, Map<JobCall, List<JobRow>> claimed) {
+    List<String> queues = requests.get(0).queues();
+    int maxJobs = requests.get(0).maxJobs();
+    Long runAtMin = limited.isAmong(queues) ? null : heads.runAtMin(queues);
+    if (runAtMin != null) {
+      give(tx, requests, JobMapper.of(tx).claimSince(queues, runAtMin, requests, maxJobs, requests.size() * maxJobs), claimed);
+    }
   }
 
   private void claimAlike(Transaction tx, List<Claiming> requests, Map<JobCall, List<JobRow>> claimed) {

@@ -180,7 +180,7 @@
           select seq as candidate_seq, priority, run_at, octet_length(payload) as bytes
             from job
            where queue = #{queue}
-             and claimable
+             and claimable ${since}
              and <include refid="may_be_claimed"/>
              and not exists (select 1 from queue where name = #{queue} and (paused or limited))
            order by priority desc, run_at, seq
@@ -237,7 +237,7 @@
   <select id="claim" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
     with <include refid="clock"/>,
     candidate as materialized (
-      <include refid="first_of_queue"/>
+      <include refid="first_of_queue"><property name="since" value=""/></include>
     ),
     <include refid="given_to_requests"/>
   </select>
@@ -246,9 +246,51 @@
   <select id="claimFromAny" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
     with <include refid="clock"/>,
     candidate as materialized (
-      <foreach collection="queues" item="queue" separator=" union all "><include refid="first_of_queue"/></foreach>
+      <foreach collection="queues" item="queue" separator=" union all ">
+        <include refid="first_of_queue"><property name="since" value=""/></include>
+      </foreach>
     ),
     <include refid="given_to_requests"/>
+  </select>
+
+  <!-- The same among jobs from a run_at on. The index has that, so it passes over earlier ones without asking whether they are still there. -->
+  <select id="claimSince" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true" databaseId="postgresql">
+    with <include refid="clock"/>,
+    candidate as materialized (
+      <foreach collection="queues" item="queue" separator=" union all ">
+        <include refid="first_of_queue"><property name="since" value="and run_at >= #{runAtMin}"/></include>
+      </foreach>
+    ),
+    <include refid="given_to_requests"/>
+  </select>
+
+  <!-- One look for each priority. -->
+  <select id="earliestClaimable" resultType="java.lang.Long" databaseId="postgresql">
+    with recursive head as (
+      (select priority, run_at, 1 as place from job where queue = #{queue} and claimable order by priority desc, run_at limit 1)
+      union all
+      select lower.*, place + 1
+        from head, lateral (
+          select priority, run_at from job where queue = #{queue} and claimable and priority &lt; head.priority order by priority desc, run_at limit 1
+        ) as lower
+       where place &lt;= 100
+    )
+    select case when count(*) &lt;= 100 then least(min(run_at), <include refid="dialect.now_ms"/>) end from head
+  </select>
+
+  <!--
+    Of a session, a standby or a slot; a transaction that has written is in the snapshot of this very statement. Autovacuum has no user, and keeps
+    nothing for long. Fewer dead rows cost a claim less than a millisecond.
+  -->
+  <select id="costlySnapshot" resultType="string" databaseId="postgresql">
+    select cast(oldest as text)
+      from (select backend_xmin as oldest from pg_stat_activity where usesysid is not null and (datname = current_database() or datname is null)
+            union all
+            select xmin from pg_replication_slots) as held
+     where age(oldest) > 100
+       and pg_stat_get_dead_tuples(cast('job' as regclass)) > 2000
+     order by age(oldest) desc
+     limit 1
   </select>
 
   <!--
