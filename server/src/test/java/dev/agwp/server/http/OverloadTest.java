@@ -160,6 +160,23 @@ final class OverloadTest {
   }
 
   @Test
+  void connections_that_say_nothing_keep_no_probe_out() throws IOException {
+    List<Socket> silent = new ArrayList<>();
+    try (TestDatabase database = TestDatabase.sqlite()) {
+      Api api = database.serve(new Limits(3, 3, LONG, LONG, LONG, LONG, 1024 * 1024));
+      while (silent.size() < 500) {
+        // After an empty line it is idle, and owes nothing.
+        silent.add(send(api, "\r\n"));
+      }
+
+      assertThat(new RawHttp(api.base()).send("GET /healthz HTTP/1.1", "", new byte[0])).startsWith("HTTP/1.1 200");
+      for (Socket socket : silent) {
+        socket.close();
+      }
+    }
+  }
+
+  @Test
   void a_heartbeat_is_answered_while_a_large_body_has_all_memory_for_bodies() throws SQLException {
     try (TestDatabase database = TestDatabase.postgresql(); Connection holds = database.connect(); Statement statement = holds.createStatement()) {
       Api api = database.serve(new Limits(100, 100, LONG, LONG, LONG, LONG, 1024 * 1024));

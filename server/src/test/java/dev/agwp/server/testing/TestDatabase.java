@@ -195,32 +195,31 @@ public final class TestDatabase implements AutoCloseable {
 
   /** As {@link #serve}, with other limits for calls. */
   public Api serve(CallLimits calls) {
-    return start(new ServerOptions("127.0.0.1", 0, url, false, AccessOptions.DEFAULTS, ANY_NUMBER, calls, null, AuditOptions.NONE,
-        Retention.FOR_EVER, Destinations.NONE, false, null, AllowedOrigins.NONE, false));
+    return serve(AllowedOrigins.NONE, calls);
   }
 
   /** As {@link #serve}, with {@code --webhook-host} and {@code --webhook-network}. */
   public Api serve(Destinations webhooks) {
-    return start(new ServerOptions("127.0.0.1", 0, url, false, AccessOptions.DEFAULTS, ANY_NUMBER, CallLimits.DEFAULT, null, AuditOptions.NONE,
-        Retention.FOR_EVER, webhooks, false, null, AllowedOrigins.NONE, false));
+    return serve(CallLimits.DEFAULT, webhooks, false, AllowedOrigins.NONE, false);
   }
 
   /** As {@link #serve}, with {@code --allow-origin}. */
   public Api serve(AllowedOrigins origins, CallLimits calls) {
-    return start(new ServerOptions("127.0.0.1", 0, url, false, AccessOptions.DEFAULTS, ANY_NUMBER, calls, null, AuditOptions.NONE,
-        Retention.FOR_EVER, Destinations.NONE, false, null, origins, false));
+    return serve(calls, Destinations.NONE, false, origins, false);
   }
 
   /** As {@link #serve}, with {@code --compress}. */
   public Api serveCompressing() {
-    return start(new ServerOptions("127.0.0.1", 0, url, false, AccessOptions.DEFAULTS, ANY_NUMBER, CallLimits.DEFAULT, null, AuditOptions.NONE,
-        Retention.FOR_EVER, Destinations.NONE, true, null, AllowedOrigins.NONE, false));
+    return serve(CallLimits.DEFAULT, Destinations.NONE, true, AllowedOrigins.NONE, false);
   }
 
-  /** As {@link #serve}, with {@code --relaxed-order}. */
   public Api serveInRelaxedOrder() {
-    return start(new ServerOptions("127.0.0.1", 0, url, false, AccessOptions.DEFAULTS, ANY_NUMBER, CallLimits.DEFAULT, null, AuditOptions.NONE,
-        Retention.FOR_EVER, Destinations.NONE, false, null, AllowedOrigins.NONE, true));
+    return serve(CallLimits.DEFAULT, Destinations.NONE, false, AllowedOrigins.NONE, true);
+  }
+
+  private Api serve(CallLimits calls, Destinations webhooks, boolean compress, AllowedOrigins origins, boolean relaxedOrder) {
+    return start(new ServerOptions("127.0.0.1", 0, url, false, AccessOptions.DEFAULTS, ANY_NUMBER, calls, null, AuditOptions.NONE,
+        Retention.FOR_EVER, webhooks, compress, null, origins, relaxedOrder));
   }
 
   /** As {@link #serve}, over HTTPS. */

@@ -173,20 +173,21 @@
      or state = 'claimed' and lease_expires_at &lt;= (select now_ms from clock) and attempts_used &lt; max_attempts)
   </sql>
 
+  <sql id="claimable_of_queue">
+    select seq as candidate_seq, priority, run_at, octet_length(payload) as bytes
+      from job
+     where queue = #{queue}
+       and claimable
+       and <include refid="may_be_claimed"/>
+       and not exists (select 1 from queue where name = #{queue} and (paused or limited))
+  </sql>
+
+  <sql id="first_in_order">order by priority desc, run_at, seq limit <include refid="jobs_max"/> <include refid="dialect.skip_locked"/></sql>
+
   <!-- The jobs of a queue that may be claimed, the first in claim order: one walk of job_claim_order from its head. -->
   <sql id="first_of_queue">
-      select candidate_seq, priority, run_at, bytes
-        from (
-          select seq as candidate_seq, priority, run_at, octet_length(payload) as bytes
-            from job
-           where queue = #{queue}
-             and claimable ${since}
-             and <include refid="may_be_claimed"/>
-             and not exists (select 1 from queue where name = #{queue} and (paused or limited))
-           order by priority desc, run_at, seq
-           limit <include refid="jobs_max"/>
-          <include refid="dialect.skip_locked"/>
-        ) as of_one_queue
+    select candidate_seq, priority, run_at, bytes
+      from (<include refid="claimable_of_queue"/> <include refid="first_in_order"/>) as of_one_queue
   </sql>
 
   <sql id="claimable_since">
@@ -237,7 +238,7 @@
   <select id="claim" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
     with <include refid="clock"/>,
     candidate as materialized (
-      <include refid="first_of_queue"><property name="since" value=""/></include>
+      <include refid="first_of_queue"/>
     ),
     <include refid="given_to_requests"/>
   </select>
@@ -246,9 +247,7 @@
   <select id="claimFromAny" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
     with <include refid="clock"/>,
     candidate as materialized (
-      <foreach collection="queues" item="queue" separator=" union all ">
-        <include refid="first_of_queue"><property name="since" value=""/></include>
-      </foreach>
+      <foreach collection="queues" item="queue" separator=" union all "><include refid="first_of_queue"/></foreach>
     ),
     <include refid="given_to_requests"/>
   </select>
@@ -258,7 +257,8 @@
     with <include refid="clock"/>,
     candidate as materialized (
       <foreach collection="queues" item="queue" separator=" union all ">
-        <include refid="first_of_queue"><property name="since" value="and run_at >= #{runAtMin}"/></include>
+        select candidate_seq, priority, run_at, bytes
+          from (<include refid="claimable_of_queue"/> and run_at >= #{runAtMin} <include refid="first_in_order"/>) as of_one_queue
       </foreach>
     ),
     <include refid="given_to_requests"/>

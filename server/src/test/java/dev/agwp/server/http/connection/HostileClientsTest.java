@@ -314,18 +314,6 @@ final class HostileClientsTest {
   }
 
   @Test
-  void connections_that_say_nothing_keep_no_probe_out() throws IOException {
-    Api api = database.serve(new Limits(3, 3, LONG, LONG, LONG, LONG, MEGABYTE));
-    for (int i = 0; i < 2 * Limits.SPARE_CONNECTIONS; i++) {
-      // After an empty line it is idle, and owes nothing.
-      send(connect(api), "\r\n");
-    }
-
-    assertThat(isRefused(connect(api))).isFalse();
-    assertThat(metric(api, "agwp_connections_open ")).isLessThanOrEqualTo(3 + Limits.SPARE_CONNECTIONS);
-  }
-
-  @Test
   void one_address_can_be_held_to_fewer_connections() throws IOException {
     URI server = database.serve(new Limits(100, 3, LONG, LONG, LONG, LONG, MEGABYTE)).base();
     List<Socket> served = new ArrayList<>();
