@@ -21,6 +21,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -361,7 +362,8 @@ final class AgWorkerTest {
   }
 
   private static void awaitFamily(Path pids) {
-    await().until(() -> Files.exists(pids) && Files.readString(pids).contains("up"));
+    // A JVM has to start first, beside those of other tests.
+    await().atMost(Duration.ofMinutes(1)).until(() -> Files.exists(pids) && Files.readString(pids).contains("up"));
     assertThat(pidsIn(pids)).hasSize(4).allMatch(pid -> ProcessHandle.of(pid).isPresent());
   }
 

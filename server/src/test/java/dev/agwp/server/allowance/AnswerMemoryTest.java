@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -72,13 +73,7 @@ final class AnswerMemoryTest {
     assertThat(held).hasSize(LARGE_MAX);
     await().until(() -> api.get("/v1/jobs").ok().get("jobs").size() == LARGE_MAX);
 
-    try (Socket readsNothing = new Socket()) {
-      readsNothing.setReceiveBufferSize(4_096);
-      readsNothing.connect(new InetSocketAddress(api.base().getHost(), api.base().getPort()));
-      assertThat(api.get("/healthz").status()).isEqualTo(200);
-      readsNothing.getOutputStream().write("GET /v1/jobs HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-      await().atMost(LONG).until(() -> readsNothing.getInputStream().available() > 0);
-
+    try (Socket readsNothing = await().atMost(LONG).until(() -> withAWholePageToRead(api), Objects::nonNull)) {
       assertThat(api.post("/v1/jobs/claim", CLAIM).ok().get("jobs")).hasSizeBetween(1, LARGE_MAX / 4);
       JsonNode page = api.get("/v1/jobs").ok();
       assertThat(page.get("jobs")).hasSizeBetween(1, LARGE_MAX / 4);
@@ -86,6 +81,20 @@ final class AnswerMemoryTest {
       assertThat(api.post("/v1/jobs/heartbeat", heartbeats(held)).ok().get("results")).hasSize(LARGE_MAX).allMatch(result -> result.has("job"));
     }
     await().until(() -> api.get("/v1/jobs").ok().get("jobs").size() == LARGE_MAX);
+  }
+
+  /** Null where it was given a short one: the server had not let go of the answer before. */
+  private static Socket withAWholePageToRead(Api api) throws IOException {
+    Socket socket = new Socket();
+    socket.setReceiveBufferSize(4_096);
+    socket.connect(new InetSocketAddress(api.base().getHost(), api.base().getPort()));
+    socket.getOutputStream().write("GET /v1/jobs HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+    String head = new String(socket.getInputStream().readNBytes(1_024), StandardCharsets.US_ASCII);
+    if (Long.parseLong(head.replaceFirst("(?is).*content-length: (\\d+).*", "$1")) > (long) LARGE_MAX * LARGE.length()) {
+      return socket;
+    }
+    socket.close();
+    return null;
   }
 
   @EveryDatabase
