@@ -139,7 +139,7 @@ public final class HttpListener {
       tried.setReuseAddress(true);
       tried.bind(new InetSocketAddress(listener.getHost(), port));
     } catch (IOException cannotBind) {
-      throw new IOException(cannot + ": " + cannotBind.getMessage(), cannotBind);
+      throw new IOException(cannot + ": " + cannotBind.getMessage() + "; is that port taken?", cannotBind);
     }
     NetworkListener probes = listener(Admission.PROBE_PORT, listener.getHost(), port, 1, front, OF_PROBES);
     probes.getTransport().setName(Admission.PROBE_PORT);
