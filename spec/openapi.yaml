@@ -335,7 +335,7 @@ paths:
         is claimable when it is queued and its `run_at` has come, or when it is claimed and its lease ran out. Each job
         claimed gets `attempts` raised by one, its holder and a lease; `attempts` is the claim's fencing token. No job is ever given to
         two claims at once, however many servers share the database. Since 1.8.0 an operator can relax the order while the database is under a
-        backup or the like: a job that has just become claimable with an old `run_at` may then be passed over for two seconds.
+        backup or the like: a job that has just become claimable with an old `run_at` may then be passed over for three seconds.
 
         With `wait_seconds` the call waits (long poll) until a job comes; it is answered with an empty list when none came. Set the
         client's own time-out above that. A paused queue and a queue that does not exist give no jobs.

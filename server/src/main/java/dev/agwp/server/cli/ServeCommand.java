@@ -192,7 +192,7 @@ public final class ServeCommand implements Callable<Integer> {
 
   @Option(names = "--relaxed-order",
       description = "Keep claims fast while a backup or another program holds a snapshot of PostgreSQL. Meanwhile a job that comes back, or is "
-          + "given a run_at in the past, may be passed over for two seconds (default: strict order, and claims get slower with each job).")
+          + "given a run_at in the past, may be passed over for three seconds (default: strict order, and claims get slower with each job).")
   private boolean relaxedOrder;
 
   @Option(names = "--webhook-host", paramLabel = "HOST", split = ",",

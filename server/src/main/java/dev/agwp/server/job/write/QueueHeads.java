@@ -27,15 +27,19 @@ public final class QueueHeads implements AutoCloseable {
   private static final long MARGIN_MS = 200;
   /** Each look at a queue takes as long as a claim would without it. */
   private static final int QUEUES_MAX = 100;
+  /** However long the next look takes: no job is to be passed over for longer. */
+  private static final long GOOD_FOR_NANOS = Duration.ofSeconds(2).toNanos();
   /** Since its last claim. */
   private static final Duration WATCHED_FOR = Duration.ofSeconds(30);
 
   private final Database database;
   private final Cache<String, Boolean> asked = Caffeine.newBuilder().maximumSize(QUEUES_MAX).expireAfterAccess(WATCHED_FOR).build();
   private final RepeatedWork repeated = new RepeatedWork("agwp-queue-heads", EVERY_MS, last -> look());
-  private volatile Map<String, Long> runAtMin = Map.of();
+  private volatile Map<String, Head> heads = Map.of();
   private volatile int heldForLooks;
   private String snapshot;
+
+  private record Head(long runAtMin, long lookedNanos) {}
 
   public QueueHeads(Database database) {
     this.database = database;
@@ -49,20 +53,22 @@ public final class QueueHeads implements AutoCloseable {
     return heldForLooks >= HELD_AFTER_LOOKS;
   }
 
-  /** The {@code run_at} before which these queues had no claimable job a second ago; null where a claim is to begin at the head. */
+  /** The {@code run_at} before which these queues had no claimable job a moment ago; null where a claim is to begin at the head. */
   Long runAtMin(List<String> queues) {
     queues.forEach(queue -> asked.get(queue, first -> true));
-    Map<String, Long> known = runAtMin;
-    return known.keySet().containsAll(queues) ? queues.stream().map(known::get).min(Long::compare).orElse(null) : null;
+    List<Head> known = queues.stream().map(heads::get).toList();
+    long nowNanos = System.nanoTime();
+    boolean areFresh = known.stream().allMatch(head -> head != null && nowNanos - head.lookedNanos() < GOOD_FOR_NANOS);
+    return areFresh ? known.stream().map(Head::runAtMin).min(Long::compare).orElse(null) : null;
   }
 
   /** How many queues are not claimed from their heads now. */
   public int relaxed() {
-    return runAtMin.size();
+    return heads.size();
   }
 
   private void look() {
-    Map<String, Long> found = new HashMap<>();
+    Map<String, Head> found = new HashMap<>();
     try {
       lookAtSnapshots();
       if (isSnapshotHeld()) {
@@ -71,7 +77,7 @@ public final class QueueHeads implements AutoCloseable {
     } catch (ApiException | PersistenceException databaseFailed) {
       LOG.debug("could not look where queues begin, trying again: {}", databaseFailed.getMessage());
     }
-    runAtMin = found;
+    heads = found;
   }
 
   private void lookAtSnapshots() {
@@ -80,10 +86,11 @@ public final class QueueHeads implements AutoCloseable {
     snapshot = oldest;
   }
 
-  private void lookAt(String queue, Map<String, Long> found) {
+  private void lookAt(String queue, Map<String, Head> found) {
+    long nowNanos = System.nanoTime();
     Long runAt = database.read(tx -> JobMapper.of(tx).earliestClaimable(queue));
     if (runAt != null) {
-      found.put(queue, runAt - MARGIN_MS);
+      found.put(queue, new Head(runAt - MARGIN_MS, nowNanos));
     }
   }
 
