@@ -91,7 +91,7 @@ record Figures(List<Line<RunCounts>> runs, List<Line<Measured>> measured, List<L
         ## The runs
 
         %d on PostgreSQL and %d on SQLite, with workers in %s.
-        %,d requests were answered and %,d were not.
+        %,d requests were answered and %,d were not; of those the tries of one claim count once, and enqueues not at all.
         A fenced call is one that sent a token. They came in %,d requests, since one for many jobs has a call for each, and %,d were refused.
         %,d jobs were removed meanwhile, and found in the archive.
 

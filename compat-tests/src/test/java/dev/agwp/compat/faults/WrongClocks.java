@@ -15,8 +15,8 @@ final class WrongClocks {
     try (Cluster cluster = Cluster.onPostgres(Stream.of(1, -1).map(hours -> MortalServer.program(Duration.ofHours(hours))).toList(), 1)) {
       FaultRun.Result run = new FaultRun(cluster, 1).run(List.of(), length, Driver.languages());
       run.faults().forEach(System.out::println);
-      return List.of(Goal.CLOCKS.measured(run.faults().isEmpty(), "%d wrong answers of %,d; and each fault run has such clocks", run.faults().size(),
-          run.history().calls().stream().filter(Call::wasAnswered).count()));
+      return List.of(Goal.CLOCKS.measured(run.faults().isEmpty(), "%d wrong answers of %,d; and each fault run on PostgreSQL has such clocks",
+          run.faults().size(), run.history().calls().stream().filter(Call::wasAnswered).count()));
     }
   }
 }
