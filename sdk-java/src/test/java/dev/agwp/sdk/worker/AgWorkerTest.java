@@ -362,7 +362,6 @@ final class AgWorkerTest {
   }
 
   private static void awaitFamily(Path pids) {
-    // A JVM has to start first, beside those of other tests.
     await().atMost(Duration.ofMinutes(1)).until(() -> Files.exists(pids) && Files.readString(pids).contains("up"));
     assertThat(pidsIn(pids)).hasSize(4).allMatch(pid -> ProcessHandle.of(pid).isPresent());
   }
