@@ -1,7 +1,6 @@
 package dev.agwp.server.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
 
 @Order(3)
 final class LeaseTest {
@@ -222,7 +222,21 @@ final class LeaseTest {
     assertAFolderIsLeasedOver(250, database);
   }
 
-  private static void assertAFolderIsLeasedOver(int expired, TestDatabase database) {
+  @Test
+  void a_lease_that_is_renewed_while_thousands_beside_it_are_ended_keeps_its_path() {
+    try (TestDatabase database = TestDatabase.sqlite()) {
+      Leases leases = withExpiredLeases(2_500, database);
+      // Its holder comes when the first of the others has been ended.
+      database.change("create trigger renewal after update of state on lease begin "
+          + "update lease set expires_at = 4102444800000 where fencing_token = 2000; end");
+
+      leases.acquire("bob", List.of("a/")).refused(409, "failed_precondition");
+
+      assertThat(database.rows("select path from lease_path where held")).containsExactly("a/f2000");
+    }
+  }
+
+  private static Leases withExpiredLeases(int expired, TestDatabase database) {
     Leases leases = Leases.of(database.serve());
     leases.given("alice", "a/f1");
     String numbers = "with recursive numbers (n) as (select 2 union all select n + 1 from numbers where n < " + expired + ") ";
@@ -231,9 +245,20 @@ final class LeaseTest {
     database.change(numbers + "insert into lease (repo, fencing_token, lease_id, paths, holder, state, acquired_at, expires_at) "
         + "select 'r', n, 'l' || n, '[]', 'local|w', 'held', 0, 1 from numbers");
     database.change(numbers + "insert into lease_path (repo, path, fencing_token, held) select 'r', 'a/f' || n, n, true from numbers");
+    return leases;
+  }
 
-    // On a busy machine it takes longer than a call may: the next one goes on.
-    Api.Answer given = await().atMost(Duration.ofMinutes(1)).until(() -> leases.acquire("bob", List.of("a/")), answer -> answer.status() != 503);
+  private static void assertAFolderIsLeasedOver(int expired, TestDatabase database) {
+    Leases leases = withExpiredLeases(expired, database);
+
+    String requestId = "\"request_id\": \"q1\"";
+    Api.Answer given = leases.acquire("bob", List.of("a/"), requestId);
+    // On a busy machine it takes longer than a call may: each has got further, and the next one goes on.
+    for (long ended = 0; given.status() == 503; given = leases.acquire("bob", List.of("a/"), requestId)) {
+      long before = ended;
+      ended = database.number("select count(*) from lease where state = 'expired'");
+      assertThat(ended).isGreaterThan(before);
+    }
 
     assertThat(given.ok().get("fencing_token").asLong()).isEqualTo(expired + 1);
 
