@@ -1,8 +1,10 @@
-package dev.agwp.server.job;
+package dev.agwp.server.job.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.agwp.server.AgwpDatabase;
+import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.TestDatabase;
 import java.sql.Connection;
@@ -10,6 +12,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -65,6 +68,21 @@ final class HeldSnapshotTest {
 
     holder.close();
     await().atMost(SOON).until(() -> api.claim("w") != null && !isRelaxed());
+  }
+
+  @Test
+  void where_a_queue_began_is_believed_for_two_seconds_however_late_the_next_look_is() throws SQLException {
+    holdASnapshot();
+    try (Database opened = AgwpDatabase.open(database.url())) {
+      QueueHeads heads = new QueueHeads(opened);
+      try (heads) {
+        heads.start();
+        await().atMost(SOON).until(() -> heads.runAtMin(List.of("q")) != null);
+      }
+
+      assertThat(await().pollDelay(Duration.ofSeconds(2)).until(() -> Optional.ofNullable(heads.runAtMin(List.of("q"))), first -> true)).isEmpty();
+      assertThat(heads.relaxed()).as("what the last look found").isEqualTo(1);
+    }
   }
 
   private void holdASnapshot() throws SQLException {
