@@ -83,7 +83,8 @@ final class PatchedServer {
     Manifest manifest = new Manifest();
     manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
     manifest.getMainAttributes().put(Attributes.Name.MAIN_CLASS, "dev.agwp.server.Main");
-    manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, JAR.toUri().toString());
+    // Not as a file: URL, whose classes a JVM leaves out of an archive.
+    manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, jar.toAbsolutePath().getParent().relativize(JAR).toString().replace(" ", "%20"));
     try (OutputStream file = Files.newOutputStream(jar); JarOutputStream entries = new JarOutputStream(file, manifest);
         Stream<Path> all = Files.walk(classes)) {
       for (Path each : all.filter(Files::isRegularFile).toList()) {
