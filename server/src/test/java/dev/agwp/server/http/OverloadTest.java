@@ -177,6 +177,25 @@ final class OverloadTest {
   }
 
   @Test
+  void requests_whose_bodies_do_not_come_keep_no_probe_out() throws IOException {
+    List<Socket> stalled = new ArrayList<>();
+    try (TestDatabase database = TestDatabase.sqlite()) {
+      Api api = database.serve(new Limits(3, 3, LONG, LONG, LONG, LONG, 1024 * 1024));
+      // As many as may be open, the spare ones too.
+      while (stalled.size() < 3 + 256) {
+        Socket socket = send(api, "POST /v1/jobs HTTP/1.1\r\nHost: a\r\nContent-Length: 2\r\nExpect: 100-continue\r\n\r\n");
+        stalled.add(socket);
+        assertThat(socket.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 100");
+      }
+
+      assertThat(new RawHttp(api.base()).send("GET /healthz HTTP/1.1", "", new byte[0])).startsWith("HTTP/1.1 200");
+      for (Socket socket : stalled) {
+        socket.close();
+      }
+    }
+  }
+
+  @Test
   void a_heartbeat_is_answered_while_a_large_body_has_all_memory_for_bodies() throws SQLException {
     try (TestDatabase database = TestDatabase.postgresql(); Connection holds = database.connect(); Statement statement = holds.createStatement()) {
       Api api = database.serve(new Limits(100, 100, LONG, LONG, LONG, LONG, 1024 * 1024));

@@ -5,8 +5,8 @@ import java.time.Duration;
 /**
  * What a client may use up of the server. Who goes over is refused or cut off; the others do not notice.
  *
- * @param connectionsMax connections that may be open at once, beside the spare ones; one more takes the place of a spare one that says
- *     nothing, or is closed as it comes
+ * @param connectionsMax connections that may be open at once, beside the spare ones; one more takes the place of a spare one whose
+ *     request has not all come, or is closed as it comes
  * @param connectionsPerAddressMax of those from one address; one more is closed as it comes
  * @param head from the first byte of a request to the end of its headers, and for a TLS handshake; then the connection is closed
  * @param body from the end of the headers to the end of the body; then the request is refused and the connection closed

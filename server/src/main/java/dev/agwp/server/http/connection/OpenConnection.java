@@ -173,11 +173,6 @@ public final class OpenConnection {
     return answering || unreadBytes() > 0;
   }
 
-  /** Whether it has not sent the head of a request, and has no answer to come. */
-  boolean isSilent() {
-    return !isBusy() && !owes(What.BODY) && !owes(What.END);
-  }
-
   /** Whether it is one more than may be open: it has one request, which is refused unless it is of a supervisor or a holder. */
   public boolean isSpare() {
     return spare;

@@ -75,9 +75,9 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
     return context.getInvokeAction();
   }
 
-  /** Or connections that say nothing would keep a probe or a heartbeat out. */
+  /** Or connections that say nothing, or not all of a request, would keep a probe or a heartbeat out. */
   private boolean makeRoom() {
-    Optional<OpenConnection> silent = spare.stream().filter(OpenConnection::isSilent).findFirst();
+    Optional<OpenConnection> silent = spare.stream().filter(client -> !client.isBusy()).findFirst();
     silent.ifPresent(client -> {
       client.giveUp();
       end(client, "too_many");
