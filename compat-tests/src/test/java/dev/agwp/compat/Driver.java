@@ -116,8 +116,9 @@ public final class Driver implements AutoCloseable {
           answers.remove(event.get("id").asInt()).complete(event);
           continue;
         }
-        if (listener != null) {
-          listener.accept(event);
+        Consumer<JsonNode> heard = listener;
+        if (heard != null) {
+          heard.accept(event);
           continue;
         }
         synchronized (events) {
@@ -152,7 +153,7 @@ public final class Driver implements AutoCloseable {
     }
   }
 
-  /** Hears what the worker tells from now on, which is kept no longer. */
+  /** Hears what the worker tells from now on, which is kept no longer; with null it is kept again. */
   public void listen(Consumer<JsonNode> heard) {
     listener = heard;
   }
@@ -198,7 +199,7 @@ public final class Driver implements AutoCloseable {
   }
 
   /** Closes its workers and forgets what it has told, so that it can serve another test. */
-  void reset() {
+  public void reset() {
     forget();
     send(order("close"));
     await("closed");

@@ -27,7 +27,8 @@ final class Deaths {
     List<Duration> times = new ArrayList<>();
     try (Cluster cluster = Cluster.onPostgres(Collections.nCopies(2, Figure.DEPLOYED), 0);
         Session operator = Session.patient(cluster.uris().get(0));
-        DrivenWorkers workers = new DrivenWorkers(cluster, new History(), QUEUE, languages)) {
+        KeptDrivers drivers = new KeptDrivers();
+        DrivenWorkers workers = new DrivenWorkers(cluster, new History(), QUEUE, languages, drivers)) {
       long endNanos = System.nanoTime() + length.toNanos();
       while (times.size() < languages.size() || System.nanoTime() < endNanos) {
         times.add(kill(workers, times.size(), operator));

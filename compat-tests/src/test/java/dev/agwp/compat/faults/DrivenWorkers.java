@@ -21,15 +21,17 @@ final class DrivenWorkers implements AutoCloseable {
   private final Cluster cluster;
   private final History history;
   private final String queue;
+  private final KeptDrivers drivers;
   private final List<One> workers;
   private final Map<String, Long> orphanedNanos = new ConcurrentHashMap<>();
   private final Map<String, Duration> claimedAgain = new ConcurrentHashMap<>();
 
   /** @param queue that they work on */
-  DrivenWorkers(Cluster cluster, History history, String queue, List<String> languages) {
+  DrivenWorkers(Cluster cluster, History history, String queue, List<String> languages, KeptDrivers drivers) {
     this.cluster = cluster;
     this.history = history;
     this.queue = queue;
+    this.drivers = drivers;
     this.workers = IntStream.range(0, languages.size()).parallel().mapToObj(i -> new One(languages.get(i), i)).toList();
   }
 
@@ -62,9 +64,15 @@ final class DrivenWorkers implements AutoCloseable {
     return workers.get(whom % workers.size());
   }
 
+  /** Nobody hears them from now on, or has them end a job: to the history they are as good as killed. */
+  void leave() {
+    workers.forEach(One::leave);
+  }
+
+  /** Once the history is judged, which has nothing of the jobs that they give back. */
   @Override
   public void close() {
-    workers.parallelStream().forEach(One::end);
+    workers.parallelStream().forEach(worker -> drivers.keep(worker.language, worker.driver));
   }
 
   private final class One {
@@ -74,6 +82,7 @@ final class DrivenWorkers implements AutoCloseable {
     private volatile Driver driver;
     /** The first job of each life, which it keeps until it is killed or was frozen. */
     private volatile String held;
+    private boolean isLeft;
 
     private One(String language, int number) {
       this.language = language;
@@ -82,19 +91,24 @@ final class DrivenWorkers implements AutoCloseable {
     }
 
     private void start() {
-      Driver started = Driver.of(language);
+      Driver started = drivers.take(language);
       started.listen(event -> told(started, event));
       driver = started;
       started.send(Driver.start(server, language, queue, LEASE_SECONDS).put("concurrency", 4));
     }
 
     private void restart() {
-      end();
+      driver.kill();
+      forgetJobs();
       start();
     }
 
-    private void end() {
-      driver.kill();
+    private synchronized void leave() {
+      isLeft = true;
+      forgetJobs();
+    }
+
+    private void forgetJobs() {
       held = null;
       long nowNanos = History.nowNanos();
       finishing.values().forEach(call -> {
@@ -104,7 +118,10 @@ final class DrivenWorkers implements AutoCloseable {
       finishing.clear();
     }
 
-    private void told(Driver from, JsonNode event) {
+    private synchronized void told(Driver from, JsonNode event) {
+      if (isLeft) {
+        return;
+      }
       String jobId = event.path("job_id").asText();
       String what = event.path("event").asText();
       if (what.equals("claimed")) {

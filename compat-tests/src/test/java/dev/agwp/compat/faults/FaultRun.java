@@ -41,32 +41,41 @@ final class FaultRun {
 
   /** @param languages of the workers that take part */
   Result run(List<Fault> plan, Duration length, List<String> languages) throws InterruptedException, IOException {
-    try (Session operator = new Session(cluster.uris(), history, seed)) {
-      return run(plan, length, languages, operator);
+    try (KeptDrivers drivers = new KeptDrivers()) {
+      return run(plan, length, languages, drivers);
     }
   }
 
-  private Result run(List<Fault> plan, Duration length, List<String> languages, Session operator) throws InterruptedException, IOException {
-    AuditCheck audit = new AuditCheck(operator);
+  /** @param drivers of those workers, as far as an earlier run has left them */
+  Result run(List<Fault> plan, Duration length, List<String> languages, KeptDrivers drivers) throws InterruptedException, IOException {
+    try (Session operator = new Session(cluster.uris(), history, seed)) {
+      AuditCheck audit = new AuditCheck(operator);
+      try (DrivenWorkers workers = new DrivenWorkers(cluster, history, workersQueue, languages, drivers)) {
+        List<Trouble> made = setUpon(workers, plan, length);
+        List<String> faults = new ArrayList<>(new LastLook(operator, history, cluster.archive()).faults());
+        faults.addAll(new HistoryCheck(history).faults());
+        faults.addAll(audit.faults(history, lastJob(operator)));
+        return new Result(history, made, faults);
+      }
+    }
+  }
+
+  private List<Trouble> setUpon(DrivenWorkers workers, List<Fault> plan, Duration length) throws InterruptedException {
     List<Thread> callers = IntStream.range(0, CALLERS).mapToObj(i -> new Thread(() -> call(i), "caller-" + i)).toList();
-    List<Trouble> made;
-    try (DrivenWorkers workers = new DrivenWorkers(cluster, history, workersQueue, languages)) {
+    try {
       callers.forEach(Thread::start);
       Troubles troubles = new Troubles(cluster, workers, plan);
       try (troubles) {
         TimeUnit.NANOSECONDS.timedJoin(callers.get(0), length.toNanos());
       }
-      made = troubles.made();
+      return troubles.made();
     } finally {
+      workers.leave();
       over = true;
       for (Thread caller : callers) {
         caller.join();
       }
     }
-    List<String> faults = new ArrayList<>(new LastLook(operator, history, cluster.archive()).faults());
-    faults.addAll(new HistoryCheck(history).faults());
-    faults.addAll(audit.faults(history, lastJob(operator)));
-    return new Result(history, made, faults);
   }
 
   private String lastJob(Session operator) {

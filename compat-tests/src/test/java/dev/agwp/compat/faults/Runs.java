@@ -23,6 +23,7 @@ final class Runs implements AutoCloseable {
 
   private final Duration length;
   private final List<String> languages = Driver.languages();
+  private final KeptDrivers drivers = new KeptDrivers();
   /** Null before the first run, and after one that may have left it broken. */
   private Cluster cluster;
 
@@ -37,7 +38,8 @@ final class Runs implements AutoCloseable {
         LongStream.range(seed, seed + LANGUAGES_A_RUN).mapToObj(i -> languages.get(Math.floorMod(i, languages.size()))).distinct().toList();
     try {
       prepare(seed, onPostgres);
-      FaultRun.Result run = new FaultRun(cluster, seed).run(Fault.plan(seed, length.toMillis(), FAULT_EVERY_MS, kinds(seed)), length, some);
+      List<Fault> plan = Fault.plan(seed, length.toMillis(), FAULT_EVERY_MS, kinds(seed));
+      FaultRun.Result run = new FaultRun(cluster, seed).run(plan, length, some, drivers);
       if (!run.faults().isEmpty()) {
         Path file = Files.createDirectories(HISTORIES).resolve(seed + ".jsonl");
         run.history().write(file);
@@ -70,6 +72,7 @@ final class Runs implements AutoCloseable {
 
   @Override
   public void close() {
+    drivers.close();
     if (cluster != null) {
       cluster.close();
       cluster = null;
