@@ -1,6 +1,7 @@
 package dev.agwp.compat.faults;
 
 import dev.agwp.compat.faults.Goal.Measured;
+import dev.agwp.testing.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** As many claims wait at one server as may, and then a job comes for each. */
@@ -17,8 +19,13 @@ final class WaitingClaims {
   private static final long MEBIBYTES_MAX = 1_024;
   private static final double PERCENT_MAX = 5;
   private static final double SERVED_SECONDS_MAX = 5;
-  /** For the JVM to compile what it took them in with. */
-  private static final Duration SETTLED_AFTER = Duration.ofSeconds(5);
+  /** For the JVM to compile what it took them in with. Any longer, and the first waits would end while the server is watched. */
+  private static final Duration SETTLED_WITHIN = Duration.ofSeconds(20);
+  private static final Duration RESTED = Duration.ofSeconds(5);
+  /** What Linux counts the time of a thread in. */
+  private static final Duration TICK = Duration.ofMillis(10);
+  /** Of the line of a thread in /proc: its time in user mode and in the kernel. */
+  private static final Pattern OF_COMPILER = Pattern.compile("\\(C\\d CompilerThre\\)(?: \\S+){11} (\\d+) (\\d+)");
   /** In the first ones the JVM's compiler takes as much of the processor as the server does. */
   private static final int ROUNDS = 5;
 
@@ -37,7 +44,7 @@ final class WaitingClaims {
         }
       }
       try (OpenClaims claims = new OpenClaims(alone.uri(), QUEUE, CLAIMS)) {
-        LockSupport.parkNanos(SETTLED_AFTER.toNanos());
+        settle(alone.process());
         Measured processor = processor(alone.process(), length);
         rounds.add(serve(alone, claims));
         long mebibytes = peakMebibytes(alone.process());
@@ -47,12 +54,25 @@ final class WaitingClaims {
     }
   }
 
+  /** Until the compiler has rested for a while: it goes on in bursts. */
+  private static void settle(ProcessHandle server) {
+    long endNanos = System.nanoTime() + SETTLED_WITHIN.toNanos();
+    Duration before;
+    do {
+      before = compiled(server);
+      LockSupport.parkNanos(RESTED.toNanos());
+    } while (!compiled(server).equals(before) && System.nanoTime() < endNanos);
+  }
+
   private static Measured processor(ProcessHandle server, Duration length) {
+    Duration compiledBefore = compiled(server);
     Duration before = used(server);
     long beganNanos = System.nanoTime();
     LockSupport.parkNanos(length.toNanos());
     double percent = 100.0 * used(server).minus(before).toNanos() / (System.nanoTime() - beganNanos);
-    return Goal.WAITING_PROCESSOR.measured(percent < PERCENT_MAX, "%.1f %% over %d s in which no wait began or ended", percent, length.toSeconds());
+    double ofCompiler = 100.0 * compiled(server).minus(compiledBefore).toNanos() / (System.nanoTime() - beganNanos);
+    return Goal.WAITING_PROCESSOR.measured(percent < PERCENT_MAX,
+        "%.1f %% over %d s in which no wait began or ended; of those the JVM's compiler took %.1f", percent, length.toSeconds(), ofCompiler);
   }
 
   private static Served serve(Alone alone, OpenClaims claims) {
@@ -73,6 +93,13 @@ final class WaitingClaims {
 
   private static Duration used(ProcessHandle server) {
     return server.info().totalCpuDuration().orElseThrow();
+  }
+
+  /** What its compiler has used of the processor. */
+  private static Duration compiled(ProcessHandle server) {
+    String threads = Command.run(Path.of("/proc/" + server.pid() + "/task"), List.of("sh", "-c", "cat */stat")).output();
+    return TICK.multipliedBy(OF_COMPILER.matcher(threads).results()
+        .mapToLong(thread -> Long.parseLong(thread.group(1)) + Long.parseLong(thread.group(2))).sum());
   }
 
   private static long peakMebibytes(ProcessHandle server) throws IOException {
