@@ -4,20 +4,20 @@ import static dev.agwp.server.problem.ErrorCode.INVALID_ARGUMENT;
 
 import com.fasterxml.uuid.Generators;
 import com.fasterxml.uuid.impl.TimeBasedEpochGenerator;
+import dev.agwp.server.allowance.Deadline;
 import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
 import java.util.List;
 import java.util.function.BiConsumer;
-import java.util.stream.IntStream;
 
 /** Gives a lease, or finds what stands in its way, within one transaction. */
 final class Grant {
   /** Each may have a megabyte of paths, and a statement takes 65,535 parameters at most. */
   private static final int ENDED_AT_ONCE_MAX = 100;
-  /** A folder may hold any number of expired leases: what takes longer than a call may take would never be done. */
-  private static final int ENDED_IN_A_TRANSACTION_MAX = 1_000;
+  /** A folder may hold any number of expired leases: a transaction ends so many, or as many as it can in half the time that its call has left. */
+  private static final int ENDED_IN_A_TRANSACTION_MAX = 10_000;
   private static final TimeBasedEpochGenerator LEASE_IDS = Generators.timeBasedEpochGenerator();
 
   private Grant() {}
@@ -36,12 +36,6 @@ final class Grant {
         }
         return tried;
       });
-      for (List<Long> some : parts(attempt.toEndFirst(), ENDED_IN_A_TRANSACTION_MAX)) {
-        database.inTransaction(tx -> {
-          endExpired(tx, LeaseRepo.lock(tx, asked.repo()), some);
-          return null;
-        });
-      }
     } while (attempt.isToGoOn());
     return attempt;
   }
@@ -57,13 +51,7 @@ final class Grant {
     if (blocker != null) {
       return Attempt.blocked(blocker);
     }
-    // Nothing unexpired is in the way: what overlaps has expired, and can be renewed no longer.
-    List<Long> expired = LeaseMapper.of(tx).overlapping(asked.repo(), asked.ranges());
-    if (expired.size() > ENDED_IN_A_TRANSACTION_MAX) {
-      return Attempt.toGoOnAfter(expired);
-    }
-    endExpired(tx, repo, expired);
-    return Attempt.given(give(tx, asked, repo));
+    return hasEndedExpired(tx, asked, repo) ? Attempt.given(give(tx, asked, repo)) : Attempt.TO_GO_ON;
   }
 
   private static LeaseRow sameRequest(Acquiring asked, LeaseRow before) {
@@ -74,20 +62,19 @@ final class Grant {
     return before;
   }
 
-  /** Leaves those alone that were renewed since they were found. */
-  private static void endExpired(Transaction tx, LeaseRepo repo, List<Long> tokens) {
-    for (List<Long> some : parts(tokens, ENDED_AT_ONCE_MAX)) {
-      List<LeaseRow> ended = LeaseMapper.of(tx).endExpired(repo.repo(), some, repo.nowMs());
-      ended.forEach(lease -> AuditLog.add(tx, LeaseEvents.expired(lease, repo.nowMs())));
-      if (!ended.isEmpty()) {
-        LeaseMapper.of(tx).endPaths(repo.repo(), ended.stream().map(LeaseRow::fencingToken).toList());
+  /** Nothing unexpired is in the way: what overlaps has expired, and can be renewed no longer. False when there is more of it. */
+  private static boolean hasEndedExpired(Transaction tx, Acquiring asked, LeaseRepo repo) {
+    List<Long> overlapping = LeaseMapper.of(tx).overlapping(asked.repo(), asked.ranges());
+    long forCommitMs = Deadline.leftMs(Long.MAX_VALUE) / 2;
+    for (int from = 0; from < overlapping.size(); from += ENDED_AT_ONCE_MAX) {
+      if (from >= ENDED_IN_A_TRANSACTION_MAX || from > 0 && Deadline.leftMs(Long.MAX_VALUE) < forCommitMs) {
+        return false;
       }
+      List<Long> some = overlapping.subList(from, Math.min(from + ENDED_AT_ONCE_MAX, overlapping.size()));
+      LeaseMapper.of(tx).endExpired(asked.repo(), some, repo.nowMs()).forEach(ended -> AuditLog.add(tx, LeaseEvents.expired(ended, repo.nowMs())));
+      LeaseMapper.of(tx).endPaths(asked.repo(), some);
     }
-  }
-
-  private static List<List<Long>> parts(List<Long> tokens, int size) {
-    return IntStream.iterate(0, from -> from < tokens.size(), from -> from + size)
-        .mapToObj(from -> tokens.subList(from, Math.min(from + size, tokens.size()))).toList();
+    return true;
   }
 
   private static LeaseRow give(Transaction tx, Acquiring asked, LeaseRepo repo) {

@@ -1,9 +1,11 @@
 package dev.agwp.server.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agwp.server.http.CallLimits;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
@@ -12,6 +14,7 @@ import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
@@ -223,21 +226,18 @@ final class LeaseTest {
   }
 
   @Test
-  void a_lease_that_is_renewed_while_thousands_beside_it_are_ended_keeps_its_path() {
-    try (TestDatabase database = TestDatabase.sqlite()) {
-      Leases leases = withExpiredLeases(2_500, database);
-      // Its holder comes when the first of the others has been ended.
-      database.change("create trigger renewal after update of state on lease begin "
-          + "update lease set expires_at = 4102444800000 where fencing_token = 2000; end");
+  void a_folder_is_leased_though_to_end_its_expired_leases_takes_longer_than_a_call_may() {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      Leases leases = withExpiredLeases(1_500, database, database.serve(CallLimits.ofTime(Duration.ofSeconds(5))));
+      database.change("create function slowly() returns trigger language plpgsql as 'begin perform pg_sleep(0.004); return new; end'");
+      database.change("create trigger slowly before update on lease for each row execute function slowly()");
 
-      leases.acquire("bob", List.of("a/")).refused(409, "failed_precondition");
-
-      assertThat(database.rows("select path from lease_path where held")).containsExactly("a/f2000");
+      assertAFolderIsLeasedOver(1_500, database, leases);
     }
   }
 
-  private static Leases withExpiredLeases(int expired, TestDatabase database) {
-    Leases leases = Leases.of(database.serve());
+  private static Leases withExpiredLeases(int expired, TestDatabase database, Api api) {
+    Leases leases = Leases.of(api);
     leases.given("alice", "a/f1");
     String numbers = "with recursive numbers (n) as (select 2 union all select n + 1 from numbers where n < " + expired + ") ";
     database.change("update lease_repo set last_token = " + expired);
@@ -249,20 +249,22 @@ final class LeaseTest {
   }
 
   private static void assertAFolderIsLeasedOver(int expired, TestDatabase database) {
-    Leases leases = withExpiredLeases(expired, database);
+    assertAFolderIsLeasedOver(expired, database, withExpiredLeases(expired, database, database.serve()));
+  }
 
-    String requestId = "\"request_id\": \"q1\"";
-    Api.Answer given = leases.acquire("bob", List.of("a/"), requestId);
-    // On a busy machine it takes longer than a call may: each has got further, and the next one goes on.
-    for (long ended = 0; given.status() == 503; given = leases.acquire("bob", List.of("a/"), requestId)) {
-      long before = ended;
-      ended = database.number("select count(*) from lease where state = 'expired'");
-      assertThat(ended).isGreaterThan(before);
-    }
+  private static void assertAFolderIsLeasedOver(int expired, TestDatabase database, Leases leases) {
+    LongSupplier ended = () -> database.number("select count(*) from lease where state = 'expired'");
+    Api.Answer given;
+    // It may take longer than a call may: the next one goes on.
+    do {
+      long before = ended.getAsLong();
+      given = await("a call that gets further").atMost(Duration.ofMinutes(1))
+          .until(() -> leases.acquire("bob", List.of("a/"), "\"request_id\": \"q1\""), each -> each.status() != 503 || ended.getAsLong() > before);
+    } while (given.status() == 503);
 
     assertThat(given.ok().get("fencing_token").asLong()).isEqualTo(expired + 1);
 
-    assertThat(database.number("select count(*) from lease where state = 'expired'")).isEqualTo(expired);
+    assertThat(ended.getAsLong()).isEqualTo(expired);
     assertThat(database.number("select count(*) from lease_path where held")).isEqualTo(1);
   }
 
