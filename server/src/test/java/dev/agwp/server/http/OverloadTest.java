@@ -12,6 +12,7 @@ import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Timed;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -31,9 +32,11 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Whatever others use up, holders and supervisors are answered. */
 @Timed
+@Isolated("its load needs the machine for itself")
 final class OverloadTest {
   private static final String JOB = "{\"queue\": \"other\"}";
   private static final String HOLDER = "{\"worker\": \"w\"}";
@@ -42,6 +45,8 @@ final class OverloadTest {
   private static final long MICROS_PER_JOB = 1_000_000 / HttpListener.WORKERS;
   /** More than a server works on at once. */
   private static final int MANY = 2 * HttpListener.WORKERS;
+  /** Connections that may be open where the limit is three. */
+  private static final int THREE_AND_SPARE = 3 + 256;
   /** For the load: to hold each answer against the contract would cost more than to give it. */
   private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).executor(Runnable::run).build();
 
@@ -181,8 +186,7 @@ final class OverloadTest {
     List<Socket> stalled = new ArrayList<>();
     try (TestDatabase database = TestDatabase.sqlite()) {
       Api api = database.serve(new Limits(3, 3, LONG, LONG, LONG, LONG, 1024 * 1024));
-      // As many as may be open, the spare ones too.
-      while (stalled.size() < 3 + 256) {
+      while (stalled.size() < THREE_AND_SPARE) {
         Socket socket = send(api, "POST /v1/jobs HTTP/1.1\r\nHost: a\r\nContent-Length: 2\r\nExpect: 100-continue\r\n\r\n");
         stalled.add(socket);
         assertThat(socket.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 100");
@@ -192,6 +196,44 @@ final class OverloadTest {
       for (Socket socket : stalled) {
         socket.close();
       }
+    }
+  }
+
+  @Test
+  void a_connection_too_many_is_closed_as_it_comes() throws IOException, SQLException {
+    List<Socket> holders = new ArrayList<>();
+    try (TestDatabase database = TestDatabase.postgresql(); Connection holds = database.connect(); Statement statement = holds.createStatement()) {
+      String jobId = database.serve().aClaimedJob("w");
+      Api api = database.serve(new Limits(3, 3, LONG, LONG, LONG, LONG, 1024 * 1024));
+      statement.execute("begin; lock table job in access exclusive mode");
+
+      // Each keeps its place while it waits for its answer, unless the next comes before its body is read.
+      while (sendsHeartbeat(api, jobId, holders)) {
+        assertThat(holders.size()).isLessThan(2 * THREE_AND_SPARE);
+      }
+
+      assertThat(holders.size()).isGreaterThanOrEqualTo(THREE_AND_SPARE);
+      statement.execute("rollback");
+      await().ignoreExceptions().until(() -> api.get("/healthz").status() == 200);
+      for (Socket socket : holders) {
+        socket.close();
+      }
+    }
+  }
+
+  /** False where the server has closed the connection instead of asking for the body. */
+  private static boolean sendsHeartbeat(Api api, String jobId, List<Socket> open) throws IOException {
+    try {
+      Socket socket = send(api, "POST /v1/jobs/" + jobId + "/heartbeat HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nContent-Length: "
+          + HOLDER.length() + "\r\nExpect: 100-continue\r\n\r\n");
+      if (socket.getInputStream().read() < 0) {
+        socket.close();
+        return false;
+      }
+      socket.getOutputStream().write(HOLDER.getBytes(StandardCharsets.US_ASCII));
+      return open.add(socket);
+    } catch (SocketException reset) {
+      return false;
     }
   }
 

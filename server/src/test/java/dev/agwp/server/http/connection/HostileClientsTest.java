@@ -299,21 +299,6 @@ final class HostileClientsTest {
   }
 
   @Test
-  void a_connection_too_many_is_closed_as_it_comes() throws IOException {
-    Api api = database.serve(new Limits(3, 3, LONG, LONG, LONG, LONG, MEGABYTE));
-    for (int i = 0; i < 3 + Limits.SPARE_CONNECTIONS; i++) {
-      Socket socket = connect(api);
-      // It keeps its place, since it has begun its request in time.
-      send(socket, HEAD + "Expect: 100-continue\r\nContent-Length: 14\r\n\r\n");
-      assertThat(socket.getInputStream().read()).isEqualTo('H');
-    }
-
-    assertThat(isRefused(connect(api))).isTrue();
-    sockets.get(0).close();
-    await().until(() -> !isRefused(connect(api)));
-  }
-
-  @Test
   void one_address_can_be_held_to_fewer_connections() throws IOException {
     URI server = database.serve(new Limits(100, 3, LONG, LONG, LONG, LONG, MEGABYTE)).base();
     List<Socket> served = new ArrayList<>();
