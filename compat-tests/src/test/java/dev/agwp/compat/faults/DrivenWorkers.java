@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 
@@ -64,7 +65,7 @@ final class DrivenWorkers implements AutoCloseable {
     return workers.get(whom % workers.size());
   }
 
-  /** Nobody hears them from now on, or has them end a job: to the history they are as good as killed. */
+  /** Nobody has them end a job from now on: to the history they are as good as killed. */
   void leave() {
     workers.forEach(One::leave);
   }
@@ -82,7 +83,8 @@ final class DrivenWorkers implements AutoCloseable {
     private volatile Driver driver;
     /** The first job of each life, which it keeps until it is killed or was frozen. */
     private volatile String held;
-    private boolean isLeft;
+    /** The jobs that it had when it was left, null until then. An order to end one may be on its way, and meet its next claim. */
+    private Set<String> leftWith;
 
     private One(String language, int number) {
       this.language = language;
@@ -104,7 +106,7 @@ final class DrivenWorkers implements AutoCloseable {
     }
 
     private synchronized void leave() {
-      isLeft = true;
+      leftWith = Set.copyOf(finishing.keySet());
       forgetJobs();
     }
 
@@ -119,10 +121,10 @@ final class DrivenWorkers implements AutoCloseable {
     }
 
     private synchronized void told(Driver from, JsonNode event) {
-      if (isLeft) {
+      String jobId = event.path("job_id").asText();
+      if (leftWith != null && !leftWith.contains(jobId)) {
         return;
       }
-      String jobId = event.path("job_id").asText();
       String what = event.path("event").asText();
       if (what.equals("claimed")) {
         claimed(from, jobId, event.get("fencing_token").asLong());
@@ -143,7 +145,9 @@ final class DrivenWorkers implements AutoCloseable {
       if (before != null) {
         keep(before, Answer.UNKNOWN);
       }
-      if (held == null) {
+      if (leftWith != null) {
+        forgetJobs();
+      } else if (held == null) {
         held = jobId;
       } else {
         finish(from, jobId);

@@ -1,6 +1,7 @@
 package dev.agwp.compat.faults;
 
 import dev.agwp.compat.Driver;
+import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,11 +15,16 @@ final class KeptDrivers implements AutoCloseable {
     return Objects.requireNonNullElseGet(idle.remove(language), () -> Driver.of(language));
   }
 
-  /** Closes its worker, which gives back what it holds. */
+  /** Closes its worker, which gives back what it holds. One that does not is not kept, and costs no run its verdict. */
   void keep(String language, Driver driver) {
-    idle.put(language, driver);
-    driver.listen(null);
-    driver.reset();
+    try {
+      driver.listen(null);
+      driver.reset();
+      idle.put(language, driver);
+    } catch (UncheckedIOException | AssertionError broken) {
+      broken.printStackTrace();
+      driver.kill();
+    }
   }
 
   @Override

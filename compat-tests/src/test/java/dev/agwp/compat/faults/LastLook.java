@@ -12,8 +12,8 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reads every job and its attestation once more when all is quiet, from a server or else from the archive: what was acknowledged has to be there,
- * and nothing else.
+ * Reads every job and its attestation once more when no caller is left, from a server or else from the archive: what was acknowledged has
+ * to be there, and nothing else.
  */
 final class LastLook {
   private final Session caller;

@@ -59,7 +59,7 @@ final class OpenClaims implements AutoCloseable {
     return socket;
   }
 
-  private int waiting() throws IOException {
+  int waiting() throws IOException {
     try (InputStream metrics = server.resolve("/metrics").toURL().openStream()) {
       Matcher gauge = WAITING.matcher(new String(metrics.readAllBytes(), StandardCharsets.UTF_8));
       return gauge.find() ? Integer.parseInt(gauge.group(1)) : 0;

@@ -19,8 +19,8 @@ final class WaitingClaims {
   private static final long MEBIBYTES_MAX = 1_024;
   private static final double PERCENT_MAX = 5;
   private static final double SERVED_SECONDS_MAX = 5;
-  /** For the JVM to compile what it took them in with. Any longer, and the first waits would end while the server is watched. */
-  private static final Duration SETTLED_WITHIN = Duration.ofSeconds(20);
+  /** Of the time for which they wait, what is kept for them to be served in. */
+  private static final Duration TO_BE_SERVED = Duration.ofSeconds(10);
   private static final Duration RESTED = Duration.ofSeconds(5);
   /** What Linux counts the time of a thread in. */
   private static final Duration TICK = Duration.ofMillis(10);
@@ -43,9 +43,13 @@ final class WaitingClaims {
           rounds.add(serve(alone, before));
         }
       }
+      long watchedFromNanos = System.nanoTime() + OpenClaims.WAIT.minus(length).minus(TO_BE_SERVED).toNanos();
       try (OpenClaims claims = new OpenClaims(alone.uri(), QUEUE, CLAIMS)) {
-        settle(alone.process());
+        settle(alone.process(), watchedFromNanos);
         Measured processor = processor(alone.process(), length);
+        if (claims.waiting() != CLAIMS) {
+          throw new IllegalStateException("waits of " + OpenClaims.WAIT.toSeconds() + " s ended while the server was watched; give fewer --seconds");
+        }
         rounds.add(serve(alone, claims));
         long mebibytes = peakMebibytes(alone.process());
         return List.of(Goal.WAITING_MEMORY.measured(mebibytes < MEBIBYTES_MAX, "%d MiB resident at most, with -Xmx512m", mebibytes), processor,
@@ -54,14 +58,13 @@ final class WaitingClaims {
     }
   }
 
-  /** Until the compiler has rested for a while: it goes on in bursts. */
-  private static void settle(ProcessHandle server) {
-    long endNanos = System.nanoTime() + SETTLED_WITHIN.toNanos();
+  /** For the JVM to compile what it took them in with: until its compiler, which works in bursts, has rested, or no time is left. */
+  private static void settle(ProcessHandle server, long endNanos) {
     Duration before;
     do {
       before = compiled(server);
       LockSupport.parkNanos(RESTED.toNanos());
-    } while (!compiled(server).equals(before) && System.nanoTime() < endNanos);
+    } while (!compiled(server).equals(before) && System.nanoTime() + RESTED.toNanos() < endNanos);
   }
 
   private static Measured processor(ProcessHandle server, Duration length) {
