@@ -10,6 +10,7 @@ import dev.agwp.server.job.write.JobWrites;
 import dev.agwp.server.message.Job;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.Database;
+import dev.agwp.server.storage.Transaction;
 import java.util.List;
 
 /** cancelJob: ends a job that has not ended. */
@@ -25,21 +26,28 @@ public final class CancelJob {
   Job run(Caller caller, String jobId) {
     return database.inTransaction(tx -> {
       HiddenJobs.refuse(tx, caller, jobId);
+      return cancel(tx, caller, jobId).toMessage();
+    });
+  }
+
+  private JobRow cancel(Transaction tx, Caller caller, String jobId) {
+    JobRow job;
+    // It may be retried after the UPDATE has passed it over as ended.
+    do {
       JobRow cancelled = JobMapper.of(tx).cancel(jobId);
       if (cancelled != null) {
         writes.changed(tx, List.of(JobEvents.cancelled(caller, cancelled)));
-        return cancelled.toMessage();
+        return cancelled;
       }
-      JobRow job = JobMapper.of(tx).find(jobId);
+      job = JobMapper.of(tx).find(jobId);
       if (job == null) {
         throw LostClaim.unknown(tx, jobId);
       }
-      // Cancelled before: the repeat of a call whose answer was lost.
-      if (!job.state().equals("cancelled")) {
-        throw new ApiException(FAILED_PRECONDITION, "job " + jobId + " has ended as " + job.state() + " already")
-            .because(LostClaim.ended(job));
-      }
-      return job.toMessage();
-    });
+    } while (job.isQueued() || job.isClaimed());
+    // Cancelled before: the repeat of a call whose answer was lost.
+    if (!job.state().equals("cancelled")) {
+      throw new ApiException(FAILED_PRECONDITION, "job " + jobId + " has ended as " + job.state() + " already").because(LostClaim.ended(job));
+    }
+    return job;
   }
 }

@@ -12,11 +12,15 @@ import dev.agwp.server.message.Job;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.queue.QueueSignals;
 import dev.agwp.server.storage.Database;
+import dev.agwp.server.storage.Transaction;
 import dev.agwp.server.storage.UniqueViolation;
 import java.util.List;
+import java.util.Set;
 
 /** retryJob: puts a dead or cancelled job back on its queue. */
 public final class RetryJob {
+  private static final Set<String> RETRIABLE = Set.of("dead", "cancelled");
+
   private final Database database;
   private final JobWrites writes;
   private final QueueSignals signals;
@@ -32,20 +36,28 @@ public final class RetryJob {
     try {
       retried = database.inTransaction(tx -> {
         HiddenJobs.refuse(tx, caller, jobId);
-        JobRow job = JobMapper.of(tx).retry(jobId);
-        if (job != null) {
-          writes.retried(tx, jobId);
-          writes.changed(tx, List.of(JobEvents.retried(caller, job)));
-          return job;
-        }
-        JobRow found = JobMapper.of(tx).find(jobId);
-        throw found == null ? LostClaim.unknown(tx, jobId) : notRetried(found);
+        return retry(tx, caller, jobId);
       });
     } catch (UniqueViolation keyTaken) {
       throw new ApiException(ALREADY_EXISTS, "another job with the unique key of job " + jobId + " is alive on its queue");
     }
     signals.mayBeClaimable(retried.queue());
     return retried.toMessage();
+  }
+
+  private JobRow retry(Transaction tx, Caller caller, String jobId) {
+    JobRow found;
+    // It may die or be cancelled after the UPDATE has passed it over as alive.
+    do {
+      JobRow job = JobMapper.of(tx).retry(jobId);
+      if (job != null) {
+        writes.retried(tx, jobId);
+        writes.changed(tx, List.of(JobEvents.retried(caller, job)));
+        return job;
+      }
+      found = JobMapper.of(tx).find(jobId);
+    } while (found != null && RETRIABLE.contains(found.state()));
+    throw found == null ? LostClaim.unknown(tx, jobId) : notRetried(found);
   }
 
   private static ApiException notRetried(JobRow job) {

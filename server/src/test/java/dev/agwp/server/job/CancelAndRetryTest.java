@@ -1,12 +1,17 @@
 package dev.agwp.server.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -83,5 +88,50 @@ final class CancelAndRetryTest {
     api.retry(dead).refused(409, "already_exists");
 
     assertThat(database.everything()).isEqualTo(before);
+  }
+
+  @Test
+  void a_cancel_that_a_retry_overtakes_cancels_the_job_again() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      Api api = database.serve();
+      String jobId = api.aQueuedJob();
+      api.cancel(jobId).ok();
+
+      Api.Answer cancel = overtaken(database, api, "/v1/jobs/" + jobId + "/cancel", () -> api.retry(jobId).ok());
+
+      assertThat(cancel.ok().get("state").asText()).isEqualTo("cancelled");
+      assertThat(api.job(jobId).get("state").asText()).isEqualTo("cancelled");
+    }
+  }
+
+  @Test
+  void a_retry_that_a_cancel_overtakes_queues_the_job_again() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      Api api = database.serve();
+      String jobId = api.aQueuedJob();
+
+      Api.Answer retry = overtaken(database, api, "/v1/jobs/" + jobId + "/retry", () -> api.cancel(jobId).ok());
+
+      assertThat(retry.ok().get("state").asText()).isEqualTo("queued");
+      assertThat(api.job(jobId).get("state").asText()).isEqualTo("queued");
+    }
+  }
+
+  /** The other call is made when the UPDATE of this one has found no row to change, and before it looks why. */
+  private static Api.Answer overtaken(TestDatabase database, Api api, String path, Runnable other) throws SQLException {
+    database.change("create sequence updates");
+    database.change("create function pause() returns trigger language plpgsql as $$ begin "
+        + "if current_query() like '%where job_id = $1%' and nextval('updates') = 1 then perform pg_advisory_xact_lock(1); end if; "
+        + "return null; end $$");
+    database.change("create trigger pause after update on job execute function pause()");
+    CompletableFuture<Api.Answer> answer;
+    try (Connection holds = database.connect()) {
+      holds.createStatement().execute("select pg_advisory_lock(1)");
+      answer = api.postLater(path, "{}");
+      await().until(() -> database.number("select count(*) from pg_stat_activity where datname = current_database() "
+          + "and wait_event = 'advisory'") == 1);
+      other.run();
+    }
+    return answer.join();
   }
 }
