@@ -13,7 +13,7 @@ final class LeaseRules implements Rules<LeaseState> {
   public Stream<LeaseState> after(LeaseState before, Call call) {
     return switch (call.action()) {
       case ACQUIRE -> acquired(before, call);
-      case RENEW -> only(call, before.isHeldBy(call), before.until(call.isOk() ? call.toldMs("expires_at") : before.untilMs()), before);
+      case RENEW -> only(call, before.isHeldBy(call), before.until(call.isOk() ? call.toldMs("expires_at") : 0), before);
       case GIVE_BACK -> {
         boolean again = before.released().contains(call.token());
         yield again && !call.isRefused() ? Stream.of(before) : only(call, before.isHeldBy(call), before.givenBack(), before);
