@@ -9,27 +9,34 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /** Callers of all kinds on a cluster in which things go wrong, and what a checker says of all that they were told. */
 final class FaultRun {
-  private static final int CALLERS = 8;
+  private static final int CALLERS_A_TEAM = 8;
 
   private final Cluster cluster;
   private final long seed;
   private final History history = new History();
-  private final JobCalls jobs;
-  private final LeaseCalls leases;
+  private final List<Team> teams;
   private final String workersQueue;
   private volatile boolean over;
 
-  /** @param seed no other run on the same cluster has it */
+  /** With one team of callers. */
   FaultRun(Cluster cluster, long seed) {
+    this(cluster, seed, 1);
+  }
+
+  /** @param seed no other run on the same cluster has it, and all of them have as many teams */
+  FaultRun(Cluster cluster, long seed, int teamCount) {
     this.cluster = cluster;
     this.seed = seed;
-    jobs = new JobCalls(seed);
-    leases = new LeaseCalls(seed);
+    teams = LongStream.range(seed * teamCount, (seed + 1) * teamCount).mapToObj(i -> new Team(new JobCalls(i), new LeaseCalls(i))).toList();
     workersQueue = "work-" + seed;
   }
+
+  /** Callers who are about the same jobs and leases. */
+  private record Team(JobCalls jobs, LeaseCalls leases) {}
 
   /**
    * What came of a run.
@@ -61,7 +68,7 @@ final class FaultRun {
   }
 
   private List<Trouble> setUpon(DrivenWorkers workers, List<Fault> plan, Duration length) throws InterruptedException {
-    List<Thread> callers = IntStream.range(0, CALLERS).mapToObj(i -> new Thread(() -> call(i), "caller-" + i)).toList();
+    List<Thread> callers = IntStream.range(0, callerCount()).mapToObj(i -> new Thread(() -> call(i), "caller-" + i)).toList();
     try {
       callers.forEach(Thread::start);
       Troubles troubles = new Troubles(cluster, workers, plan);
@@ -78,27 +85,31 @@ final class FaultRun {
     }
   }
 
+  private int callerCount() {
+    return teams.size() * CALLERS_A_TEAM;
+  }
+
   private String lastJob(Session operator) {
     Call call = enqueueForWorkers(operator);
     return call.isOk() ? call.told("job_id") : lastJob(operator);
   }
 
   private void call(int number) {
-    try (Session caller = new Session(cluster.uris(), history, seed * CALLERS + number)) {
+    try (Session caller = new Session(cluster.uris(), history, seed * callerCount() + number)) {
       while (!over) {
-        step(caller);
+        step(caller, teams.get(number / CALLERS_A_TEAM));
       }
     }
   }
 
-  private void step(Session caller) {
+  private void step(Session caller, Team team) {
     int dice = caller.random.nextInt(20);
     if (dice == 0) {
       enqueueForWorkers(caller);
     } else if (dice < 4) {
-      leases.step(caller);
+      team.leases().step(caller);
     } else {
-      jobs.step(caller);
+      team.jobs().step(caller);
     }
   }
 

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 record Figures(List<Line<RunCounts>> runs, List<Line<Measured>> measured, List<Line<Hunted>> hunted, List<String> seededNames) {
   private static final int RUNS_MIN = 200;
   private static final int FENCED_MIN = 1_000_000;
-  private static final int ANSWERS_A_SECOND_MIN = 200;
+  private static final int CALLS_A_SECOND_MIN = 200;
   private static final int SEEDED_MIN = 25;
   private static final String MET = "met";
   private static final String MISSED = "**missed**";
@@ -43,7 +43,7 @@ record Figures(List<Line<RunCounts>> runs, List<Line<Measured>> measured, List<L
 
   String page() {
     return "# Figures\n\nWritten by [`compat-tests/faults/run`](../README.md#figures), of the lines in the files beside this page.\n\n"
-        + "| | goal | found | |\n| --- | --- | --- | --- |\n" + wrongAnswers() + answersASecond() + seeded()
+        + "| | goal | found | |\n| --- | --- | --- | --- |\n" + wrongAnswers() + callsASecond() + seeded()
         + Stream.of(Goal.values()).map(this::row).collect(joining()) + whileFaultsLasted() + origins();
   }
 
@@ -55,11 +55,13 @@ record Figures(List<Line<RunCounts>> runs, List<Line<Measured>> measured, List<L
         text("%d in %,d over %d runs", wrong, sum(RunCounts::fenced), judged().count()), verdict);
   }
 
-  private String answersASecond() {
-    Meanwhile all = judged().map(RunCounts::troubled).reduce(Meanwhile.NEVER, Meanwhile::plus);
-    return row("requests a second that are answered while faults last", "at least " + ANSWERS_A_SECOND_MIN,
-        text("%,.0f over %,d faults in %,d s", all.answersASecond(), all.times(), all.ms() / 1_000),
-        all.times() == 0 ? NOT_MEASURED : all.answersASecond() >= ANSWERS_A_SECOND_MIN ? MET : MISSED);
+  private String callsASecond() {
+    List<Meanwhile> counted = judged().map(RunCounts::troubled).filter(troubled -> troubled.calls() != null).toList();
+    Meanwhile all = counted.stream().reduce(Meanwhile.NEVER, Meanwhile::plus);
+    return row("calls a second that are answered while faults last", "at least " + CALLS_A_SECOND_MIN,
+        text("%,.0f, which came in %,.0f requests; %,d faults in %,d s of %d runs", all.callsASecond(), all.answersASecond(), all.times(),
+            all.ms() / 1_000, counted.size()),
+        all.times() == 0 ? NOT_MEASURED : all.callsASecond() >= CALLS_A_SECOND_MIN ? MET : MISSED);
   }
 
   private String seeded() {
@@ -101,7 +103,7 @@ record Figures(List<Line<RunCounts>> runs, List<Line<Measured>> measured, List<L
     runs.stream().map(Line::found).filter(run -> run.wrong() > 0 || run.brokenOff() != null).forEach(run -> page.append(text("**Seed %d** %s.\n\n",
         run.seed(), run.brokenOff() == null ? "had " + run.wrong() + " wrong answers" : "broke off, and does not count: " + run.brokenOff())));
     page.append(
-        "| meanwhile | times | answers a second | requests without an answer, each time | longest silence |\n| --- | ---: | ---: | ---: | ---: |\n");
+        "| meanwhile | times | requests answered a second | not answered, each time | longest silence |\n| --- | ---: | ---: | ---: | ---: |\n");
     kinds.forEach((kind, met) -> page.append(text("| %s | %d | %,.0f | %.1f | %.1f s |\n", kind.name().toLowerCase(Locale.ROOT).replace('_', ' '),
         met.times(), met.answersASecond(), (double) met.unanswered() / met.times(), met.silentMsMax() / 1e3)));
     return page.toString();

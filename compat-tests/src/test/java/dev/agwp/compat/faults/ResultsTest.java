@@ -61,7 +61,7 @@ final class ResultsTest {
   }
 
   private static RunCounts run(long seed, int wrong) {
-    Meanwhile met = new Meanwhile(1, 1_000, 300, 0, 10);
+    Meanwhile met = new Meanwhile(1, 1_000, 300, 400L, 0, 10);
     return new RunCounts(seed, true, List.of("java"), wrong, 9_000, 5_000, 4_000, 2_000, 0, 0, met, Map.of(Fault.Kind.FULL_DISK, met), null);
   }
 }

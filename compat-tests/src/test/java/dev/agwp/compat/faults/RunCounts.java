@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
 
 /**
  * What one run came to.
@@ -25,17 +26,26 @@ import java.util.concurrent.TimeUnit;
 record RunCounts(long seed, boolean onPostgres, List<String> languages, int wrong, long answered, long fenced, long fencedRequests,
     long fencedOff, long unanswered, long removed, Meanwhile troubled, Map<Fault.Kind, Meanwhile> kinds, String brokenOff) {
 
-  /** What callers met while faults lasted. */
-  record Meanwhile(int times, long ms, long answered, long unanswered, long silentMsMax) {
-    static final Meanwhile NEVER = new Meanwhile(0, 0, 0, 0, 0);
+  /**
+   * What callers met while faults lasted.
+   *
+   * @param answered requests
+   * @param calls the same, but each fenced call of a request for many by itself; null in a line that is older than this count
+   */
+  record Meanwhile(int times, long ms, long answered, Long calls, long unanswered, long silentMsMax) {
+    static final Meanwhile NEVER = new Meanwhile(0, 0, 0, 0L, 0, 0);
 
     Meanwhile plus(Meanwhile other) {
-      return new Meanwhile(times + other.times, ms + other.ms, answered + other.answered, unanswered + other.unanswered,
-          Math.max(silentMsMax, other.silentMsMax));
+      return new Meanwhile(times + other.times, ms + other.ms, answered + other.answered, calls == null || other.calls == null ? null : calls + other.calls,
+          unanswered + other.unanswered, Math.max(silentMsMax, other.silentMsMax));
     }
 
     double answersASecond() {
       return 1e3 * answered / Math.max(1, ms);
+    }
+
+    double callsASecond() {
+      return 1e3 * calls / Math.max(1, ms);
     }
   }
 
@@ -46,18 +56,19 @@ record RunCounts(long seed, boolean onPostgres, List<String> languages, int wron
     long[] unanswered = calls.stream().filter(call -> call.answer() == Answer.UNKNOWN).mapToLong(Call::beganNanos).distinct().toArray();
     List<Call> fenced = calls.stream()
         .filter(call -> call.wasAnswered() && call.token() != null && call.action() != Action.CLAIM && call.action() != Action.ACQUIRE).toList();
+    long[] fencedAnswers = fenced.stream().mapToLong(Call::endedNanos).toArray();
     Map<Fault.Kind, Meanwhile> kinds = new TreeMap<>();
     Meanwhile troubled = Meanwhile.NEVER;
     long countedNanos = 0;
     for (Trouble trouble : run.troubles().stream().sorted(Comparator.comparingLong(Trouble::beganNanos)).toList()) {
-      kinds.merge(trouble.kind(), between(trouble.beganNanos(), trouble.endedNanos(), answers, unanswered), Meanwhile::plus);
+      kinds.merge(trouble.kind(), between(trouble.beganNanos(), trouble.endedNanos(), answers, fencedAnswers, unanswered), Meanwhile::plus);
       // A time in which two lasted counts once.
       long fromNanos = Math.max(countedNanos, trouble.beganNanos());
       countedNanos = Math.max(countedNanos, trouble.endedNanos());
-      troubled = troubled.plus(between(fromNanos, countedNanos, answers, unanswered));
+      troubled = troubled.plus(between(fromNanos, countedNanos, answers, fencedAnswers, unanswered));
     }
     return new RunCounts(seed, onPostgres, languages, run.faults().size(), answers.length, fenced.size(),
-        fenced.stream().mapToLong(Call::endedNanos).distinct().count(), fenced.stream().filter(Call::isRefused).count(), unanswered.length,
+        Arrays.stream(fencedAnswers).distinct().count(), fenced.stream().filter(Call::isRefused).count(), unanswered.length,
         calls.stream().filter(call -> call.action() == Action.REMOVE).count(), troubled, kinds, null);
   }
 
@@ -66,7 +77,7 @@ record RunCounts(long seed, boolean onPostgres, List<String> languages, int wron
   }
 
   /** @param answers when they came, the first first */
-  private static Meanwhile between(long fromNanos, long untilNanos, long[] answers, long[] unanswered) {
+  private static Meanwhile between(long fromNanos, long untilNanos, long[] answers, long[] fencedAnswers, long[] unanswered) {
     long answered = 0;
     long silentNanos = 0;
     long last = fromNanos;
@@ -77,7 +88,9 @@ record RunCounts(long seed, boolean onPostgres, List<String> languages, int wron
         last = at;
       }
     }
-    return new Meanwhile(1, TimeUnit.NANOSECONDS.toMillis(untilNanos - fromNanos), answered,
-        Arrays.stream(unanswered).filter(at -> at >= fromNanos && at < untilNanos).count(), TimeUnit.NANOSECONDS.toMillis(silentNanos));
+    LongPredicate meanwhile = at -> at >= fromNanos && at < untilNanos;
+    long moreInThem = Arrays.stream(fencedAnswers).filter(meanwhile).count() - Arrays.stream(fencedAnswers).filter(meanwhile).distinct().count();
+    return new Meanwhile(1, TimeUnit.NANOSECONDS.toMillis(untilNanos - fromNanos), answered, answered + moreInThem,
+        Arrays.stream(unanswered).filter(meanwhile).count(), TimeUnit.NANOSECONDS.toMillis(silentNanos));
   }
 }

@@ -19,6 +19,8 @@ final class Runs implements AutoCloseable {
   /** Of so many seeds the last quarter is on SQLite. */
   private static final int SEEDS_A_ROUND = 40;
   private static final int LANGUAGES_A_RUN = 3;
+  /** One is soon all waiting for the same frozen server; many leave a server that starts too little of two cores. */
+  private static final int TEAMS = 3;
   private static final Path HISTORIES = Path.of("target/faults");
 
   private final Duration length;
@@ -39,7 +41,7 @@ final class Runs implements AutoCloseable {
     try {
       prepare(seed, onPostgres);
       List<Fault> plan = Fault.plan(seed, length.toMillis(), FAULT_EVERY_MS, kinds(seed));
-      FaultRun.Result run = new FaultRun(cluster, seed).run(plan, length, some, drivers);
+      FaultRun.Result run = new FaultRun(cluster, seed, TEAMS).run(plan, length, some, drivers);
       if (!run.faults().isEmpty()) {
         Path file = Files.createDirectories(HISTORIES).resolve(seed + ".jsonl");
         run.history().write(file);

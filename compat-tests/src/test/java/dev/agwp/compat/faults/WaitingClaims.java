@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -27,34 +28,36 @@ final class WaitingClaims {
   /** Of the line of a thread in /proc: its time in user mode and in the kernel. */
   private static final Pattern OF_COMPILER = Pattern.compile("\\(C\\d CompilerThre\\)(?: \\S+){11} (\\d+) (\\d+)");
   /** In the first ones the JVM's compiler takes as much of the processor as the server does. */
-  private static final int ROUNDS = 5;
+  private static final int FIRST_ROUNDS = 4;
+  /** Of which the median counts: one alone is as the compiler happened to be busy. */
+  private static final int COUNTED_ROUNDS = 3;
 
   private WaitingClaims() {}
 
   private record Served(long claims, double seconds) {}
+
+  /** Both in percent of a core. */
+  private record Watched(double all, double ofCompiler) {}
 
   /** @param length for which the server is watched while they wait */
   static List<Measured> measure(Duration length) throws IOException {
     // Who enqueues needs a connection, too.
     try (Alone alone = new Alone("--connections-max", String.valueOf(CLAIMS + 100))) {
       List<Served> rounds = new ArrayList<>();
-      while (rounds.size() < ROUNDS - 1) {
-        try (OpenClaims before = new OpenClaims(alone.uri(), QUEUE, CLAIMS)) {
-          rounds.add(serve(alone, before));
+      List<Watched> watches = new ArrayList<>();
+      while (rounds.size() < FIRST_ROUNDS + COUNTED_ROUNDS) {
+        long watchedFromNanos = System.nanoTime() + OpenClaims.WAIT.minus(length).minus(TO_BE_SERVED).toNanos();
+        try (OpenClaims claims = new OpenClaims(alone.uri(), QUEUE, CLAIMS)) {
+          if (rounds.size() >= FIRST_ROUNDS) {
+            settle(alone.process(), watchedFromNanos);
+            watches.add(watch(alone.process(), claims, length));
+          }
+          rounds.add(serve(alone, claims));
         }
       }
-      long watchedFromNanos = System.nanoTime() + OpenClaims.WAIT.minus(length).minus(TO_BE_SERVED).toNanos();
-      try (OpenClaims claims = new OpenClaims(alone.uri(), QUEUE, CLAIMS)) {
-        settle(alone.process(), watchedFromNanos);
-        Measured processor = processor(alone.process(), length);
-        if (claims.waiting() != CLAIMS) {
-          throw new IllegalStateException("waits of " + OpenClaims.WAIT.toSeconds() + " s ended while the server was watched; give fewer --seconds");
-        }
-        rounds.add(serve(alone, claims));
-        long mebibytes = peakMebibytes(alone.process());
-        return List.of(Goal.WAITING_MEMORY.measured(mebibytes < MEBIBYTES_MAX, "%d MiB resident at most, with -Xmx512m", mebibytes), processor,
-            served(rounds));
-      }
+      long mebibytes = peakMebibytes(alone.process());
+      return List.of(Goal.WAITING_MEMORY.measured(mebibytes < MEBIBYTES_MAX, "%d MiB resident at most, with -Xmx512m", mebibytes),
+          processor(watches, length), served(rounds));
     }
   }
 
@@ -67,15 +70,24 @@ final class WaitingClaims {
     } while (!compiled(server).equals(before) && System.nanoTime() + RESTED.toNanos() < endNanos);
   }
 
-  private static Measured processor(ProcessHandle server, Duration length) {
+  private static Watched watch(ProcessHandle server, OpenClaims claims, Duration length) throws IOException {
     Duration compiledBefore = compiled(server);
     Duration before = used(server);
     long beganNanos = System.nanoTime();
     LockSupport.parkNanos(length.toNanos());
     double percent = 100.0 * used(server).minus(before).toNanos() / (System.nanoTime() - beganNanos);
     double ofCompiler = 100.0 * compiled(server).minus(compiledBefore).toNanos() / (System.nanoTime() - beganNanos);
+    if (claims.waiting() != CLAIMS) {
+      throw new IllegalStateException("waits of " + OpenClaims.WAIT.toSeconds() + " s ended while the server was watched; give fewer --seconds");
+    }
+    return new Watched(percent, ofCompiler);
+  }
+
+  private static Measured processor(List<Watched> watches, Duration length) {
+    double percent = median(watches, Watched::all);
     return Goal.WAITING_PROCESSOR.measured(percent < PERCENT_MAX,
-        "%.1f %% over %d s in which no wait began or ended; of those the JVM's compiler took %.1f", percent, length.toSeconds(), ofCompiler);
+        "%.1f %%, the median of %s, each over %d s in which no wait began or ended; of those the JVM's compiler took %s", percent,
+        each(watches, Watched::all), length.toSeconds(), each(watches, Watched::ofCompiler));
   }
 
   private static Served serve(Alone alone, OpenClaims claims) {
@@ -85,13 +97,21 @@ final class WaitingClaims {
     return new Served(served, (System.nanoTime() - beganNanos) / 1e9);
   }
 
-  /** The last round counts; the others tell what it takes a server that has just started. */
+  /** The first rounds tell what it takes a server that has just started. */
   private static Measured served(List<Served> rounds) {
-    Served last = rounds.get(rounds.size() - 1);
+    double seconds = median(rounds.subList(FIRST_ROUNDS, rounds.size()), Served::seconds);
     long fewest = rounds.stream().mapToLong(Served::claims).min().orElseThrow();
-    return Goal.WAITING_SERVED.measured(fewest == CLAIMS && last.seconds() <= SERVED_SECONDS_MAX,
-        "%,d in %.1f s from the first enqueue on; from its start on the server took %s s", fewest, last.seconds(),
-        rounds.stream().map(round -> Figures.text("%.1f", round.seconds())).collect(Collectors.joining(", ")));
+    return Goal.WAITING_SERVED.measured(fewest == CLAIMS && seconds <= SERVED_SECONDS_MAX,
+        "%,d in %.1f s from the first enqueue on, the median of the last %d; from its start on the server took %s s", fewest, seconds, COUNTED_ROUNDS,
+        each(rounds, Served::seconds));
+  }
+
+  private static <T> double median(List<T> all, ToDoubleFunction<T> figure) {
+    return all.stream().mapToDouble(figure).sorted().toArray()[all.size() / 2];
+  }
+
+  private static <T> String each(List<T> all, ToDoubleFunction<T> figure) {
+    return all.stream().map(one -> Figures.text("%.1f", figure.applyAsDouble(one))).collect(Collectors.joining(", "));
   }
 
   private static Duration used(ProcessHandle server) {
