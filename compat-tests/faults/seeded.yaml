@@ -295,6 +295,18 @@
             events.stream().skip(events.size() > 1 ? 1 : 0).forEach(event -> AuditLog.add(tx, event));
             listener.changed(tx, events);
 
+- fault: a completion is on record as refused
+  patches:
+    - file: dev/agwp/server/job/write/JobEvents.java
+      from: ofCall(EventKind.JOB_COMPLETED,
+      to: ofCall(EventKind.COMPLETION_REFUSED,
+
+- fault: a lease that is given back is on record as expired
+  patches:
+    - file: dev/agwp/server/lease/LeaseEvents.java
+      from: of(EventKind.LEASE_RELEASED,
+      to: of(EventKind.LEASE_EXPIRED,
+
 - fault: a lease is given while another holds the path
   patches:
     - file: dev/agwp/server/lease/LeaseMapper.xml

@@ -1,5 +1,8 @@
 package dev.agwp.compat.faults;
 
+import static java.util.Map.entry;
+import static java.util.stream.Collectors.groupingBy;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.agwp.compat.faults.Call.Action;
@@ -12,15 +15,23 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
 /** Holds the audit log of a run against its history: without a gap, and one event for each call that changed something. */
 final class AuditCheck {
   private static final Duration SEALED_WITHIN = Duration.ofSeconds(30);
-  private static final Map<Action, String> KINDS =
-      Map.of(Action.ENQUEUE, "job_enqueued", Action.HEARTBEAT, "job_heartbeat", Action.FAIL, "job_failed",
-          Action.RELEASE, "job_released", Action.RETRY, "job_retried");
+  private static final Map<Action, String> KINDS = Map.ofEntries(entry(Action.ENQUEUE, "job_enqueued"), entry(Action.CLAIM, "job_claimed"),
+      entry(Action.HEARTBEAT, "job_heartbeat"), entry(Action.COMPLETE, "job_completed"), entry(Action.FAIL, "job_failed"),
+      entry(Action.RELEASE, "job_released"), entry(Action.CANCEL, "job_cancelled"), entry(Action.RETRY, "job_retried"),
+      entry(Action.ACQUIRE, "lease_acquired"), entry(Action.RENEW, "lease_renewed"), entry(Action.GIVE_BACK, "lease_released"),
+      entry(Action.INTEGRATE, "integration_accepted"));
+  /** Asked again they are answered as before, and change nothing. */
+  private static final Set<Action> REPEATABLE = Set.of(Action.CLAIM, Action.COMPLETE, Action.CANCEL, Action.ACQUIRE, Action.GIVE_BACK);
+  private static final Pattern REPO = Pattern.compile("\\brepo=(\\S+)");
 
   private final Session caller;
   private final long startSeq;
@@ -59,7 +70,7 @@ final class AuditCheck {
         }
         String jobId = event.path("job_id").asText();
         String kind = event.get("kind").asText();
-        events.merge(jobId + " " + kind, 1L, Long::sum);
+        events.merge(subject(event) + " " + kind, 1L, Long::sum);
         if (kind.equals("job_claimed") && events.merge(jobId + " claim " + event.get("attempts"), 1L, Long::sum) > 1) {
           faults.add("two claims are on record: " + event);
         }
@@ -80,19 +91,40 @@ final class AuditCheck {
     }
   }
 
-  /** Of each kind as many as were answered, and at most one more for each call that nobody knows of. */
+  /** The repo of a lease or an integration, else the job: as the history has them. */
+  private static String subject(JsonNode event) {
+    Matcher repo = REPO.matcher(event.path("detail").asText());
+    return repo.find() ? repo.group(1) : event.path("job_id").asText();
+  }
+
   private static void check(History history, Map<String, Long> events, List<String> faults) {
-    Map<String, long[]> known = new HashMap<>();
-    history.calls().stream().filter(call -> call.subject() != null && KINDS.containsKey(call.action())).forEach(call -> {
-      long[] counts = known.computeIfAbsent(call.subject() + " " + KINDS.get(call.action()), key -> new long[2]);
-      counts[0] += call.isOk() ? 1 : 0;
-      counts[1] += call.answer() == Answer.UNKNOWN ? 1 : 0;
-    });
-    known.forEach((key, counts) -> {
-      long there = events.getOrDefault(key, 0L);
-      if (there < counts[0] || there > counts[0] + counts[1]) {
-        faults.add(there + " events " + key + " for " + counts[0] + " answered and " + counts[1] + " unanswered calls");
-      }
-    });
+    history.calls().stream().filter(call -> call.subject() != null && KINDS.containsKey(call.action()))
+        .collect(groupingBy(call -> call.subject() + " " + KINDS.get(call.action()))).forEach((key, calls) -> {
+          long there = events.getOrDefault(key, 0L);
+          if (there < fewest(calls) || there > most(calls)) {
+            faults.add(there + " events " + key + " for " + count(calls, Answer.OK) + " answered and " + count(calls, Answer.UNKNOWN)
+                + " unanswered calls");
+          }
+        });
+  }
+
+  /** The events that calls of one kind about one subject must have left. */
+  private static long fewest(List<Call> calls) {
+    return REPEATABLE.contains(calls.get(0).action()) ? calls.stream().filter(Call::isOk).map(Call::token).distinct().count()
+        : count(calls, Answer.OK);
+  }
+
+  private static long most(List<Call> calls) {
+    return switch (calls.get(0).action()) {
+      // One without an answer names no job. That none is on record twice is seen by its number.
+      case CLAIM -> Long.MAX_VALUE;
+      // It has no token that would tell a repetition from a cancel after a retry.
+      case CANCEL -> count(calls, Answer.OK) + count(calls, Answer.UNKNOWN);
+      default -> fewest(calls) + count(calls, Answer.UNKNOWN);
+    };
+  }
+
+  private static long count(List<Call> calls, Answer answer) {
+    return calls.stream().filter(call -> call.answer() == answer).count();
   }
 }

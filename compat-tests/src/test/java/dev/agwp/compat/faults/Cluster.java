@@ -1,11 +1,13 @@
 package dev.agwp.compat.faults;
 
+import dev.agwp.testing.Command;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -14,7 +16,7 @@ import org.awaitility.Awaitility;
 final class Cluster implements AutoCloseable {
   /** How long jobs are kept after they ended. */
   static final Duration RETAINED = Duration.ofSeconds(1);
-  private static final Duration DEAD_WITHIN = Duration.ofSeconds(30);
+  private static final Duration THERE_WITHIN = Duration.ofSeconds(30);
 
   private final Disk disk;
   private final ArchivedJobs archive;
@@ -82,10 +84,22 @@ final class Cluster implements AutoCloseable {
   /** Has a {@link MortalServer} die there, and starts it again. */
   void killAt(MortalServer.Place place) {
     MortalServer.killAt(place);
+    firstAt(place, Replica::isDead).start();
+  }
+
+  /** Has a {@link MortalServer} get SIGSTOP there. @return its process, which goes on with SIGCONT */
+  ProcessHandle stopAt(MortalServer.Place place) {
+    MortalServer.holdAt(place);
+    ProcessHandle server = firstAt(place, replica -> MortalServer.isHeld(replica.process())).process();
+    Command.signal("STOP", server);
+    MortalServer.letGo(server);
+    return server;
+  }
+
+  private Replica firstAt(MortalServer.Place place, Predicate<Replica> isThere) {
     try {
-      Awaitility.await("a server that dies at " + place).atMost(DEAD_WITHIN).pollInterval(Duration.ofMillis(10))
-          .until(() -> replicas.stream().filter(Replica::isDead).findFirst(), Optional::isPresent)
-          .orElseThrow().start();
+      return Awaitility.await("a server that comes to " + place).atMost(THERE_WITHIN).pollInterval(Duration.ofMillis(10))
+          .until(() -> replicas.stream().filter(isThere).findFirst(), Optional::isPresent).orElseThrow();
     } finally {
       MortalServer.spareAt(place);
     }

@@ -15,19 +15,24 @@ import java.util.stream.Stream;
 record Fault(long beginsMs, long forMs, Kind kind, int whom) {
   enum Kind {
     SLOW_CALLERS, CUT_CALLERS, RESET_CALLERS, HALF_CLOSED_CALLERS, LOST_CALLERS, SLOW_DATABASE, CUT_DATABASE, RESET_DATABASE, LOST_DATABASE,
-    STOPPED_REPLICA, KILLED_REPLICA, KILLED_AFTER_UPDATE, KILLED_BEFORE_COMMIT, KILLED_AFTER_COMMIT, KILLED_BEFORE_REPLY, STOPPED_WORKER,
+    STOPPED_REPLICA, STOPPED_AFTER_UPDATE, STOPPED_BEFORE_COMMIT, STOPPED_AFTER_COMMIT, STOPPED_BEFORE_REPLY,
+    KILLED_REPLICA, KILLED_AFTER_UPDATE, KILLED_BEFORE_COMMIT, KILLED_AFTER_COMMIT, KILLED_BEFORE_REPLY, STOPPED_WORKER,
     KILLED_WORKER, ENDED_CONNECTIONS, FROZEN_DATABASE, KILLED_DATABASE, FAILED_OVER_DATABASE,
     HELD_SNAPSHOT, LOCKED_JOBS, FULL_DISK, EXHAUSTED_POOL,
     /** No commit waited for the standby: the last of them are lost. */
     FAILED_OVER_TO_OLDER_DATABASE;
 
-    /** Where in a change a server dies; null for all other kinds. */
+    /** Where in a change a server dies or is stopped; null for all other kinds. */
     MortalServer.Place place() {
-      return Stream.of(MortalServer.Place.values()).filter(place -> name().equals("KILLED_" + place)).findFirst().orElse(null);
+      return Stream.of(MortalServer.Place.values()).filter(place -> name().endsWith(place.name())).findFirst().orElse(null);
     }
 
     boolean isDeathOfServer() {
-      return this == KILLED_REPLICA || place() != null;
+      return this == KILLED_REPLICA || place() != null && !isStopAtPlace();
+    }
+
+    boolean isStopAtPlace() {
+      return place() != null && name().startsWith("STOPPED");
     }
 
     /** Whether it needs PostgreSQL. */
@@ -35,10 +40,11 @@ record Fault(long beginsMs, long forMs, Kind kind, int whom) {
       return name().endsWith("DATABASE") || this == ENDED_CONNECTIONS || this == HELD_SNAPSHOT || this == LOCKED_JOBS || this == EXHAUSTED_POOL;
     }
 
-    /** How long it must last before it shows: a worker sleeps longer than its lease lasts, a call waits for a connection until it gives up. */
+    /** How long it must last before it shows: a worker or a change sleeps longer than a lease lasts, a call gives up waiting for a connection. */
     private int showsAfterMs() {
       return switch (this) {
         case STOPPED_WORKER -> DrivenWorkers.LEASE_SECONDS * 1_000;
+        case STOPPED_AFTER_UPDATE, STOPPED_BEFORE_COMMIT, STOPPED_AFTER_COMMIT, STOPPED_BEFORE_REPLY -> 2 * JobCalls.LEASE_SECONDS * 1_000;
         case EXHAUSTED_POOL -> 5_000;
         default -> 0;
       };

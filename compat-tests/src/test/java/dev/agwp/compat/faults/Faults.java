@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 @Command(name = "run", mixinStandardHelpOptions = true, sortOptions = false,
     description = "Has everything fail around servers of this build, and judges what their callers were told.",
     footer = {"", "--built, as the first option, builds nothing anew.",
-        "Exit code 1: a promise was broken, a run broke off, a seeded fault was not told, or a goal that was measured now is missed."})
+        "Exit code 1: a promise was broken, a run broke off, a seeded fault was not told, or a goal of --figure or --enough is missed."})
 public final class Faults implements Callable<Integer> {
   private static final Duration RUN = Duration.ofSeconds(10);
 
@@ -90,7 +90,7 @@ public final class Faults implements Callable<Integer> {
                 run.wrong(), (System.nanoTime() - beganNanos) / 1e9)));
       }
     }
-    return isWell;
+    return isWell && (!enough || results.figures().hasEnoughCallsASecond());
   }
 
   private boolean measure(Results results) throws IOException, InterruptedException, SQLException {
@@ -109,7 +109,7 @@ public final class Faults implements Callable<Integer> {
     boolean isWell = true;
     for (SeededFault fault : SeededFault.all().stream().filter(each -> each.name().matches(seeded)).toList()) {
       SeededFault.Outcome outcome = fault.hunt(seed == null ? 1 : seed);
-      results.add(new Results.Hunted(fault.name(), outcome.told() != null, outcome.after().toSeconds()));
+      results.add(new Results.Hunted(fault.name(), outcome.told() != null, outcome.after().toSeconds(), outcome.words()));
       isWell &= outcome.told() != null;
       System.out.printf("%s, %.1f s: %s%n", outcome.name(), outcome.after().toMillis() / 1e3, outcome.told() == null ? "MISSED" : outcome.told());
     }

@@ -45,7 +45,7 @@ final class FaultsTest {
   }
 
   private static void assertKept(Cluster cluster) throws IOException, InterruptedException {
-    // Some take too long, and a server that dies at a place is one of its own: they have their tests below.
+    // Some take too long, and a server with places is one of its own: they have their tests below.
     List<Fault.Kind> kinds = cluster.kinds().stream().filter(kind -> !LONG.contains(kind) && kind.place() == null).toList();
     List<Fault> plan = Fault.plan(SEED, SHORT.toMillis(), 1_000, kinds);
 
@@ -67,13 +67,13 @@ final class FaultsTest {
 
   @Test
   @Thorough
-  void a_server_that_dies_in_the_middle_of_a_change_has_made_it_or_not() throws IOException, InterruptedException {
-    List<Fault.Kind> kills = Stream.of(Fault.Kind.values()).filter(kind -> kind.place() != null).toList();
+  void a_server_that_dies_or_is_stopped_in_the_middle_of_a_change_has_made_it_or_not() throws IOException, InterruptedException {
+    List<Fault.Kind> kinds = Stream.of(Fault.Kind.values()).filter(kind -> kind.place() != null).toList();
     try (Cluster cluster = Cluster.onPostgres(Collections.nCopies(2, MortalServer.program(Duration.ZERO)), SEED)) {
-      for (Fault.Kind kill : kills) {
-        FaultRun.Result run = new FaultRun(cluster, kill.ordinal()).run(List.of(new Fault(0, 0, kill, 0)), Duration.ofSeconds(1), List.of());
+      for (Fault.Kind kind : kinds) {
+        FaultRun.Result run = new FaultRun(cluster, kind.ordinal()).run(List.of(new Fault(0, 2_000, kind, 0)), Duration.ofSeconds(3), List.of());
 
-        assertThat(run.faults()).as(kill.name()).isEmpty();
+        assertThat(run.faults()).as(kind.name()).isEmpty();
         assertThat(run.troubles()).hasSize(1);
       }
     }

@@ -41,6 +41,10 @@ record Figures(List<Line<RunCounts>> runs, List<Line<Measured>> measured, List<L
     return judged().map(RunCounts::seed).distinct().count() >= RUNS_MIN && sum(RunCounts::fenced) >= FENCED_MIN;
   }
 
+  boolean hasEnoughCallsASecond() {
+    return whileCallsWereCounted().callsASecond() >= CALLS_A_SECOND_MIN;
+  }
+
   String page() {
     return "# Figures\n\nWritten by [`compat-tests/faults/run`](../README.md#figures), of the lines in the files beside this page.\n\n"
         + "| | goal | found | |\n| --- | --- | --- | --- |\n" + wrongAnswers() + callsASecond() + seeded()
@@ -56,12 +60,16 @@ record Figures(List<Line<RunCounts>> runs, List<Line<Measured>> measured, List<L
   }
 
   private String callsASecond() {
-    List<Meanwhile> counted = judged().map(RunCounts::troubled).filter(troubled -> troubled.calls() != null).toList();
-    Meanwhile all = counted.stream().reduce(Meanwhile.NEVER, Meanwhile::plus);
-    return row("calls a second that are answered while faults last", "at least " + CALLS_A_SECOND_MIN,
-        text("%,.0f, which came in %,.0f requests; %,d faults in %,d s of %d runs", all.callsASecond(), all.answersASecond(), all.times(),
-            all.ms() / 1_000, counted.size()),
-        all.times() == 0 ? NOT_MEASURED : all.callsASecond() >= CALLS_A_SECOND_MIN ? MET : MISSED);
+    Meanwhile counted = whileCallsWereCounted();
+    return row("calls a second that are answered while faults last, each of a request for many by itself", "at least " + CALLS_A_SECOND_MIN,
+        text("%,.0f in %,.0f requests, over %,d faults in %,d s; with the runs that counted requests alone, %,.0f requests", counted.callsASecond(),
+            counted.answersASecond(), counted.times(), counted.ms() / 1_000,
+            judged().map(RunCounts::troubled).reduce(Meanwhile.NEVER, Meanwhile::plus).answersASecond()),
+        counted.times() == 0 ? NOT_MEASURED : hasEnoughCallsASecond() ? MET : MISSED);
+  }
+
+  private Meanwhile whileCallsWereCounted() {
+    return judged().map(RunCounts::troubled).filter(troubled -> troubled.calls() != null).reduce(Meanwhile.NEVER, Meanwhile::plus);
   }
 
   private String seeded() {

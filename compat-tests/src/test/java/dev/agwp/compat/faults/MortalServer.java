@@ -13,16 +13,23 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * A copy of the server that can be told to die at a place: of all that run it, the first to come there does, in the middle of a change. And it is in
- * a hurry to remove what has ended.
+ * A copy of the server that can be told to die at a place, or to stay there: of all that run it, the first to come there does, in the middle of a
+ * change. And it is in a hurry to remove what has ended.
  */
 final class MortalServer {
   private static final String FILE = "dev/agwp/server/storage/Transaction.java";
   private static final List<Patch> PATCHES = List.of(
       new Patch(FILE, "  void beforeCommit() {\n", """
             private void place(String name) {
-              if (!participants.isEmpty() && new java.io.File(System.getProperty("java.class.path") + "." + name).delete()) {
-                Runtime.getRuntime().halt(1);
+              String jar = System.getProperty("java.class.path");
+              if (!participants.isEmpty() && new java.io.File(jar + "." + name).delete()) {
+                java.io.File held = new java.io.File(jar + ".held-" + ProcessHandle.current().pid());
+                if (!new java.io.File(jar + ".hold").renameTo(held)) {
+                  Runtime.getRuntime().halt(1);
+                }
+                while (held.exists()) {
+                  java.util.concurrent.locks.LockSupport.parkNanos(1_000_000);
+                }
               }
             }
 
@@ -44,8 +51,12 @@ final class MortalServer {
     AFTER_UPDATE, BEFORE_COMMIT, AFTER_COMMIT, BEFORE_REPLY;
 
     private Path file() {
-      return JAR.resolveSibling(JAR.getFileName() + "." + name().toLowerCase(Locale.ROOT));
+      return besideJar(name().toLowerCase(Locale.ROOT));
     }
+  }
+
+  private static Path besideJar(String ending) {
+    return JAR.resolveSibling(JAR.getFileName() + "." + ending);
   }
 
   private static Path make() {
@@ -73,15 +84,34 @@ final class MortalServer {
 
   /** From now on the next to come there dies. */
   static void killAt(Place place) {
+    create(place.file());
+  }
+
+  /** From now on the next to come there stays, until it is let go. */
+  static void holdAt(Place place) {
+    create(besideJar("hold"));
+    create(place.file());
+  }
+
+  static boolean isHeld(ProcessHandle server) {
+    return Files.exists(besideJar("held-" + server.pid()));
+  }
+
+  static void letGo(ProcessHandle server) {
+    besideJar("held-" + server.pid()).toFile().delete();
+  }
+
+  private static void create(Path file) {
     try {
-      Files.createFile(place.file());
+      Files.createFile(file);
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
   }
 
-  /** Should nobody have come there, nobody dies any more. */
+  /** Should nobody have come there, nobody dies or stays any more. */
   static void spareAt(Place place) {
     place.file().toFile().delete();
+    besideJar("hold").toFile().delete();
   }
 }

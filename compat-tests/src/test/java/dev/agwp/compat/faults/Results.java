@@ -37,8 +37,11 @@ final class Results {
    */
   record Line<T>(String commit, String day, int cores, long load, String note, T found) {}
 
-  /** @param told by the checker */
-  record Hunted(String fault, boolean told, long seconds) {}
+  /**
+   * @param told by the checker
+   * @param words in which it was; null where it was not
+   */
+  record Hunted(String fault, boolean told, long seconds, String words) {}
 
   private static String commit() {
     Command.Finished head = Command.run(Path.of("."), List.of("git", "rev-parse", "--short", "HEAD"));

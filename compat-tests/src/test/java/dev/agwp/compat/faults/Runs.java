@@ -6,7 +6,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
@@ -20,7 +22,7 @@ final class Runs implements AutoCloseable {
   private static final int SEEDS_A_ROUND = 40;
   private static final int LANGUAGES_A_RUN = 3;
   /** One is soon all waiting for the same frozen server; many leave a server that starts too little of two cores. */
-  private static final int TEAMS = 3;
+  private static final int TEAMS = 2;
   private static final Path HISTORIES = Path.of("target/faults");
 
   private final Duration length;
@@ -56,11 +58,18 @@ final class Runs implements AutoCloseable {
     }
   }
 
-  /** Runs take turns with the ways to die: a start takes as long as half a run, and with all of them little else would happen. */
+  /** Runs take turns with the ways to die, and the places to be stopped at: each takes long, and with all of them little else would happen. */
   private List<Fault.Kind> kinds(long seed) {
-    List<Fault.Kind> deaths = cluster.kinds().stream().filter(Fault.Kind::isDeathOfServer).toList();
-    Fault.Kind death = deaths.get(Math.floorMod(seed, deaths.size()));
-    return cluster.kinds().stream().filter(kind -> kind == death || !kind.isDeathOfServer()).toList();
+    List<Fault.Kind> kinds = new ArrayList<>(cluster.kinds());
+    keepOne(kinds, Fault.Kind::isDeathOfServer, seed);
+    keepOne(kinds, Fault.Kind::isStopAtPlace, seed);
+    return kinds;
+  }
+
+  private static void keepOne(List<Fault.Kind> kinds, Predicate<Fault.Kind> ofThese, long seed) {
+    List<Fault.Kind> these = kinds.stream().filter(ofThese).toList();
+    Fault.Kind kept = these.get(Math.floorMod(seed, these.size()));
+    kinds.removeIf(ofThese.and(kind -> kind != kept));
   }
 
   private void prepare(long seed, boolean onPostgres) {

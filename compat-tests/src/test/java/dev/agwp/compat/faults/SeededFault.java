@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * A fault of {@code faults/seeded.yaml}.
@@ -23,9 +24,16 @@ record SeededFault(String name, boolean onPostgres, List<Patch> patches) {
   /** Jobs are removed while callers are still at them. */
   private static final Duration ROUND_WITH_RETENTION = Duration.ofSeconds(6);
   private static final int ROUNDS_MAX = 30;
+  /** What would also be told of a patch that only breaks a statement, or by a checker that gives up. */
+  private static final Pattern NO_VERDICT = Pattern.compile("\"code\":\"internal\"|undecided after");
 
   /** @param told what the checker said first; null when it saw nothing wrong */
-  record Outcome(String name, Duration after, String told) {}
+  record Outcome(String name, Duration after, String told) {
+    /** The same, without the answer that it quotes. */
+    String words() {
+      return told == null ? null : told.split("[;:]? (told: )?\\{")[0];
+    }
+  }
 
   static List<SeededFault> all() throws IOException {
     List<SeededFault> faults = new ArrayList<>();
@@ -55,7 +63,8 @@ record SeededFault(String name, boolean onPostgres, List<Patch> patches) {
       Duration length = patches.containsAll(PatchedServer.HURRIED_RETENTION) ? ROUND_WITH_RETENTION : ROUND;
       long began = System.nanoTime();
       for (int round = 0; round < ROUNDS_MAX; round++) {
-        List<String> told = new FaultRun(cluster, seed + round).run(List.of(), length, List.of()).faults();
+        List<String> told = new FaultRun(cluster, seed + round).run(List.of(), length, List.of()).faults().stream()
+            .filter(NO_VERDICT.asPredicate().negate()).toList();
         if (!told.isEmpty()) {
           return new Outcome(name, Duration.ofNanos(System.nanoTime() - began), told.get(0));
         }

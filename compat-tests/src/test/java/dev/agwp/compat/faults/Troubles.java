@@ -77,6 +77,11 @@ final class Troubles implements AutoCloseable {
         last(fault);
         Command.signal("CONT", replica.process());
       }
+      case STOPPED_AFTER_UPDATE, STOPPED_BEFORE_COMMIT, STOPPED_AFTER_COMMIT, STOPPED_BEFORE_REPLY -> {
+        ProcessHandle stopped = cluster.stopAt(fault.kind().place());
+        last(fault);
+        Command.signal("CONT", stopped);
+      }
       case KILLED_REPLICA -> replica.crash();
       case KILLED_AFTER_UPDATE, KILLED_BEFORE_COMMIT, KILLED_AFTER_COMMIT, KILLED_BEFORE_REPLY -> cluster.killAt(fault.kind().place());
       case STOPPED_WORKER -> {
