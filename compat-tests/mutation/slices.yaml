@@ -167,3 +167,118 @@ grants:
     - a_token_smaller_than_one_ever_given_or_integrated_is_refused_whatever_the_rows_of_leases_say
     - a_base_is_refused_once_a_later_integration_touched_an_overlapping_path
     - a_change_whose_leases_hold_is_the_next_of_its_repo
+
+ends:
+  classes: [job.CancelJob, job.RetryJob, job.FailJob, job.HeartbeatJob, job.ReleaseJob]
+  tests: [job.CancelAndRetryTest, job.FailureTest, job.LeaseExpiryTest, job.LostClaimTest, job.ManyCallsTest, job.PromptClaimTest,
+    job.CoalescedCallsTest, access.QueuePatternsTest, audit.AuditEventsTest, lease.integration.IntegrateTest]
+  methods:
+    - a_cancel_ends_a_queued_or_claimed_job_at_once
+    - a_job_that_succeeded_or_died_is_not_cancelled
+    - a_job_that_has_not_ended_or_succeeded_is_not_retried
+    - a_cancelled_job_that_is_retried_can_be_claimed_again
+    - a_failed_attempt_is_queued_again_after_the_delay_asked_for
+    - a_terminal_failure_ends_dead_whatever_attempts_are_left
+    - a_heartbeat_gives_the_whole_new_lease_and_keeps_progress_not_given
+    - a_refusal_that_is_none_of_the_reasons_bears_none
+    - each_call_of_many_is_answered_by_itself_in_its_order
+    - attempts_given_up_together_can_be_claimed_again
+    - a_call_that_breaks_a_constraint_fails_alone
+    - a_waiting_claim_gets_a_job_the_moment_it_comes_back
+    - a_job_of_a_queue_outside_is_answered_exactly_as_an_unknown_one
+    - every_operation_that_changes_something_leaves_exactly_one_event
+    - a_change_that_was_rejected_is_not_validated_again_once_another_came_in_without_it
+  equivalent:
+    - in: job.FailJob
+      line: dueJobs.mayBeDueIn(
+      change: ''
+      why: Only a delay under a second is told there, and the next look, within a second, finds the job as well.
+
+writes:
+  classes: [job.write.JobWrites, job.write.CoalescedCalls]
+  tests: [job.ClaimTest, job.ClaimNextTest, job.CoalescedCallsTest, job.CompletionTest, job.EnqueueTest, job.FencingTest, job.JobTimesTest,
+    job.LimitsTest, job.QueueRetriesTest, job.AwaitJobTest, job.PromptClaimTest, job.RequireFencingTest, attestation.EvidenceFaultsTest,
+    audit.AuditEventsTest, lease.LeaseAuditTest, lease.integration.IntegrateTest]
+  methods:
+    - a_claim_never_takes_more_than_max_jobs
+    - several_queues_are_one_order
+    - a_repeated_request_id_is_answered_with_the_same_jobs
+    - a_completion_gives_its_worker_the_next_job_in_one_call
+    - calls_of_every_kind_that_wait_at_the_same_moment_are_written_in_one_transaction
+    - a_call_that_breaks_a_constraint_fails_alone
+    - an_attestation_is_given_back_byte_for_byte
+    - a_unique_key_answers_the_live_job_with_200_until_that_has_ended
+    - a_stale_completion_leaves_no_attestation_behind
+    - how_long_jobs_wait_and_are_held_and_what_leases_have_left_is_measured
+    - no_more_jobs_are_claimed_in_a_period_than_their_queue_lets
+    - a_claim_that_waits_gets_a_job_as_soon_as_another_has_ended
+    - jobs_with_the_same_key_are_claimed_one_at_a_time_and_hold_up_nobody
+    - a_job_whose_worker_went_away_comes_back_after_the_delay_of_its_queue
+    - who_waits_for_a_job_hears_at_once_that_it_ended
+    - a_waiting_claim_gets_a_dead_letter_the_moment_its_job_dies
+    - unfenced_calls_are_counted_by_queue_principal_and_worker_with_the_last_time
+    - of_many_completions_each_is_counted_with_its_own_faults
+    - every_operation_that_changes_something_leaves_exactly_one_event
+    - a_lease_that_runs_out_leaves_an_event_of_who_lost_it
+    - an_integration_leaves_its_event_and_one_each_time_its_job_moves_it
+    - a_change_that_was_rejected_is_not_validated_again_once_another_came_in_without_it
+
+integrations:
+  classes: [lease.AcquireLease, lease.ReleaseLease, lease.integration.Integrate]
+  tests: [lease.LeaseTest, lease.LeaseAccessTest, lease.LeaseAuditTest, lease.PromptAcquireTest, lease.integration.IntegrateTest,
+    lease.integration.IntegrationStateTest]
+  methods:
+    - a_released_lease_is_free_at_once_and_its_release_is_answered_again
+    - calls_of_others_and_with_other_tokens_are_refused_and_change_nothing
+    - a_validation_needs_what_enqueuing_needs_and_without_it_nothing_is_stored
+    - an_event_of_a_lease_says_whose_it_is_by_which_token_and_of_which_call
+    - an_integration_leaves_its_event_and_one_each_time_its_job_moves_it
+    - a_refused_integrate_leaves_its_event_and_nothing_else
+    - a_waiting_acquire_gets_its_lease_the_moment_the_paths_are_released
+    - a_validation_wakes_a_waiting_worker
+    - a_repeated_integrate_is_answered_with_what_it_did_whatever_became_of_its_lease
+    - a_base_is_refused_once_a_later_integration_touched_an_overlapping_path
+    - the_validation_is_a_job_about_the_change_stored_with_the_integration
+  equivalent:
+    - in: lease.AcquireLease
+      line: if (waitSeconds > 0) {
+      change: conditional boundary
+      why: A wait of no time ends at once, with the same refusal.
+
+paths:
+  classes: [lease.RepoPath, lease.PathRange]
+  tests: [lease.LeaseTest, lease.PathRulesTest]
+  methods:
+    - two_leases_overlap_when_they_name_one_path_or_one_is_in_the_others_folder
+    - what_is_none_is_refused_by_name_whatever_stands_beside_it
+    - what_the_paths_of_a_request_and_their_folders_take_together_has_a_limit
+    - a_path_stands_once_in_a_request_and_there_are_1_to_1000
+    - what_is_a_path_is_leased_and_comes_back_as_it_was
+
+evidence:
+  classes: [attestation.Evidence]
+  tests: [attestation.AttestationTest, attestation.EvidenceFaultsTest]
+  methods:
+    - a_job_without_a_subject_digest_takes_a_statement_about_any_subject
+    - a_signature_by_a_key_of_the_caller_is_told_with_the_job
+    - a_signature_by_a_stranger_is_stored_and_told_by_nothing_where_none_is_required
+    - a_test_result_of_another_job_or_attempt_is_refused
+    - a_statement_that_names_another_principal_is_refused
+    - what_the_attestation_lacks_is_said_before_who_holds_the_job_and_after_whether_there_is_one
+    - completions_are_counted_by_what_they_carried
+    - evidence_of_every_kind_is_taken_where_nothing_is_required_and_what_is_wrong_is_counted
+    - no_key_is_told_with_a_job_whose_signed_statement_is_about_something_else
+
+sealing:
+  classes: [audit.Sequencer]
+  tests: [audit.SequencerTest, audit.SegmentTest, audit.VerifyLogTest]
+  methods:
+    - events_are_sealed_in_the_order_of_their_changes_without_a_gap
+    - a_server_that_stops_leaves_nothing_unsealed
+    - two_sequencers_at_once_seal_no_event_twice
+    - events_that_an_older_server_has_taken_over_are_not_sealed_twice
+    - a_sequencer_that_was_paused_changes_nothing
+    - a_look_takes_no_more_segments_than_hold_its_events
+    - how_long_events_wait_is_told
+    - every_page_of_a_compressed_log_is_that_of_a_plain_one
+    - a_log_that_nobody_touched_is_intact

@@ -122,6 +122,7 @@ final class CoalescedCallsTest {
     Api api = database.serve();
     List<String> held = IntStream.range(0, 5).mapToObj(i -> api.aClaimedJob("w" + i)).toList();
     attestBeforehand(database, held.get(2));
+    String givenBack = api.aClaimedJob("leaving");
     List<CompletableFuture<Answer>> calls = new ArrayList<>();
 
     try (Connection inTheWay = heldUp(database)) {
@@ -130,11 +131,12 @@ final class CoalescedCallsTest {
       for (int i = 0; i < held.size(); i++) {
         calls.add(call(api, "complete", held.get(i), "w" + i, ATTESTED));
       }
-      await().until(() -> metric(api, "agwp_calls_waiting") == held.size());
+      calls.add(call(api, "release", givenBack, "leaving", TOKEN));
+      await().until(() -> metric(api, "agwp_calls_waiting") == calls.size());
       inTheWay.rollback();
     }
 
-    for (int i = 0; i < held.size(); i++) {
+    for (int i = 0; i < calls.size(); i++) {
       assertThat(calls.get(i).join().status()).as(String.valueOf(i)).isEqualTo(i == 2 ? 500 : 200);
     }
     assertThat(api.job(held.get(2)).get("state").asText()).isEqualTo("claimed");

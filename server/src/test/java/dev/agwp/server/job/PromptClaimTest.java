@@ -9,6 +9,10 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -28,6 +32,45 @@ final class PromptClaimTest {
 
     assertThat(ClaimTest.ids(claim.orTimeout(10, TimeUnit.SECONDS).join().ok().get("jobs"))).containsExactly(jobId);
     assertThat(Duration.ofNanos(System.nanoTime() - enqueued)).isLessThan(Duration.ofMillis(500));
+  }
+
+  @EveryDatabase
+  void a_waiting_claim_gets_a_job_the_moment_it_comes_back(TestDatabase database) {
+    Api api = database.serve();
+    String jobId = api.aClaimedJob("w", "\"max_attempts\": 100");
+
+    assertWakes(api, "q", () -> api.call("release", jobId, "w").ok());
+    assertWakes(api, "q", () -> api.call("fail", jobId, "w", "\"retry_delay_seconds\": 0").ok());
+    String failure = "{\"job_id\": \"%s\", \"failure\": {\"worker\": \"w\", \"retry_delay_seconds\": 0}}";
+    String besideARefusedOne = "{\"failures\": " + List.of(failure.formatted(new UUID(0, 0)), failure.formatted(jobId)) + "}";
+    assertWakes(api, "q", () -> api.post("/v1/jobs/fail", besideARefusedOne).ok());
+    assertWakes(api, "q", () -> {
+      api.cancel(jobId).ok();
+      api.retry(jobId).ok();
+    });
+  }
+
+  @EveryDatabase
+  void a_waiting_claim_gets_a_dead_letter_the_moment_its_job_dies(TestDatabase database) {
+    Api api = database.serve();
+    api.patch("/v1/queues/q", "{\"dead_letter_queue\": \"triage\"}").ok();
+
+    assertWakes(api, "triage", () -> api.call("fail", api.aClaimedJob("w"), "w", "\"terminal\": true").ok());
+  }
+
+  /** A claim that only the look of each second finds is answered at that look: so the next ones would each wait nearly a second. */
+  private static void assertWakes(Api api, String queue, Runnable giveJob) {
+    List<Duration> waited = new ArrayList<>();
+    for (int i = 0; i < 4; i++) {
+      CompletableFuture<Api.Answer> claim =
+          api.postLater("/v1/jobs/claim", "{\"queues\": [\"" + queue + "\"], \"worker\": \"w\", \"wait_seconds\": 10}");
+      awaitWaiting(api, 1);
+      long begun = System.nanoTime();
+      giveJob.run();
+      assertThat(claim.join().ok().get("jobs")).hasSize(1);
+      waited.add(Duration.ofNanos(System.nanoTime() - begun));
+    }
+    assertThat(Collections.min(waited.subList(1, waited.size()))).isLessThan(Duration.ofMillis(500));
   }
 
   @Test

@@ -35,7 +35,8 @@ final class Pit {
         "--targetClasses", classes.stream().map(name -> Slice.PACKAGE + name).map(name -> name + "," + name + "$*").collect(joining(",")),
         "--targetTests", slice.tests().stream().map(name -> Slice.PACKAGE + name).collect(joining(",")),
         "--sourceDirs", "src/main/java", "--excludedGroups", "thorough",
-        "--jvmArgs", OF_TESTS, "--timeoutConst", String.valueOf(TEST_MS_MORE),
+        "--jvmArgs", OF_TESTS, "--timeoutConst", String.valueOf(TEST_MS_MORE), "--threads",
+        String.valueOf(Runtime.getRuntime().availableProcessors()),
         "--reportDir", folder.toString(), "--outputFormats", "XML,HTML"));
     if (!slice.methods().isEmpty()) {
       command.addAll(List.of("--includedTestMethods", String.join(",", slice.methods())));
