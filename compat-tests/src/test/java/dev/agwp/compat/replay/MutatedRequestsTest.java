@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agwp.compat.Postgres;
 import dev.agwp.compat.Releases;
-import dev.agwp.sdk.testing.HostedServer;
+import dev.agwp.sdk.testing.ServerProcess;
 import dev.agwp.spec.Contract.Operation;
 import dev.agwp.testing.Mutants;
 import dev.agwp.testing.Thorough;
@@ -14,6 +14,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,7 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,7 +41,9 @@ final class MutatedRequestsTest {
   private static final int ANSWER_MS_MAX = 90_000;
   /** Of a request whose end may have been changed away: then the client says that no more comes. */
   private static final int PATIENCE_MS = 200;
-  private static final String BELOW_500 = "HTTP/1\\.[01] [1-4]\\d\\d";
+  private static final int REPETITIONS_MAX = 12;
+  private static final Path ERRORS = Path.of("../server/docs/errors.md");
+  private static final Pattern CODE_OF_4XX = Pattern.compile("(?m)^\\| `(\\w+)` \\| (4\\d\\d) \\|");
   private static final String CLOSED = "closed";
   private static final Pattern NOT_IN_A_TARGET = Pattern.compile("[^!-~]");
 
@@ -45,7 +51,12 @@ final class MutatedRequestsTest {
   private final Player player = new Player(corpus.contract(), Map.of());
   private final Mutants mutants = new Mutants(SEED);
   private final Map<List<String>, Integer> mutated = new HashMap<>();
+  private final Map<String, String> statusOfCode = new HashMap<>();
+  private final List<Sent> sent = new ArrayList<>();
   private final List<String> faults = new ArrayList<>();
+
+  /** @param allowed the answers to it, as a regular expression */
+  private record Sent(String request, int patienceMs, String allowed) {}
 
   @Test
   void no_changed_request_is_left_waiting_or_is_the_fault_of_a_server_on_postgresql() throws IOException {
@@ -62,13 +73,31 @@ final class MutatedRequestsTest {
     List<List<Exchange>> conversations = new ArrayList<>(corpus.conversations().values());
     conversations.removeIf(conversation -> conversation.stream().anyMatch(exchange -> exchange.as() != null));
     Collections.shuffle(conversations, new Random(SEED));
-    try (HostedServer server = HostedServer.start(databaseUrl)) {
+    CODE_OF_4XX.matcher(Files.readString(ERRORS)).results().forEach(row -> statusOfCode.put(row.group(1), row.group(2)));
+    try (ServerProcess server = ServerProcess.start(Releases.serverJar(Releases.CURRENT), databaseUrl, Releases.serverOptions(Releases.CURRENT))) {
       for (List<Exchange> conversation : conversations) {
         mutateOne(conversation, server.uri());
       }
+      assertThat(leftOfLastRepetition(server)).as("objects that %d requests leave, however often they are sent", sent.size()).isEmpty();
     }
     assertThat(faults).isEmpty();
     assertThat(mutated.keySet()).map(kind -> kind.get(0)).containsAll(corpus.contract().operations().stream().map(Operation::id).toList());
+  }
+
+  /** Sends all again until no class has an object more for each: what threads keep for their next requests fills up, and a leak does not. */
+  private Map<String, Long> leftOfLastRepetition(ServerProcess server) throws IOException {
+    Footprint now = Footprint.of(server.pid());
+    Map<String, Long> left;
+    int repetitions = 0;
+    do {
+      for (Sent again : sent) {
+        judge(again, server.uri());
+      }
+      Footprint before = now;
+      now = Footprint.of(server.pid());
+      left = now.grownBy(sent.size(), before);
+    } while (!left.isEmpty() && ++repetitions < REPETITIONS_MAX);
+    return left;
   }
 
   /** Has the conversation up to a call of a kind that is still wanted. What comes after would find things otherwise than it expects. */
@@ -88,7 +117,7 @@ final class MutatedRequestsTest {
     if (body.length <= BODY_BYTES_MAX) {
       mutated.merge(kind(wanted), 1, Integer::sum);
       for (int i = 0; i < ROUNDS; i++) {
-        mutate(wanted.request(), new String(body, ISO_8859_1), server);
+        mutate(wanted, new String(body, ISO_8859_1), server);
       }
     }
   }
@@ -106,25 +135,40 @@ final class MutatedRequestsTest {
     return List.of(exchange.operation(), String.valueOf(Player.PROTOBUF.equals(exchange.request().headers().get("Content-Type"))));
   }
 
-  private void mutate(Exchange.Request request, String body, URI server) throws IOException {
+  private void mutate(Exchange exchange, String body, URI server) throws IOException {
+    Exchange.Request request = exchange.request();
     String target = player.text(request.path());
     if (!body.isEmpty()) {
-      sendWhole(onTheWire(request, target, mutant(body)), server);
-      sendWhole(onTheWire(request, target, mutant(body)), server);
+      String ofOperation = documented(operation -> operation.id().equals(exchange.operation()));
+      sendAndKeep(new Sent(onTheWire(request, target, mutant(body)), ANSWER_MS_MAX, ofOperation), server);
+      sendAndKeep(new Sent(onTheWire(request, target, mutant(body)), ANSWER_MS_MAX, ofOperation), server);
     }
     String changed = NOT_IN_A_TARGET.matcher(mutant(target)).replaceAll(one -> "%%%02X".formatted((int) one.group().charAt(0)));
-    sendWhole(onTheWire(request, changed, body), server);
-    String broken = mutant(onTheWire(request, target, body));
-    judge(broken, send(broken, PATIENCE_MS, server), BELOW_500 + "|" + CLOSED);
+    String ofAny = documented(operation -> true) + "|" + statusLine(statusOfCode.values().stream());
+    sendAndKeep(new Sent(onTheWire(request, changed, body), ANSWER_MS_MAX, ofAny), server);
+    sendAndKeep(new Sent(mutant(onTheWire(request, target, body)), PATIENCE_MS, ofAny + "|" + CLOSED), server);
   }
 
-  private void sendWhole(String request, URI server) throws IOException {
-    judge(request, send(request, ANSWER_MS_MAX, server), BELOW_500);
+  /** The statuses below 500 that today's contract names for these operations. */
+  private String documented(Predicate<Operation> which) {
+    return statusLine(Releases.contract(Releases.CURRENT).operations().stream().filter(which).map(Operation::node)
+        .flatMap(node -> Stream.concat(node.get("responses").propertyStream().map(Map.Entry::getKey),
+            node.path("x-error-codes").propertyStream().map(code -> statusOfCode.get(code.getKey())).filter(Objects::nonNull))));
   }
 
-  private void judge(String request, String answer, String allowed) {
-    if (!answer.matches(allowed)) {
-      faults.add(answer + " to " + request);
+  private static String statusLine(Stream<String> statuses) {
+    return statuses.distinct().collect(Collectors.joining("|", "HTTP/1\\.[01] (", ")"));
+  }
+
+  private void sendAndKeep(Sent one, URI server) throws IOException {
+    sent.add(one);
+    judge(one, server);
+  }
+
+  private void judge(Sent one, URI server) throws IOException {
+    String answer = send(one.request(), one.patienceMs(), server);
+    if (!answer.matches(one.allowed())) {
+      faults.add(answer + " to " + one.request());
     }
   }
 
