@@ -1595,7 +1595,7 @@ paths:
       summary: Keep a lease
       description: |
         Lets the lease expire later, counted from the moment this call is applied. A lease that has expired, but that no overlapping one was
-        given since, is still its holder's and is kept.
+        given since, is still its holder's and is kept; unless it was among so many in the way of an acquire that they were ended in steps.
       x-error-codes:
         unauthenticated: The call carries no credential where one is required, or one that is not valid.
         permission_denied: The credential is without the scope `work`.

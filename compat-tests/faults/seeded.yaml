@@ -357,6 +357,13 @@
                set last_token = last_token
              where repo = #{repo}
             returning last_token + 1
+    # Else the primary keys refuse it, with a 500 that is no verdict.
+    - file: dev/agwp/server/lease/LeaseMapper.xml
+      from: insert into lease (repo,
+      to: insert or replace into lease (repo,
+    - file: dev/agwp/server/lease/LeaseMapper.xml
+      from: insert into lease_path (repo,
+      to: insert or replace into lease_path (repo,
 
 - fault: a change comes in after its lease is over
   patches:

@@ -45,6 +45,15 @@ final class ResultsTest {
   }
 
   @Test
+  void calls_a_second_are_of_the_runs_that_counted_them_and_requests_of_all_too() throws IOException {
+    Results results = new Results(folder, null);
+    results.add(run(1, 0, new Meanwhile(1, 1_000, 50, null, 0, 10)));
+    results.add(run(2, 0, new Meanwhile(1, 1_000, 150, 199L, 0, 10)));
+
+    assertThat(results.writePage()).containsPattern("\\| 199 in 150 requests, .*, 100 requests \\| \\*\\*missed");
+  }
+
+  @Test
   void of_a_figure_the_last_counts_and_not_the_best() throws IOException {
     Results results = new Results(folder, null);
     results.add(Goal.DRAIN.measured(true, "none"));
@@ -61,7 +70,10 @@ final class ResultsTest {
   }
 
   private static RunCounts run(long seed, int wrong) {
-    Meanwhile met = new Meanwhile(1, 1_000, 300, 400L, 0, 10);
+    return run(seed, wrong, new Meanwhile(1, 1_000, 300, 400L, 0, 10));
+  }
+
+  private static RunCounts run(long seed, int wrong, Meanwhile met) {
     return new RunCounts(seed, true, List.of("java"), wrong, 9_000, 5_000, 4_000, 2_000, 0, 0, met, Map.of(Fault.Kind.FULL_DISK, met), null);
   }
 }

@@ -36,7 +36,8 @@ record RunCounts(long seed, boolean onPostgres, List<String> languages, int wron
     static final Meanwhile NEVER = new Meanwhile(0, 0, 0, 0L, 0, 0);
 
     Meanwhile plus(Meanwhile other) {
-      return new Meanwhile(times + other.times, ms + other.ms, answered + other.answered, calls == null || other.calls == null ? null : calls + other.calls,
+      return new Meanwhile(times + other.times, ms + other.ms, answered + other.answered,
+          calls == null || other.calls == null ? null : calls + other.calls,
           unanswered + other.unanswered, Math.max(silentMsMax, other.silentMsMax));
     }
 

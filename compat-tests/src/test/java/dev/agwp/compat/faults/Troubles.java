@@ -97,17 +97,8 @@ final class Troubles implements AutoCloseable {
         cluster.postgres().thaw();
       }
       case KILLED_DATABASE -> cluster.postgres().crash();
-      case FAILED_OVER_DATABASE -> {
-        cluster.postgres().addStandby(true);
-        last(fault);
-        cluster.failOver();
-      }
-      case FAILED_OVER_TO_OLDER_DATABASE -> {
-        cluster.postgres().addStandby(false);
-        cluster.postgres().cutOffStandby();
-        last(fault);
-        cluster.failOver();
-      }
+      case FAILED_OVER_DATABASE -> failOver(fault, true);
+      case FAILED_OVER_TO_OLDER_DATABASE -> failOver(fault, false);
       case HELD_SNAPSHOT -> during(fault, "begin isolation level repeatable read; select count(*) from job");
       case LOCKED_JOBS -> during(fault, "begin; select seq from job order by seq desc limit 5 for update");
       case FULL_DISK -> {
@@ -128,6 +119,15 @@ final class Troubles implements AutoCloseable {
   /** Whether or not the run is over meanwhile: what began is ended by who began it. */
   private void last(Fault fault) throws InterruptedException {
     over.await(fault.forMs(), TimeUnit.MILLISECONDS);
+  }
+
+  private void failOver(Fault fault, boolean isStandbyWaitedFor) throws InterruptedException, SQLException {
+    cluster.postgres().addStandby(isStandbyWaitedFor);
+    if (!isStandbyWaitedFor) {
+      cluster.postgres().cutOffStandby();
+    }
+    last(fault);
+    cluster.failOver();
   }
 
   private void during(Fault fault, String transaction) throws InterruptedException, SQLException {
