@@ -1,6 +1,7 @@
 package dev.agwp.compat.replay;
 
 import static java.util.stream.Collectors.toMap;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agwp.testing.Command;
 import java.nio.file.Path;
@@ -20,6 +21,8 @@ record Footprint(Map<String, Long> objects) {
   static Footprint of(long pid) {
     String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
     String histogram = Command.run(Path.of("."), List.of(jcmd, String.valueOf(pid), "GC.class_histogram")).orThrow();
+    // Of no rows nothing would ever have grown.
+    assertThat(histogram).containsPattern(ROW);
     return new Footprint(ROW.matcher(histogram).results().collect(toMap(row -> row.group(2), row -> Long.valueOf(row.group(1)), Long::sum)));
   }
 
