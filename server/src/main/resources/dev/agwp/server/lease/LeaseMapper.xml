@@ -54,6 +54,16 @@
   </select>
 
   <!--
+    The ranges that are asked for, each with the paths that are held in it. Once its statistics were taken while none was held, PostgreSQL finds all
+    indexes of held paths alike, and reads all of the repo: the order names the index, and has it looked into for each range (ADR-0023).
+  -->
+  <sql id="is_held_in_range">repo = #{repo} and held and path &gt;= from_path and path &lt; before_path</sql>
+  <sql id="with_held_paths" databaseId="postgresql">
+    asked, lateral (select path, fencing_token from lease_path where <include refid="is_held_in_range"/> order by path) as lease_path
+  </sql>
+  <sql id="with_held_paths" databaseId="sqlite">asked left join lease_path on <include refid="is_held_in_range"/></sql>
+
+  <!--
     Unexpired leases on these ranges, and those who wait for one since before: clock is a step that names the time. No planner can guess how few
     paths a range holds, so nothing is left to it: the ranges come first (an outer join has no other order), their
     paths in a step of their own, and each lease is a look-up, which drops the ranges that hold none.
@@ -61,11 +71,7 @@
   <sql id="in_the_way">
     leased as materialized (
       select place, ticket, path, fencing_token as held_by
-        from asked left join lease_path
-          on repo = #{repo}
-         and held
-         and path &gt;= from_path
-         and path &lt; before_path
+        from <include refid="with_held_paths"/>
     ),
     awaited as materialized (
       select place, asked.ticket, path, wanted.ticket as awaited_by
@@ -115,18 +121,15 @@
              value->>'holder' as asked_holder,
              value->>'request_id' as asked_request_id
         from <include refid="dialect.rows"/>
-    ),
-    standing as materialized (
-      select ticket, expires_at
-        from asked left join lease
-          on repo = #{repo}
-         and holder = asked_holder
-         and request_id = asked_request_id
-         and state = 'held'
     )
     select ticket
-      from standing
-     where expires_at &gt; <include refid="dialect.now_ms"/>
+      from asked
+     where (select max(expires_at)
+              from lease
+             where repo = #{repo}
+               and holder = asked_holder
+               and request_id = asked_request_id
+               and state = 'held') &gt; <include refid="dialect.now_ms"/>
   </select>
 
   <!-- The tokens of leases that stand on these ranges, expired or not. -->
@@ -134,11 +137,7 @@
     with <include refid="ranges"/>,
     standing as materialized (
       select fencing_token
-        from asked left join lease_path
-          on repo = #{repo}
-         and held
-         and path &gt;= from_path
-         and path &lt; before_path
+        from <include refid="with_held_paths"/>
     )
     select distinct fencing_token
       from standing
@@ -159,6 +158,17 @@
     returning <include refid="columns"/>
   </select>
 
+  <!-- As with_held_paths, of leases. With = there would be no order to keep. -->
+  <sql id="with_their_paths" databaseId="postgresql">
+    lease, lateral (select path, fencing_token
+                      from lease_path
+                     where repo = #{repo} and held and fencing_token between lease.fencing_token and lease.fencing_token
+                     order by fencing_token) as lease_path
+  </sql>
+  <sql id="with_their_paths" databaseId="sqlite">
+    lease left join lease_path on lease_path.repo = #{repo} and held and lease_path.fencing_token = lease.fencing_token
+  </sql>
+
   <!--
     The paths of leases that have ended no longer stand in the way. They are looked up lease by lease: where PostgreSQL has no statistics yet it
     would walk all paths of the repo for a few tokens.
@@ -166,10 +176,7 @@
   <update id="endPaths">
     with standing as materialized (
       select lease_path.path, lease_path.fencing_token
-        from lease left join lease_path
-          on lease_path.repo = #{repo}
-         and lease_path.fencing_token = lease.fencing_token
-         and held
+        from <include refid="with_their_paths"/>
        where lease.repo = #{repo}
          and lease.fencing_token in <include refid="tokens"/>
     )

@@ -206,13 +206,13 @@
     select count(*) from taken
   </select>
 
-  <!-- Which of these queues a claim could take something from, as far as claimable knows. -->
+  <!-- Which of these queues a claim could take something from, as far as claimable knows. For "exists" PostgreSQL may read all that wait. -->
   <select id="claimableAmong" resultType="string">
     select name
       from queue
      where name in <foreach collection="names" item="name" open="(" separator=", " close=")">#{name}</foreach>
        and not paused
-       and exists (select 1 from job where queue = name and claimable)
+       and (select 1 from job where queue = name and claimable order by priority desc, run_at limit 1) is not null
   </select>
 
   <!-- More calls of workers without a fencing token; how many there were of each. -->

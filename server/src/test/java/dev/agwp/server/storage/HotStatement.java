@@ -19,11 +19,20 @@ import org.apache.ibatis.session.SqlSession;
 record HotStatement(String url, String id, Map<String, Object> parameters, List<String> tables) {
   /** The last column of what the database explains, before any parameter is known. */
   List<String> explained(String explain) throws SQLException {
-    // As a simple query: only that may leave parameters open.
-    String simple = url.startsWith("jdbc:postgresql") ? url + "&preferQueryMode=simple" : url;
-    try (Database database = AgwpDatabase.open(simple); SqlSession session = database.openSession();
-        Statement statement = session.getConnection().createStatement()) {
-      String sql = session.getConfiguration().getMappedStatement(id).getBoundSql(parameters).getSql();
+    try (Database database = AgwpDatabase.open(withOpenParameters(url)); SqlSession session = database.openSession()) {
+      return explained(session, explain);
+    }
+  }
+
+  /** Only a simple query may leave parameters open. */
+  static String withOpenParameters(String url) {
+    return url.startsWith("jdbc:postgresql") ? url + "&preferQueryMode=simple" : url;
+  }
+
+  /** The same in a session of a database {@link #withOpenParameters}. */
+  List<String> explained(SqlSession session, String explain) throws SQLException {
+    try (Statement statement = session.getConnection().createStatement()) {
+      String sql = session.getConfiguration().getMappedStatement(id).getBoundSql(parameters).getSql().replace("; commit", "");
       for (int number = 1; sql.contains("?"); number++) {
         sql = sql.replaceFirst("\\?", "\\$" + number);
       }

@@ -383,21 +383,28 @@
        and state = 'queued'
   </select>
 
-  <!-- What claim requests were already given and their holders still hold. By an outer join, which has one order only (ADR-0023). -->
+  <!--
+    One look-up for each request, which "offset 0" has PostgreSQL keep to: as a join it reads all claimed jobs for each, once its statistics were
+    taken while there were none (ADR-0023). For SQLite an outer join has one order only.
+  -->
+  <sql id="of_request">claimed_by = holder and claim_request_id = request_id and state = 'claimed'</sql>
+  <sql id="given_before" databaseId="postgresql">
+    select before.*
+      from request, lateral (select <include refid="columns"/> from job where <include refid="of_request"/> offset 0) as before
+  </sql>
+  <sql id="given_before" databaseId="sqlite">
+    , before as materialized (select seq as before_seq from request left join job on <include refid="of_request"/>)
+    select <include refid="columns"/>
+      from before join job on seq = before_seq
+  </sql>
+
+  <!-- What claim requests were already given and their holders still hold. -->
   <select id="findClaimed" resultType="dev.agwp.server.job.store.JobRow">
     with request as materialized (
       select value->>'holder' as holder, value->>'request_id' as request_id
         from <include refid="dialect.rows"/>
-    ),
-    before as materialized (
-      select seq as before_seq
-        from request left join job
-          on claimed_by = holder
-         and claim_request_id = request_id
-         and state = 'claimed'
     )
-    select <include refid="columns"/>
-      from before join job on seq = before_seq
+    <include refid="given_before"/>
   </select>
 
   <!--
@@ -690,11 +697,14 @@
      order by seq desc
   </select>
 
+  <!-- Sorted once they are found: PostgreSQL would rather walk all jobs in their order than sort (ADR-0023). -->
   <select id="findByIds" resultType="dev.agwp.server.job.store.JobRow">
-    select <include refid="columns"/>
-      from job
-     where job_id <include refid="dialect.is_among_names"/>
-     order by seq
+    with found as materialized (
+      select <include refid="columns"/>
+        from job
+       where job_id <include refid="dialect.is_among_names"/>
+    )
+    select found.* from found order by seq
   </select>
 
   <select id="endedAmong" resultType="string">

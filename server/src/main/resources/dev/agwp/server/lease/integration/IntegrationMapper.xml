@@ -31,24 +31,26 @@
     )
   </sql>
 
-  <!-- Whose leases stand at these paths, expired ones too while no overlapping one was given. -->
+  <!--
+    Whose leases stand at these paths, expired ones too while no overlapping one was given. The order names the index, as in with_held_paths of
+    LeaseMapper; with = there would be none to keep.
+  -->
   <select id="covers" resultType="dev.agwp.server.lease.Cover">
     with asked as materialized (
       select value->>'path' as asked_path
         from <include refid="dialect.rows"/>
     ),
     standing as materialized (
-      select path, fencing_token
-        from asked left join lease_path
-          on repo = #{repo}
-         and held
-         and path = asked_path
+      select asked_path as path,
+             (select fencing_token from lease_path where repo = #{repo} and held and path between asked_path and asked_path order by path)
+               as fencing_token
+        from asked
     )
     select path, fencing_token,
            (select holder from lease where repo = #{repo} and lease.fencing_token = standing.fencing_token) as holder,
            (select expires_at &gt; #{nowMs} from lease where repo = #{repo} and lease.fencing_token = standing.fencing_token) as unexpired
       from standing
-     where path is not null
+     where fencing_token is not null
   </select>
 
   <!--

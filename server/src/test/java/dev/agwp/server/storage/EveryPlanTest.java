@@ -1,0 +1,105 @@
+package dev.agwp.server.storage;
+
+import static java.util.stream.Collectors.toMap;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.agwp.server.AgwpDatabase;
+import dev.agwp.server.testing.TestDatabase;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.apache.ibatis.session.SqlSession;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * ADR-0023, of all statements that there are: PostgreSQL took its statistics at night, when it had done much and had nothing to do. It then believes the
+ * indexes of what is under way to be empty, and keeps what it plans through the day.
+ */
+final class EveryPlanTest {
+  private static final String SERVER = "dev.agwp.server.";
+  private static final Set<String> GROWING =
+      Set.of("job", "job_label", "job_dependency", "attestation", "lease", "lease_path", "integration", "integration_path", "audit_event");
+  /** The first ones store rows from arrays, whose type no plan knows without them. Searches have {@link SearchIndexesTest}. */
+  private static final Set<String> NOT_EXPLAINED =
+      Set.of("AttestationMapper.store", "AuditMapper.seal", "JobMapper.search", "JobMapper.searchedTo", "JobMapper.lockFound");
+  private static final List<String> AT_AN_END = List.of("AuditMapper.removeCut audit_event_pkey", "JobMapper.lastSeq job_pkey",
+      "JobMapper.millisUntilDue job_due", "DependencyMapper.anyUnsettled job_dependency_unsettled",
+      "DependencyMapper.takeUnsettled job_dependency_unsettled");
+  /** After a restore, and the report that is chosen where it is the quicker one. */
+  private static final List<String> MEANT_TO_READ_ALL =
+      List.of("LeaseMapper.endAll lease", "LeaseMapper.endAllPaths lease_path_of_lease", "QueueMapper.loadsByWalk job_due");
+  /** Of as many jobs and leases as numbers, which are then under way. */
+  private static final List<String> BY_DAY = List.of(
+      "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, payload, unique_key) "
+          + "select 'j' || n, 'q', 'queued', true, 0, n, 5, n, n, '{}', 'k' || n from numbers",
+      "update job set state = 'claimed', claimable = false, due_at = seq, lease_expires_at = seq, attempts = 1, attempts_used = 1, "
+          + "claimed_by = 'local|' || md5(cast(seq % 16 as text)), claim_request_id = gen_random_uuid(), claim_position = 1",
+      "insert into job_label (label, seq) select 'l' || n % 100, n from numbers",
+      "insert into job_dependency (job_id, after_id, unsettled) select 'j' || n, 'j' || n + 1, true from numbers",
+      "insert into attestation (job_id, attempts, media_type, digest, body, stored_at) select 'j' || n, 1, 't', 'd', 'b', n from numbers",
+      "insert into audit_event (seq, preimage, chain_hash) select n, 'e', sha256('e') from numbers",
+      "insert into lease_repo (repo, last_token, last_sequence) select 'r', max(n), max(n) from numbers",
+      "insert into lease (repo, fencing_token, lease_id, paths, holder, request_id, state, acquired_at, expires_at) "
+          + "select 'r', n, 'l' || n, '[]', 'local|' || md5(cast(n % 16 as text)), gen_random_uuid(), 'held', n, n from numbers",
+      "insert into lease_path (repo, path, fencing_token, held) select 'r', md5(cast(n as text)) || '/f', n, true from numbers",
+      "insert into integration (repo, sequence, integration_id, change_digest, paths, fencing_tokens, holder, request_id, job_id, created_at) "
+          + "select 'r', n, 'i' || n, 'd', '[]', '[]', 'local|w', 'q' || n, 'j' || n, n from numbers",
+      "insert into integration_path (repo, path, sequence, fencing_token) select 'r', md5(cast(n as text)) || '/f', n, n from numbers");
+  private static final List<String> BY_NIGHT = List.of(
+      "update job set state = 'succeeded', outcome = 'passed', due_at = null, lease_expires_at = null, finished_at = seq",
+      "update job_dependency set unsettled = false, ended_as = 'passed'", "update lease set state = 'released', ended_at = 1",
+      "update lease_path set held = false", "vacuum analyze");
+
+  @ParameterizedTest
+  @ValueSource(ints = {6_000, 20_000})
+  void no_statement_reads_all_of_a_table_that_grows_or_of_its_index_but_those_that_are_meant_to(int rows) throws SQLException, IOException {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      database.change("insert into queue (name, created_at) values ('q', 1)");
+      BY_DAY.forEach(change -> database.change("with numbers (n) as (select generate_series(1, " + rows + ")) " + change));
+      BY_NIGHT.forEach(database::change);
+
+      assertThat(scansWithoutAKey(database)).containsExactlyInAnyOrderElementsOf(Stream.concat(AT_AN_END.stream(), MEANT_TO_READ_ALL.stream()).toList());
+    }
+  }
+
+  /** Each as its statement, and the index or table that it reads without knowing the first column of what it wants; one repo may have all rows. */
+  private static Set<String> scansWithoutAKey(TestDatabase database) throws SQLException, IOException {
+    Map<String, String> firstColumns = database.rows("select cast(indexrelid as regclass), "
+        + "coalesce(nullif(pg_get_indexdef(indexrelid, 1, true), 'repo'), pg_get_indexdef(indexrelid, 2, true)) from pg_index").stream()
+        .map(row -> row.split("\\|", 2)).collect(toMap(row -> row[0], row -> row[1]));
+    Set<String> scans = new TreeSet<>();
+    try (Database opened = AgwpDatabase.open(HotStatement.withOpenParameters(database.url())); SqlSession session = opened.openSession()) {
+      for (String id : session.getConfiguration().getMappedStatementNames().stream().filter(each -> each.startsWith(SERVER)).toList()) {
+        String name = id.replaceAll(".*\\.(\\w+\\.\\w+)$", "$1");
+        if (!NOT_EXPLAINED.contains(name)
+            && session.getConfiguration().getMappedStatement(id).getBoundSql(lists()).getSql().matches("(?s)(with|select|insert|update|delete)\\s.*")) {
+          String plan = new HotStatement(database.url(), id, lists(), List.of()).explained(session, "explain (generic_plan, format json) ").get(0);
+          steps(new ObjectMapper().readTree(plan).get(0).get("Plan"))
+              .filter(step -> step.get("Node Type").asText().endsWith("Scan") && GROWING.contains(step.path("Relation Name").asText()))
+              .filter(step -> !step.path("Index Cond").asText().contains("(" + firstColumns.get(step.path("Index Name").asText()) + " "))
+              .forEach(step -> scans.add(name + " " + step.path("Index Name").asText(step.get("Relation Name").asText())));
+        }
+      }
+    }
+    return scans;
+  }
+
+  private static Stream<JsonNode> steps(JsonNode plan) {
+    return Stream.concat(Stream.of(plan), plan.path("Plans").valueStream().flatMap(EveryPlanTest::steps));
+  }
+
+  /** What the text of some statements depends on. */
+  private static Map<String, Object> lists() {
+    Map<String, Object> lists = new HashMap<>(Map.of("rows", List.of(Map.of(), Map.of())));
+    List.of("jobIds", "names", "patterns", "queues", "states", "tickets", "tokens").forEach(name -> lists.put(name, List.of("a", "b")));
+    return lists;
+  }
+}
