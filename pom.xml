@@ -77,7 +77,6 @@
     <jqwik.version>1.10.1</jqwik.version>
     <jazzer.version>0.30.0</jazzer.version>
     <pitest.version>1.30.2</pitest.version>
-    <pitest-junit5.version>1.2.3</pitest-junit5.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.1</archunit.version>
     <awaitility.version>4.3.0</awaitility.version>

@@ -7,10 +7,14 @@ import static dev.agwp.server.testing.Signer.statement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.agwp.attestation.VerificationKey;
+import dev.agwp.server.AgwpDatabase;
+import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.Signer;
 import dev.agwp.server.testing.TestDatabase;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -164,6 +168,21 @@ final class AttestationPolicyTest {
     }
     assertThat(database.number("select count(*) from attestation")).isEqualTo(10);
     assertThat(database.number("select count(*) from job where state = 'succeeded' and attestation_key_id is not null")).isEqualTo(10);
+  }
+
+  @EveryDatabase
+  void after_a_second_without_a_completion_the_very_next_one_has_the_keys_as_they_are(TestDatabase file) {
+    Signer revoked = Signer.ed25519().addedFor("ci", file);
+    try (Database database = AgwpDatabase.open(file.url())) {
+      SigningKeys keys = new SigningKeys(database);
+      assertThat(keys.of("ci")).hasSize(1);
+      Signer added = Signer.ed25519().addedFor("ci", file);
+      revoked.revoke(file);
+
+      List<VerificationKey> then = await().pollDelay(Duration.ofMillis(1_100)).until(() -> keys.of("ci"), first -> true);
+
+      assertThat(then).extracting(VerificationKey::id).containsExactly(added.key().id());
+    }
   }
 
   private static void require(Api api, String policy) {

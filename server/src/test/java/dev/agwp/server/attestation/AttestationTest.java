@@ -259,11 +259,13 @@ final class AttestationTest {
     api.call("complete", unverified, "w", enveloped(Signer.p256().signed(statement(HEX, unverified, 1)))).ok();
     String signed = api.aClaimedJob("w", SUBJECT);
     api.call("complete", signed, "w", enveloped(signer.signed(statement(HEX, signed, 1)))).ok();
+    String signedToo = api.aClaimedJob("w", SUBJECT);
+    api.call("complete", signedToo, "w", enveloped(signer.signed(statement(HEX, signedToo, 1)))).ok();
     api.call("complete", "no-such-job", "w").refused(404, "not_found");
 
     String metrics = new String(api.get("/metrics").http().body(), StandardCharsets.UTF_8);
     for (String kind : List.of("none", "other", "unsigned", "unverified", "signed")) {
-      assertThat(metrics).contains("agwp_attestations_total{kind=\"" + kind + "\",queue=\"q\"} 1.0");
+      assertThat(metrics).contains("agwp_attestations_total{kind=\"" + kind + "\",queue=\"q\"} " + (kind.equals("signed") ? "2.0" : "1.0"));
     }
   }
 
@@ -280,6 +282,15 @@ final class AttestationTest {
 
     assertThat(api.get("/metrics").text()).contains("agwp_attestations_total{kind=\"none\",queue=\"q\"} 1.0")
         .contains("agwp_attestations_total{kind=\"other\",queue=\"q\"} 1.0");
+  }
+
+  @EveryDatabase
+  void an_attestation_may_have_1_mib_to_the_byte(TestDatabase database) {
+    Api api = database.serve();
+    String jobId = api.aClaimedJob("w");
+
+    api.call("complete", jobId, "w", attestation("text/plain", "x".repeat(1024 * 1024 + 1))).refused(413, "payload_too_large");
+    api.call("complete", jobId, "w", attestation("text/plain", "x".repeat(1024 * 1024))).ok();
   }
 
   private static void require(Api api) {

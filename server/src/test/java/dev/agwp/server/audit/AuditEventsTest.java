@@ -217,6 +217,7 @@ final class AuditEventsTest {
       Signer signer = Signer.ed25519();
       RegisteredKeys keys = new RegisteredKeys(opened);
       keys.add("ci", signer.key().publicHalf());
+      assertThat(AuditRows.kinds(database)).endsWith("key_added");
       keys.add("ci", signer.key().publicHalf());
       keys.revoke(signer.key().publicHalf().id());
       keys.revoke(signer.key().publicHalf().id());

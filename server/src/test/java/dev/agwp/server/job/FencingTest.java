@@ -31,17 +31,18 @@ final class FencingTest {
   private static final String HOLDER = "local|w1";
   private static final String ATTESTATION = "\"attestation\": {\"media_type\": \"text/plain\", \"body\": \"eA==\"}";
 
-  private static final TestDatabase SHARED = TestDatabase.sqlite();
+  private static TestDatabase sharedDatabase;
   private static Api shared;
 
   @BeforeAll
   static void serve() {
-    shared = SHARED.serve();
+    sharedDatabase = TestDatabase.sqlite();
+    shared = sharedDatabase.serve();
   }
 
   @AfterAll
   static void stop() {
-    SHARED.close();
+    sharedDatabase.close();
   }
 
   @EveryDatabase
@@ -143,13 +144,13 @@ final class FencingTest {
       "\"0x1\"", "\"-1\"", "\"4294967296\"", "true", "false", "[]", "[1]", "{}"})
   void what_cannot_be_a_claim_number_is_refused_by_name_and_never_read_as_none(String token) {
     String jobId = shared.aClaimedJob("w1");
-    List<String> before = SHARED.everything();
+    List<String> before = sharedDatabase.everything();
     for (String operation : List.of("heartbeat", "complete", "fail", "release")) {
       Api.Answer answer = shared.call(operation, jobId, "w1", "\"fencing_token\": " + token);
       answer.refused(400, "invalid_argument");
       assertThat(answer.json().at("/errors/0/field").asText()).isEqualTo("fencing_token");
       assertThat(answer.json().at("/errors/0/message").asText()).contains("0..4294967295");
-      assertThat(SHARED.everything()).isEqualTo(before);
+      assertThat(sharedDatabase.everything()).isEqualTo(before);
     }
   }
 

@@ -32,7 +32,9 @@ final class LeaseAuditTest {
     assertThat(texts(events, Field.PRINCIPAL)).containsOnly("local");
     assertThat(texts(events, Field.WORKER)).containsOnly("alice");
     assertThat(texts(events, Field.SUBJECT)).containsOnly(lease.get("lease_id").asText());
-    assertThat(texts(events, Field.DETAIL)).containsOnly("repo=r fencing_token=1 paths=" + LeaseEvents.digest("[\"a/\",\"b\"]"));
+    // printf '["a/","b"]' | sha256sum
+    assertThat(texts(events, Field.DETAIL))
+        .containsOnly("repo=r fencing_token=1 paths=sha256:1b10099803c80b0c6e2814ad00b6e3a78ab3419fb7e15f37eb7a3ffdb47fdf2f");
     assertThat(events.get(0).text(Field.REQUEST_ID)).isEqualTo("my-call");
     assertThat(texts(events.subList(1, 3), Field.REQUEST_ID)).doesNotContainNull().doesNotContain("my-call");
     assertThat(events).extracting(Event::atMs).containsExactly(database.number("select acquired_at from lease"), renewedAt,

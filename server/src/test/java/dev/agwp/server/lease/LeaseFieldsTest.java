@@ -13,17 +13,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The limits of requests about leases beside those of paths. A refusal names the field and stores nothing. */
 final class LeaseFieldsTest {
-  private static final TestDatabase DATABASE = TestDatabase.sqlite();
+  private static TestDatabase database;
   private static Api api;
 
   @BeforeAll
   static void serve() {
-    api = DATABASE.serve();
+    database = TestDatabase.sqlite();
+    api = database.serve();
   }
 
   @AfterAll
   static void stop() {
-    DATABASE.close();
+    database.close();
   }
 
   @ParameterizedTest(name = "{0} {1}")
@@ -64,13 +65,13 @@ final class LeaseFieldsTest {
       "validation": {"queue": "q", "max_attempts": 0}}; validation.max_attempts
       """)
   void a_bad_field_is_named_and_nothing_is_stored(String path, String json, String field) {
-    List<String> before = DATABASE.everything();
+    List<String> before = database.everything();
 
     Api.Answer answer = api.post(path, json.replace("DIGEST", Leases.DIGEST));
 
     answer.refused(400, "invalid_argument");
     assertThat(answer.json().at("/errors/0/field").asText()).isEqualTo(field);
-    assertThat(DATABASE.everything()).isEqualTo(before);
+    assertThat(database.everything()).isEqualTo(before);
   }
 
   @Test

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agwp.server.AgwpDatabase;
+import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
@@ -168,7 +170,10 @@ final class LeaseWaitTest {
         .mapToObj(i -> leases.acquireLater("bob" + i, deepPaths(i), WAIT)).toList();
     awaitTickets(database, 4);
 
-    leases.acquire("carol", deepPaths(4), WAIT).refused(429, "resource_exhausted");
+    // Who is refused takes up nothing.
+    for (int i = 0; i < 2; i++) {
+      leases.acquire("carol", deepPaths(4), WAIT).refused(429, "resource_exhausted");
+    }
     leases.acquire("carol", deepPaths(4)).refused(409, "failed_precondition");
 
     leases.release(held).ok();
@@ -206,6 +211,29 @@ final class LeaseWaitTest {
   void a_waiting_acquire_that_was_sent_again_to_another_replica_is_answered_there() {
     try (TestDatabase database = TestDatabase.postgresql()) {
       assertSentAgainIsAnswered(database, Leases.of(database.serve()), Leases.of(database.serve()));
+    }
+  }
+
+  @EveryDatabase
+  void who_would_wait_for_paths_that_are_free_gets_them_with_the_first_token(TestDatabase database) {
+    Api.Answer given = Leases.of(database.serve()).acquire("alice", List.of("a"), "\"wait_seconds\": 1");
+
+    assertThat(given.ok().get("fencing_token").asLong()).isOne();
+    assertThat(given.status()).isEqualTo(201);
+  }
+
+  @EveryDatabase
+  void an_acquire_that_comes_while_its_server_stops_is_sent_away_too(TestDatabase file) {
+    Leases.of(file.serve()).given("alice", "a");
+    List<String> paths = List.of("a");
+    try (Database database = AgwpDatabase.open(file.url())) {
+      LeaseWaiters waiters = new LeaseWaiters(database);
+      waiters.close();
+
+      var answer = waiters.acquireOrWait(new Acquiring("r", paths, PathRange.overlapping(paths), "local|bob", 60, null, "call"), 60, () -> false);
+
+      assertThat(answer).failsWithin(Duration.ZERO).withThrowableThat().withMessageContaining("this server is stopping");
+      assertThat(file.number("select count(*) from lease_ticket")).isZero();
     }
   }
 

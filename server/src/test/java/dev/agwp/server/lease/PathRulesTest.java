@@ -18,7 +18,8 @@ final class PathRulesTest {
       Map.entry("a//b", "empty"), Map.entry("a//", "empty"), Map.entry(".", "segment"), Map.entry("..", "segment"),
       Map.entry("./", "segment"), Map.entry("../", "segment"), Map.entry("./a", "segment"), Map.entry("a/./b", "segment"),
       Map.entry("a/../b", "segment"), Map.entry("a/..", "segment"), Map.entry("a/../", "segment"), Map.entry("../a", "segment"),
-      Map.entry("a\\b", "backslash"), Map.entry("a\nb", "control"), Map.entry("a\u007f", "control"), Map.entry("\u0085", "control"),
+      Map.entry("\\a", "backslash"), Map.entry("a\\b", "backslash"),
+      Map.entry("a\nb", "control"), Map.entry("a\u007f", "control"), Map.entry("\u0085", "control"),
       Map.entry("a\u0000b", "U+0000"), Map.entry("e\u0301", "NFC"), Map.entry("a/\u212b", "NFC"),
       Map.entry("", "1..1024 characters"), Map.entry("a".repeat(1025), "1..1024 characters"),
       Map.entry("é".repeat(512) + "a", "1024 bytes"), Map.entry("a/".repeat(64) + "a", "64 segments"), Map.entry("a/".repeat(65), "64 segments"));

@@ -3,17 +3,24 @@ package dev.agwp.server.mutation;
 /**
  * One change that PIT made, and what came of it.
  *
+ * @param id the same in each run, as long as the source of its class is
  * @param line the text of the line, which outlasts edits of the lines above it as its number would not
  * @param change in the words of PIT
  * @param status KILLED, SURVIVED, NO_COVERAGE, TIMED_OUT and so on
  */
-record Mutant(int number, String line, String change, String status) {
-  /** A run that broke down has shown nothing. */
-  boolean isNoticed() {
-    return status.equals("KILLED") || isTimedOut();
+record Mutant(String id, int number, String line, String change, String status) {
+  /** @param instruction its index in the method @param mutator the class of PIT that made it */
+  static String id(int number, String method, int instruction, String mutator) {
+    return number + ":" + method + ":" + instruction + ":" + mutator.replaceAll(".*\\.|Mutator.*", "");
   }
 
-  boolean isTimedOut() {
-    return status.equals("TIMED_OUT");
+  /** A run that broke down has shown nothing. */
+  boolean noticed() {
+    return status.equals("KILLED") || timedOut();
+  }
+
+  /** A test did not end, or not before it had used up all memory. */
+  boolean timedOut() {
+    return status.equals("TIMED_OUT") || status.equals("MEMORY_ERROR");
   }
 }

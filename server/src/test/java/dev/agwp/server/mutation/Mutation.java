@@ -1,76 +1,104 @@
 package dev.agwp.server.mutation;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.agwp.attestation.Sha256;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
-/** What {@code compat-tests/mutation/run} does. Results add up: a class is mutated again only when it has changed, or has a fault. */
-public final class Mutation {
-  private static final Path RESULTS = Path.of("target/mutation");
-  private static final ObjectMapper JSON = new ObjectMapper();
+/** What {@code compat-tests/mutation/run} does. Results add up: of a class whose source is the same only the survivors are tried again. */
+@Command(name = "run", mixinStandardHelpOptions = true, sortOptions = false,
+    description = "Has PIT make one small change after another in the packages that decide, and sees whether a test notices.",
+    footer = {"", "--built, as the first option, builds nothing anew.", "Exit code 1: a change survives, and its slice does not say why."})
+public final class Mutation implements Callable<Integer> {
+  static final Path FOLDER = Path.of("../compat-tests/mutation");
 
-  private Mutation() {}
+  @Spec
+  private CommandSpec spec;
 
-  /** Ends with 1 for a survivor that is not said to be equivalent, and with 2 for a slice that there is not. */
-  public static void main(String[] names) throws IOException {
-    Map<String, Slice> slices = Slice.all();
-    List<String> asked = names.length == 0 ? List.copyOf(slices.keySet()) : List.of(names);
-    if (!slices.keySet().containsAll(asked)) {
-      System.err.println("a slice is one of " + slices.keySet() + ", got " + asked);
-      System.exit(2);
-    }
-    for (String name : asked) {
-      mutate(name, slices.get(name));
-    }
-    List<String> faults = new ArrayList<>();
-    for (Slice slice : slices.values()) {
-      for (String name : slice.classes()) {
-        faults.addAll(judge(slice, name));
-      }
-    }
-    faults.forEach(System.out::println);
-    System.exit(faults.isEmpty() ? 0 : 1);
+  @Parameters(paramLabel = "NAME", description = "Packages or classes, as lease or job.CancelJob (default: all).")
+  private List<String> names = List.of();
+
+  @Option(names = "--tests", paramLabel = "REGEX", defaultValue = "",
+      description = "Of the tests of a slice only those in whose Class.method this is found (default: all).")
+  private Pattern tests;
+
+  @Option(names = "--seconds", paramLabel = "N", defaultValue = "3600",
+      description = "Against each change only so many seconds of tests, the likeliest first (default: ${DEFAULT-VALUE}).")
+  private int seconds;
+
+  @Option(names = "--database", paramLabel = "NAME", split = ",", defaultValue = "sqlite,postgresql",
+      description = "What survives on one is tried on the next (default: ${DEFAULT-VALUE}).")
+  private List<String> databases;
+
+  @Option(names = "--list", description = "Run nothing: list what is open, and write the page.")
+  private boolean isList;
+
+  public static void main(String[] args) {
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> ProcessHandle.current().descendants().toList().forEach(ProcessHandle::destroy)));
+    System.exit(new CommandLine(new Mutation()).execute(args));
   }
 
-  private static void mutate(String sliceName, Slice slice) throws IOException {
-    List<String> open = new ArrayList<>();
-    for (String name : slice.classes()) {
-      if (!Files.exists(result(name)) || !slice.faults(name, mutants(name)).isEmpty()) {
-        open.add(name);
+  @Override
+  public Integer call() throws IOException {
+    Map<String, Slice> slices = Slice.all();
+    check(slices);
+    Findings findings = new Findings(FOLDER.resolve("results"));
+    boolean isWell = true;
+    for (Map.Entry<String, Slice> slice : slices.entrySet()) {
+      List<String> classes = Slice.classes(slice.getKey()).stream().filter(this::isAsked).toList();
+      for (String database : isList ? List.<String>of() : databases) {
+        mutate(classes, slice.getValue(), database, findings);
+      }
+      for (String name : classes) {
+        List<String> faults = findings.of(name).map(found -> slice.getValue().faults(name, found.survivors())).orElse(List.of(name + " NOT RUN"));
+        faults.forEach(System.out::println);
+        isWell &= faults.isEmpty();
       }
     }
+    System.out.println("\n" + findings.writePage(slices));
+    return isWell ? 0 : 1;
+  }
+
+  private void check(Map<String, Slice> slices) {
+    for (String name : names) {
+      if (slices.keySet().stream().flatMap(each -> Slice.classes(each).stream()).noneMatch(each -> isIn(each, name))) {
+        throw new ParameterException(spec.commandLine(), "NAME is one of " + slices.keySet() + ", or a package or class in it, got " + name);
+      }
+    }
+    if (!List.of("sqlite", "postgresql").containsAll(databases) || seconds < 1) {
+      throw new ParameterException(spec.commandLine(), "--database is sqlite or postgresql, and --seconds at least 1");
+    }
+  }
+
+  private boolean isAsked(String name) {
+    return names.isEmpty() || names.stream().anyMatch(asked -> isIn(name, asked));
+  }
+
+  private static boolean isIn(String name, String asked) {
+    return name.equals(asked) || name.startsWith(asked + ".");
+  }
+
+  private void mutate(List<String> classes, Slice slice, String database, Findings findings) throws IOException {
+    List<String> open = classes.stream()
+        .filter(name -> findings.of(name).map(found -> !slice.unexplained(name, found.survivors()).isEmpty()).orElse(true)).toList();
     if (open.isEmpty()) {
       return;
     }
-    Map<String, List<Mutant>> mutants = Pit.run(open, slice, RESULTS.resolve(sliceName));
+    List<String> wanted = open.stream().flatMap(name -> findings.of(name)
+        .map(found -> slice.unexplained(name, found.survivors()).stream().map(mutant -> name + " " + mutant.id()).toList())
+        .orElse(List.of(name)).stream()).toList();
+    Map<String, List<Mutant>> mutants = new Pit(database, tests, seconds).run(open, wanted, slice.tests());
     for (String name : open) {
-      JSON.writeValue(result(name).toFile(), mutants.getOrDefault(name, List.of()));
+      findings.add(name, mutants.getOrDefault(name, List.of()));
     }
-  }
-
-  /** Prints the line of the class. */
-  private static List<String> judge(Slice slice, String name) throws IOException {
-    if (!Files.exists(result(name))) {
-      System.out.printf("%-36s NOT RUN%n", name);
-      return List.of();
-    }
-    List<Mutant> mutants = mutants(name);
-    long noticed = mutants.stream().filter(Mutant::isNoticed).count();
-    System.out.printf("%-36s %3d changes, %3d noticed (%d by a time-out), %d survive%n", name, mutants.size(), noticed,
-        mutants.stream().filter(Mutant::isTimedOut).count(), mutants.size() - noticed);
-    return slice.faults(name, mutants);
-  }
-
-  private static List<Mutant> mutants(String name) throws IOException {
-    return List.of(JSON.readValue(result(name).toFile(), Mutant[].class));
-  }
-
-  private static Path result(String name) throws IOException {
-    return RESULTS.resolve(name + "-" + Sha256.hex(Files.readAllBytes(Slice.source("main", name))) + ".json");
   }
 }

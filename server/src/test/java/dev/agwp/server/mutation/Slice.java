@@ -1,57 +1,88 @@
 package dev.agwp.server.mutation;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Classes that are mutated in one run, with the tests that are to notice it; names are those below {@code dev.agwp.server}.
+ * A package that is mutated, with all below it. Names are those below {@code dev.agwp.server}.
  *
- * @param methods of those tests; none for all
+ * @param tests that are to notice it: classes, or a package and {@code .*}
+ * @param survivors by class
  */
-record Slice(List<String> classes, List<String> tests, List<String> methods, List<Equivalent> equivalent) {
+record Slice(List<String> tests, Map<String, List<Reason>> survivors) {
   static final String PACKAGE = "dev.agwp.server.";
-  private static final Path FILE = Path.of("../compat-tests/mutation/slices.yaml");
 
   Slice {
-    methods = methods == null ? List.of() : methods;
-    equivalent = equivalent == null ? List.of() : equivalent;
+    survivors = survivors == null ? Map.of() : survivors;
   }
 
   /**
-   * A change that no test can notice.
+   * Why no test notices a change.
    *
    * @param line some of the line
    * @param change some of what PIT says of the change
    */
-  record Equivalent(String in, String line, String change, String why) {
-    boolean is(Mutant mutant) {
+  record Reason(String line, String change, String why) {
+    boolean isFor(Mutant mutant) {
       return mutant.line().contains(line) && mutant.change().contains(change);
     }
   }
 
-  /** By their names, in the order of the file. */
+  /** By the names of their packages. */
   static Map<String, Slice> all() throws IOException {
-    return new YAMLMapper().readValue(FILE.toFile(), new TypeReference<>() {});
+    Map<String, Slice> all = new TreeMap<>();
+    try (Stream<Path> files = Files.list(Mutation.FOLDER.resolve("slices"))) {
+      for (Path file : files.toList()) {
+        all.put(file.getFileName().toString().replace(".yaml", ""), new YAMLMapper().readValue(file.toFile(), Slice.class));
+      }
+    }
+    return all;
   }
 
-  static Path source(String folder, String name) {
-    return Path.of("src", folder, "java", (PACKAGE + name).replace('.', '/') + ".java");
+  /** All in a package and below it. */
+  static List<String> classes(String name) {
+    Path root = folder("main", "");
+    try (Stream<Path> files = Files.walk(folder("main", name))) {
+      return files.map(file -> root.relativize(file).toString()).filter(file -> file.endsWith(".java") && !file.endsWith("package-info.java"))
+          .map(file -> file.replace(".java", "").replace(File.separatorChar, '.')).sorted().toList();
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
   }
 
-  /** A line for each survivor that is not said to be equivalent, and for each that is said to be and is no survivor. */
+  /** @param kind main or test */
+  static Path source(String kind, String name) {
+    return Path.of(folder(kind, name) + ".java");
+  }
+
+  static Path folder(String kind, String name) {
+    return Path.of("src", kind, "java", (PACKAGE + name).replace('.', '/'));
+  }
+
+  /** Those survivors of a class that have no reason. */
+  List<Mutant> unexplained(String name, List<Mutant> mutants) {
+    return mutants.stream().filter(mutant -> reasons(name).noneMatch(reason -> reason.isFor(mutant))).toList();
+  }
+
+  /** A line for each survivor of a class that has no reason, and for each reason that has no survivor. */
   List<String> faults(String name, List<Mutant> mutants) {
-    List<Equivalent> excuses = equivalent.stream().filter(each -> each.in().equals(name)).toList();
-    List<Mutant> survivors = mutants.stream().filter(mutant -> !mutant.isNoticed()).toList();
     return Stream.concat(
-        survivors.stream().filter(mutant -> excuses.stream().noneMatch(each -> each.is(mutant)))
+        unexplained(name, mutants).stream()
             .map(mutant -> "%s:%d %s, %s: %s".formatted(name, mutant.number(), mutant.status(), mutant.change(), mutant.line())),
-        excuses.stream().filter(each -> survivors.stream().noneMatch(each::is))
-            .map(each -> "%s has no such survivor; take it out of slices.yaml: %s: %s".formatted(name, each.change(), each.line())))
+        reasons(name).filter(reason -> mutants.stream().noneMatch(reason::isFor))
+            .map(reason -> "%s has no such survivor; take it out of its slice: %s: %s".formatted(name, reason.change(), reason.line())))
         .toList();
+  }
+
+  private Stream<Reason> reasons(String name) {
+    return survivors.getOrDefault(name, List.of()).stream();
   }
 }

@@ -2,48 +2,77 @@ package dev.agwp.server.mutation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.agwp.server.mutation.Slice.Equivalent;
+import dev.agwp.server.mutation.Findings.Found;
+import dev.agwp.server.mutation.Slice.Reason;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What needs no PIT of the mutation tests. */
 final class SliceTest {
   private static final String LINE = "return age < limit;";
+  private static final String CLASS = "job.CancelJob";
 
-  private final Slice slice =
-      new Slice(List.of("A", "B"), List.of(), List.of(), List.of(new Equivalent("A", "age < limit", "boundary", "never equal")));
+  private final Slice slice = new Slice(List.of(), Map.of("A", List.of(new Reason("age < limit", "boundary", "never equal"))));
 
   @Test
-  void a_survivor_is_a_fault_unless_that_very_change_is_said_to_be_equivalent() {
-    Mutant equivalent = new Mutant(7, LINE, "changed conditional boundary", "SURVIVED");
+  void a_survivor_is_a_fault_unless_that_very_change_has_a_reason() {
+    Mutant explained = mutant("changed conditional boundary", "SURVIVED");
 
-    assertThat(slice.faults("A", List.of(equivalent, new Mutant(7, LINE, "negated conditional", "KILLED")))).isEmpty();
-    assertThat(slice.faults("B", List.of(equivalent))).containsExactly("B:7 SURVIVED, changed conditional boundary: " + LINE);
-    for (String status : List.of("SURVIVED", "NO_COVERAGE", "RUN_ERROR", "MEMORY_ERROR")) {
-      assertThat(slice.faults("A", List.of(equivalent, new Mutant(7, LINE, "negated conditional", status)))).singleElement().asString()
-          .contains(status, "negated conditional");
-    }
+    assertThat(slice.faults("A", List.of(explained))).isEmpty();
+    assertThat(slice.faults("B", List.of(explained))).containsExactly("B:7 SURVIVED, changed conditional boundary: " + LINE);
+    assertThat(slice.faults("A", List.of(explained, mutant("negated conditional", "SURVIVED")))).singleElement().asString().contains("negated");
   }
 
   @Test
-  void what_is_said_to_be_equivalent_and_is_noticed_is_a_fault() {
-    assertThat(slice.faults("A", List.of(new Mutant(7, LINE, "changed conditional boundary", "KILLED")))).singleElement().asString()
-        .contains("take it out");
+  void a_reason_without_a_survivor_is_a_fault() {
+    assertThat(slice.faults("A", List.of())).singleElement().asString().contains("take it out");
+  }
+
+  @Test
+  void a_change_is_noticed_by_a_test_that_fails_or_does_not_end_and_by_nothing_else(@TempDir Path folder) throws IOException {
+    Findings findings = new Findings(folder);
+
+    findings.add(CLASS, List.of("KILLED", "TIMED_OUT", "SURVIVED", "NO_COVERAGE", "RUN_ERROR", "MEMORY_ERROR").stream()
+        .map(status -> mutant(status, status)).toList());
+
+    Found found = findings.of(CLASS).orElseThrow();
+    assertThat(List.of(found.changes(), found.timedOut())).containsExactly(6, 2);
+    assertThat(found.survivors()).extracting(Mutant::status).containsExactly("SURVIVED", "NO_COVERAGE", "RUN_ERROR");
+  }
+
+  @Test
+  void runs_add_up_as_long_as_the_source_is_the_same(@TempDir Path folder) throws IOException {
+    Findings findings = new Findings(folder);
+    findings.add(CLASS, List.of(mutant("a", "KILLED"), mutant("b", "SURVIVED"), mutant("c", "SURVIVED")));
+
+    findings.add(CLASS, List.of(mutant("a", "NO_COVERAGE"), mutant("b", "KILLED"), mutant("c", "NO_COVERAGE")));
+
+    Found found = findings.of(CLASS).orElseThrow();
+    assertThat(found.changes()).isEqualTo(3);
+    assertThat(found.survivors()).containsExactly(mutant("c", "SURVIVED"));
+    Files.writeString(folder.resolve("job.jsonl"), Files.readString(folder.resolve("job.jsonl")).replace(found.source(), "another"));
+    assertThat(findings.of(CLASS)).isEmpty();
   }
 
   @Test
   void the_slices_name_classes_tests_and_lines_that_there_are() throws IOException {
-    for (Slice each : Slice.all().values()) {
-      assertThat(each.classes()).isNotEmpty().allSatisfy(name -> assertThat(Slice.source("main", name)).exists());
-      assertThat(each.tests()).isNotEmpty().allSatisfy(name -> assertThat(Slice.source("test", name)).exists());
-      assertThat(each.methods()).allSatisfy(method -> assertThat(each.tests())
-          .anySatisfy(name -> assertThat(Slice.source("test", name)).content().contains("void " + method + "(")));
-      for (Equivalent equivalent : each.equivalent()) {
-        assertThat(each.classes()).contains(equivalent.in());
-        assertThat(Slice.source("main", equivalent.in())).content().contains(equivalent.line());
-        assertThat(equivalent.why()).isNotBlank();
-      }
-    }
+    assertThat(Slice.all()).isNotEmpty().allSatisfy((name, each) -> {
+      assertThat(each.tests()).isNotEmpty()
+          .allSatisfy(test -> assertThat(test.endsWith(".*") ? Slice.folder("test", test.replace(".*", "")) : Slice.source("test", test)).exists());
+      assertThat(Slice.classes(name)).isNotEmpty().containsAll(each.survivors().keySet());
+      each.survivors().forEach((survivesIn, reasons) -> assertThat(reasons).allSatisfy(reason -> {
+        assertThat(Slice.source("main", survivesIn)).content().contains(reason.line());
+        assertThat(reason.why()).isNotBlank();
+      }));
+    });
+  }
+
+  private static Mutant mutant(String change, String status) {
+    return new Mutant(change, 7, LINE, change, status);
   }
 }

@@ -1,7 +1,5 @@
 package dev.agwp.server.testing;
 
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
-
 import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.AgwpServer;
 import dev.agwp.server.access.AccessOptions;
@@ -18,7 +16,6 @@ import dev.agwp.server.retention.Retention;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.webhook.Destinations;
 import dev.agwp.testing.Scratch;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -62,8 +59,7 @@ public final class TestDatabase implements AutoCloseable {
   }
 
   public static TestDatabase postgresql() {
-    assumeFalse(Boolean.getBoolean("without.postgresql"), "PIT kills its JVMs, and would leave a PostgreSQL behind each");
-    return postgresql(Postgres.TEMPLATE);
+    return postgresql(PostgresqlTemplate.NAME);
   }
 
   /** One without a schema. */
@@ -93,8 +89,8 @@ public final class TestDatabase implements AutoCloseable {
 
   private static TestDatabase postgresql(String template) {
     String database = "agwp_" + UUID.randomUUID().toString().replace("-", "");
-    Postgres.execute("create database " + database + " template " + template + " strategy file_copy");
-    return new TestDatabase("PostgreSQL", Postgres.PROCESS.getJdbcUrl("postgres", database));
+    TestPostgresql.execute("create database " + database + " template " + template + " strategy file_copy");
+    return new TestDatabase("PostgreSQL", TestPostgresql.url(database));
   }
 
   private static Path file(TestDatabase sqlite) {
@@ -121,33 +117,8 @@ public final class TestDatabase implements AutoCloseable {
     return path.substring(1);
   }
 
-  /** One server process for all tests of a run. */
-  private static final class Postgres {
-    static final EmbeddedPostgres PROCESS = start();
-    static final String TEMPLATE = name(Template.withSchema(emptyPostgresql()));
-
-    static void execute(String sql) {
-      try (Connection connection = PROCESS.getPostgresDatabase().getConnection(); Statement statement = connection.createStatement()) {
-        statement.execute(sql);
-      } catch (SQLException failed) {
-        throw new IllegalStateException(sql, failed);
-      }
-    }
-
-    private static EmbeddedPostgres start() {
-      try {
-        // It ends, and is deleted, with the tests.
-        return EmbeddedPostgres.builder()
-            .setDataDirectory(Scratch.folder("agwp-postgresql"))
-            .setServerConfig("max_connections", "200")
-            // No test pulls the plug, so nothing need wait for the disk.
-            .setServerConfig("fsync", "off")
-            .setServerConfig("full_page_writes", "off")
-            .start();
-      } catch (IOException failed) {
-        throw new UncheckedIOException(failed);
-      }
-    }
+  private static final class PostgresqlTemplate {
+    static final String NAME = name(Template.withSchema(emptyPostgresql()));
   }
 
   public String url() {
@@ -362,13 +333,13 @@ public final class TestDatabase implements AutoCloseable {
 
   /** Cuts every connection and takes no more, as a PostgreSQL that is down. */
   public void goAway() {
-    Postgres.execute("alter database " + name(this) + " allow_connections false");
-    Postgres.execute("select pg_terminate_backend(pid) from pg_stat_activity where datname = '" + name(this) + "'");
+    TestPostgresql.execute("alter database " + name(this) + " allow_connections false");
+    TestPostgresql.execute("select pg_terminate_backend(pid) from pg_stat_activity where datname = '" + name(this) + "'");
   }
 
   /** As it was before {@link #goAway}. */
   public void comeBack() {
-    Postgres.execute("alter database " + name(this) + " allow_connections true");
+    TestPostgresql.execute("alter database " + name(this) + " allow_connections true");
   }
 
   /** Stops its servers, and leaves nothing of it on the disk. */
@@ -376,7 +347,7 @@ public final class TestDatabase implements AutoCloseable {
   public void close() {
     servers.forEach(AgwpServer::close);
     if (isPostgresql()) {
-      Postgres.execute("drop database if exists " + name(this) + " with (force)");
+      TestPostgresql.execute("drop database if exists " + name(this) + " with (force)");
     } else {
       closeReader();
       Scratch.delete(file(this).getParent());

@@ -1,0 +1,1 @@
+tests: [access.*, cli.TokenCommandTest, http.connection.TlsTest]

@@ -1,0 +1,1 @@
+tests: [audit.*, cli.AuditCommandsTest, retention.ArchiveTest, retention.CompressionTest]

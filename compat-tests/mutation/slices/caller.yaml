@@ -1,0 +1,1 @@
+tests: [access.*, lease.LeaseAccessTest]

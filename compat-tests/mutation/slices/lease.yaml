@@ -1,0 +1,72 @@
+tests:
+  - lease.*
+
+survivors:
+  lease.AcquireLease:
+    - line: if (waitSeconds > 0) {
+      change: boundary
+      why: A wait of no time ends at once, with the same refusal.
+  lease.Grant:
+    - line: Deadline.leftMs(Long.MAX_VALUE) / 2
+      change: division
+      why: Each thousand of expired leases is then a transaction of its own. The call goes on, and answers the same.
+    - line: from >= ENDED_IN_A_TRANSACTION_MAX
+      change: boundary
+      why: A transaction ends a thousand leases later, or a millisecond sooner. The call goes on, and answers the same.
+  lease.LeaseWaiters:
+    - line: getMapper(LeaseMapper.class).listen()
+      change: with 0
+      why: Nobody reads how many rows were changed.
+    - line: Tickets.drop(tx, List.of(waiter.ticket())));
+      change: with 0
+      why: Nobody reads how many rows were changed.
+    - line: Tickets.keep(tx, tickets)
+      change: with 0
+      why: Nobody reads how many rows were changed.
+    - line: wake(asked.repo());
+      change: removed call
+      why: For paths that came free in the moment in which it began to wait. The look of each second does the same, so it comes that much later.
+    - line: waiters.wakeAll();
+      change: removed call
+      why: The look of each second does the same, so it comes that much later.
+    - line: wake(waiter.asked().repo());
+      change: removed call
+      why: The look of each second does the same, so it comes that much later.
+    - line: bytes.addAndGet(more) > BYTES_MAX
+      change: boundary
+      why: It differs in one byte of an estimate.
+    - line: AskedRange.of(waiter.asked(), waiter.ticket())
+      change: Stream.empty
+      why: All who wait then try, and each try decides by itself.
+    - line: LeaseMapper.of(tx).blocked(repo, asked)
+      change: emptyList
+      why: As above.
+    - line: '!blocked.contains(waiter.ticket())'
+      change: with true
+      why: As above.
+    - line: waiter.asked().requestId() != null
+      change: with true
+      why: A request without an id is then looked up too, and never found.
+    - line: giveUp(waiter);
+      change: LeaseWaiters::giveUp
+      why: Where a caller is found to be gone as it may try. The look of each second does the same, so it comes that much later.
+    - line: tryNow(waiter);
+      change: removed call
+      why: The last try, for paths whose lease expired since the last look. No test can place that between a look and the end of a wait.
+    - line: if (!waiter.answer().isDone()) {
+      change: negated
+      why: That of the last try, as above.
+  lease.RepoPath:
+    - line: bytes > REQUEST_BYTES_MAX
+      change: boundary
+      why: It differs in one byte of an estimate.
+    - line: slash > 0; slash
+      change: boundary
+      why: No path begins with a slash.
+  lease.Tickets:
+    - line: keepTickets(tickets, ALIVE_MS)
+      change: with 0
+      why: Nobody reads how many rows were changed.
+    - line: dropTickets(tickets)
+      change: with 0
+      why: Nobody reads how many rows were changed.
