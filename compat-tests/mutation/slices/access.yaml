@@ -1,1 +1,57 @@
-tests: [access.*, cli.TokenCommandTest, http.connection.TlsTest]
+tests:
+  - access.*
+  - cli.TokenCommandTest
+  - http.connection.TlsTest
+  - audit.AuditEventsTest
+  - CommandServerTest
+
+survivors:
+  access.Authentication:
+    - line: refusal.code() == UNAUTHENTICATED
+      change: return with true
+      why: While a credential cannot be looked up, a claim that waits would be answered with no jobs, as it may be at any time.
+  access.BearerTokens:
+    - line: new AtomicLong(System.nanoTime() + LOOK_EVERY_NANOS)
+      change: addition with subtraction
+      why: The first look for a token comes sooner, and "within a second" allows that.
+    - line: now - next >= 0
+      change: boundary
+      why: It differs in one nanosecond.
+    - line: now - next >= 0
+      change: Replaced long
+      why: Both have a server without tokens look at every call. That costs a read each time, and changes no answer that is promised.
+    - line: TokenMapper.of(tx).used(id)
+      change: with 0
+      why: Nobody reads how many rows were changed.
+  access.JwtCheck:
+    - line: setMaxClockSkew(CLOCK_SKEW_SECONDS_MAX)
+      change: removed call
+      why: The library's default is a minute too.
+    - line: '> lifetimeMsMax'
+      change: boundary
+      why: It differs in one millisecond.
+  access.JwtIdentities:
+    - line: known.put(hash, caller);
+      change: removed call
+      why: The signature is then checked at each call, which costs time and changes no answer.
+  access.KeysBehindUrl:
+    - line: setConnectTimeout
+      change: removed call
+      why: For a host that swallows the first packet, which no test on loopback has.
+    - line: connection.disconnect();
+      change: removed call
+      why: The connection would be kept for the next fetch, or closed as garbage.
+    - line: count >= 0
+      change: boundary
+      why: A read into a buffer that is not empty never gives 0 bytes.
+    - line: System.nanoTime() - deadlineNanos > 0
+      change: boundary
+      why: It differs in one nanosecond.
+  access.OneCaller:
+    - line: caller.makes(request, () -> false);
+      change: return with true
+      why: Only a call that waits asks it, and then ends early with what there is, as it may at any time.
+  access.Tokens:
+    - line: TokenMapper.of(tx).create(
+      change: with 0
+      why: Nobody reads how many rows were changed.

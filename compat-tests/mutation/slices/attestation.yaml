@@ -19,3 +19,6 @@ survivors:
     - line: now - readNanos > FRESH_NANOS
       change: subtraction with addition
       why: The keys are read for each completion, which costs a read and changes no answer.
+    - line: byPrincipal == null ||
+      change: negated
+      why: As above.

@@ -1,1 +1,177 @@
-tests: [job.*, access.QueuePatternsTest, attestation.*, audit.AuditEventsTest, lease.LeaseAuditTest, lease.integration.*, queue.QueueTest]
+tests:
+  - job.*
+  - access.QueuePatternsTest
+  - attestation.*
+  - audit.AuditEventsTest
+  - lease.LeaseAuditTest
+  - lease.integration.*
+  - queue.QueueTest
+  - storage.SearchIndexesTest
+  - schedule.SchedulesTest
+  - retention.OldRecordsTest
+  - CommandServerTest
+  - StoppedServerTest
+  - lease.PromptAcquireTest
+
+survivors:
+  job.EnqueueJob:
+    - line: database.checkRoom();
+      change: removed call
+      why: It takes a disk that is nearly full, which no server in the JVM of the tests has. DatabaseTest has the reserve itself.
+    - line: tries < UNIQUE_KEY_TRIES_MAX
+      change: boundary
+      why: One try more.
+    - line: if (!stored.isEmpty()) {
+      change: negated
+      why: The job with the key must end between the insert and the look-up. Only two transactions at once come here, in a race that no test brings about at will.
+    - line: AuditLog.add(tx, JobEvents.enqueued(job, stored.get(0)));
+      change: removed call
+      why: As above.
+  job.FailJob:
+    - line: dueJobs.mayBeDueIn(
+      change: ''
+      why: Only a delay under a second is told there, and the next look, within a second, finds the job as well.
+  job.HolderCalls:
+    - line: if (call.next() == null) {
+      change: negated
+      why: Only two transactions at once come here, in a race that no test brings about at will.
+  job.JobWaiters:
+    - line: wake(jobId);
+      change: JobWaiters::wake
+      why: For a job that ended in the moment in which the call began to wait. The look of each second does the same, so it comes that much later.
+  job.bulk.JobChanges:
+    - line: return false;
+      change: goOn
+      why: It then looks more often than it need, which costs processor time and changes no answer.
+    - line: return true;
+      change: goOn
+      why: A change then goes on at the next look, half a second later.
+    - line: writes.mayBeClaimable(
+      change: removed call
+      why: Claims that wait find these jobs at their look of each second.
+  job.claim.ClaimJob:
+    - line: findClaimed(List.of(wanted))
+      change: emptyList
+      why: Only two transactions at once come here, in a race that no test brings about at will.
+  job.claim.ClaimWaiter:
+    - line: return true;
+      change: with true for
+      why: PIT puts in what stands there.
+    - line: return false;
+      change: with false for
+      why: PIT puts in what stands there.
+  job.graph.BlockedJobs:
+    - line: anyUnsettled()
+      change: 'True'
+      why: It then looks more often than it need, which costs processor time and changes no answer.
+    - line: writes.mayBeClaimable(
+      change: removed call
+      why: Claims that wait find these jobs at their look of each second.
+    - line: return !ended.isEmpty();
+      change: ''
+      why: It then looks without a rest, or goes on at the next look, half a second later. No answer changes.
+  job.graph.JobGraph:
+    - line: job.name() != null || !job.after().isEmpty()
+      change: with true
+      why: Jobs are then stored one by one, as those of a graph are.
+    - line: '!linked.contains(id)'
+      change: with true
+      why: A job is then linked again, which changes nothing.
+  job.store.JobSearch:
+    - line: rule -> rule != null
+      change: with true
+      why: A plain list is then made as a search is, of the same jobs.
+    - line: reaches < lookedTo
+      change: boundary
+      why: Of two indexes that reach as far it takes the other.
+    - line: createdAfter - DISORDER_MS
+      change: with 0
+      why: The search then looks at older jobs too, and finds none among them.
+    - line: next.createdAt() >= time
+      change: boundary
+      why: It differs in one millisecond of a margin of a minute.
+    - line: '>= TRIGRAM'
+      change: boundary
+      why: A text of three characters is then searched without the index.
+  job.write.CoalescedCalls:
+    - line: first.waiting() + second.waiting()
+      change: addition
+      why: The gauge is wrong only while calls wait in the second lane, behind 128 that are held up.
+    - line: second.waiting() + second.inWork() < inFirst
+      change: ''
+      why: It says which of two full lanes a call waits in, and changes no answer.
+    - line: .clear();
+      change: removed call
+      why: Only a transaction that PostgreSQL broke off for a deadlock runs twice. Only two transactions at once come here, in a race that no test brings about at will.
+    - line: String.valueOf(job.subject())
+      change: with ""
+      why: Without the order two transactions may deadlock, and one is done again.
+    - line: (Answer) null).toList()
+      change: emptyList
+      why: The coalescer then finds no answers, and has each call go on alone as well.
+  job.write.DueJobs:
+    - line: thread.setDaemon(true);
+      change: removed call
+      why: It is stopped before any server ends.
+    - line: ms <= 0 || ms >= LOOK_EVERY_MS
+      change: boundary
+      why: One look more, or a millisecond sooner.
+    - line: System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms)
+      change: addition
+      why: It then looks more often than it need, which costs processor time and changes no answer.
+    - line: at - wakeAtNanos < 0
+      change: boundary
+      why: It differs in one nanosecond.
+    - line: Long dueInMs =
+      change: ''
+      why: It then looks more often than it need, which costs processor time and changes no answer.
+    - line: wakeIn(
+      change: wakeIn
+      why: It then looks more often than it need, which costs processor time and changes no answer.
+    - line: left > 0
+      change: boundary
+      why: It differs in one nanosecond.
+    - line: return false;
+      change: waitUntilDue
+      why: Nobody interrupts this thread.
+    - line: Thread.currentThread().interrupt();
+      change: removed call
+      why: No test interrupts a server that stops.
+    - line: thread.join(STOP_WITHIN_MS);
+      change: removed call
+      why: The thread ends a moment later all the same.
+  job.write.EvidenceFaults:
+    - line: row.completions() == counts.get(
+      change: with true
+      why: Old rows are then removed at each count and not at the first of a worker.
+  job.write.JobTimes:
+    - line: queues.size() < QUEUES_MAX
+      change: boundary
+      why: One queue more has times of its own.
+  job.write.JobWrites:
+    - line: '!EventKind.JOB_HEARTBEAT.word()'
+      change: with true
+      why: A heartbeat then wakes claims that find nothing.
+    - line: ENDED.contains(event.text(Field.OUTCOME))
+      change: with true
+      why: Who waits for a job is then told of each change, and finds that it has not ended.
+    - line: job.concurrencyKey() != null
+      change: with true
+      why: All queues are then claimed from as limited ones are, which is slower and gives the same jobs.
+    - line: request.requestId() != null
+      change: with true
+      why: A request without an id is then looked up too, and never found.
+  job.write.QueueHeads:
+    - line: heldForLooks >= HELD_AFTER_LOOKS
+      change: boundary
+      why: It begins a second later.
+    - line: asked.get(queue, first -> true)
+      change: 'False'
+      why: Only the keys are read.
+    - line: < GOOD_FOR_NANOS
+      change: boundary
+      why: It differs in one nanosecond.
+  job.write.UnfencedCounts:
+    - line: row.calls() == counts.get(
+      change: with true
+      why: Old rows are then removed at each count and not at the first of a worker.

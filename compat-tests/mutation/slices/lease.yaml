@@ -9,10 +9,13 @@ survivors:
   lease.Grant:
     - line: Deadline.leftMs(Long.MAX_VALUE) / 2
       change: division
-      why: Each thousand of expired leases is then a transaction of its own. The call goes on, and answers the same.
+      why: Each hundred of expired leases is then a transaction of its own. The call goes on, and answers the same.
     - line: from >= ENDED_IN_A_TRANSACTION_MAX
       change: boundary
-      why: A transaction ends a thousand leases later, or a millisecond sooner. The call goes on, and answers the same.
+      why: A transaction ends a hundred leases later, or a millisecond sooner. The call goes on, and answers the same.
+    - line: Deadline.leftMs(Long.MAX_VALUE) < forCommitMs
+      change: negated
+      why: A transaction then ends after its first hundred of leases, long before its time is short. The call goes on, and answers the same.
   lease.LeaseWaiters:
     - line: getMapper(LeaseMapper.class).listen()
       change: with 0

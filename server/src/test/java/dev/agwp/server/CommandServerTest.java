@@ -26,12 +26,14 @@ final class CommandServerTest {
   void with_db_a_command_needs_no_server_and_the_audit_log_names_who_ran_it(TestDatabase database) {
     database.aToken("somebody", Scope.READ);
     String job = on(database, "jobs", "enqueue", "q").out().strip();
+    String account = System.getProperty("user.name");
+    String who = account.matches("\\w+") ? "db:" + account : "db:\\S+";
 
     Ran cancelled = on(database, "jobs", "cancel", "--queue", "q", "--yes");
 
     assertThat(cancelled.out()).as(cancelled.err()).isEqualTo("Done: 1 of 1.\n");
     assertThat(database.rows("select job_id, state from job")).containsExactly(job + "|cancelled");
-    assertThat(on(database, "audit", "list", "job_cancelled").out()).containsPattern("job_cancelled +db:\\S+ +q " + job);
+    assertThat(on(database, "audit", "list", "job_cancelled").out()).containsPattern("job_cancelled +" + who + " +q " + job);
   }
 
   @Test

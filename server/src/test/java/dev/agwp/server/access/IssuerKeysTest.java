@@ -13,6 +13,7 @@ import dev.agwp.server.testing.TestDatabase;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,12 +47,14 @@ final class IssuerKeysTest {
     private final AtomicInteger asked = new AtomicInteger();
     private volatile int status = 200;
     private volatile String body;
+    private volatile String accepted;
 
     private KeyServer(String body) throws IOException {
       this.body = body;
       http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
       http.createContext("/jwks", exchange -> {
         asked.incrementAndGet();
+        accepted = exchange.getRequestHeaders().getFirst("Accept");
         byte[] bytes = this.body.getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("Location", "/elsewhere");
         exchange.sendResponseHeaders(status, bytes.length);
@@ -156,6 +160,27 @@ final class IssuerKeysTest {
 
       assertThat(api.as(ISSUER.token(AS_EVER)).get("/v1/queues").status()).isEqualTo(503);
       over.countDown();
+    }
+  }
+
+  @Test
+  void a_url_is_asked_for_a_set_of_keys_which_may_have_256_kib() throws IOException {
+    String padded = ISSUER.jwks() + " ".repeat(256 * 1024 - ISSUER.jwks().length());
+    try (KeyServer keys = new KeyServer(padded); TestDatabase database = TestDatabase.sqlite()) {
+      serve(database, keys.url()).as(ISSUER.token(AS_EVER)).get("/v1/queues").ok();
+
+      assertThat(keys.accepted).startsWith("application/jwk-set+json");
+    }
+  }
+
+  @Test
+  void a_url_that_says_nothing_holds_a_caller_only_for_seconds() throws IOException {
+    try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress()); TestDatabase database = TestDatabase.sqlite()) {
+      Api api = serve(database, "http://127.0.0.1:" + silent.getLocalPort() + "/jwks");
+
+      Api.Answer answer = api.as(ISSUER.token(AS_EVER)).getLater("/v1/queues").orTimeout(9, TimeUnit.SECONDS).join();
+
+      answer.refused(503, "unavailable");
     }
   }
 

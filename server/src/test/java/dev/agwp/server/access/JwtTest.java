@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.OctetKeyPair;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jose.util.Base64URL;
 import dev.agwp.server.caller.NamePatterns;
@@ -94,7 +95,8 @@ final class JwtTest {
     bad.put("an algorithm that is not taken", ISSUER.signedBy("RS512", Map.of("alg", "RS512", "kid", "rsa"), good));
     bad.put("the key of another algorithm", ISSUER.signedBy("RS256", Map.of("alg", "RS256", "kid", "ec"), good));
     bad.put("signed by another algorithm than it says", ISSUER.signedBy("RS256", Map.of("alg", "ES256", "kid", "ec"), good));
-    bad.put("signed by a stranger", STRANGER.token(AS_EVER));
+    Map.of("RS256", "rsa", "ES256", "ec", "EdDSA", "ed")
+        .forEach((alg, kid) -> bad.put("signed by a stranger with " + alg, STRANGER.signedBy(alg, Map.of("alg", alg, "kid", kid), good)));
     bad.put("foreign kid", ISSUER.signedBy("RS256", Map.of("alg", "RS256", "kid", "other"), good));
     bad.put("kid that is a path", ISSUER.signedBy("RS256", Map.of("alg", "RS256", "kid", "../../x"), good));
     bad.put("kid that is SQL", ISSUER.signedBy("RS256", Map.of("alg", "RS256", "kid", "' or 1=1 --"), good));
@@ -259,6 +261,14 @@ final class JwtTest {
       api.as(STRANGER.token(Map.of("iss", "https://other.example"))).get("/v1/queues").refused(401, "unauthenticated");
       api.as(ISSUER.token(Map.of("sub", "other:a"))).get("/v1/queues").refused(401, "unauthenticated");
       api.as(ISSUER.token(Map.of("iss", "https://other.example", "sub", "other:a"))).get("/v1/queues").refused(401, "unauthenticated");
+    }
+  }
+
+  @Test
+  void a_key_that_is_none_of_ed25519_verifies_nothing() {
+    for (OctetKeyPair key : List.of(new OctetKeyPair.Builder(Curve.X25519, Base64URL.encode(new byte[32])).build(),
+        new OctetKeyPair.Builder(Curve.Ed25519, Base64URL.encode(new byte[31])).build())) {
+      assertThat(Ed25519.isSigned(key, new byte[1], new byte[64])).isFalse();
     }
   }
 }

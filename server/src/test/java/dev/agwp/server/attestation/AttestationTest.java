@@ -290,7 +290,9 @@ final class AttestationTest {
     String jobId = api.aClaimedJob("w");
 
     api.call("complete", jobId, "w", attestation("text/plain", "x".repeat(1024 * 1024 + 1))).refused(413, "payload_too_large");
-    api.call("complete", jobId, "w", attestation("text/plain", "x".repeat(1024 * 1024))).ok();
+    JsonNode job = api.call("complete", jobId, "w", attestation("text/plain", "x".repeat(1024 * 1024))).ok();
+
+    assertThat(database.rows("select digest from attestation")).containsExactly(job.get("attestation_digest").asText());
   }
 
   private static void require(Api api) {

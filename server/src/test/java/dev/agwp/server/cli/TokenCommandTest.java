@@ -19,6 +19,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -78,7 +79,7 @@ final class TokenCommandTest {
     refused("such as 90d", "--principal", "a", "--scope", "work", "--expires", "soon");
     refused("such as 90d", "--principal", "a", "--scope", "work", "--expires", "0d");
     refused("at most 3650d", "--principal", "a", "--scope", "work", "--expires", "3651d");
-    assertThat(Path.of("agwp.db")).doesNotExist();
+    assertThat(folder).isEmptyDirectory();
     Ran unknown = here("token", "revoke", "--db", database(), "0123456789abcdef");
     assertThat(unknown.status()).isEqualTo(1);
     assertThat(unknown.output()).contains("No token has the id 0123456789abcdef");
@@ -86,12 +87,8 @@ final class TokenCommandTest {
     assertThat(here("token", "create", "--help").out()).contains("--principal", "--scope", "--queue", "--expires", "--db");
   }
 
-  private static void refused(String why, String... options) {
-    String[] args = new String[options.length + 2];
-    args[0] = "token";
-    args[1] = "create";
-    System.arraycopy(options, 0, args, 2, options.length);
-    Ran refused = here(args);
+  private void refused(String why, String... options) {
+    Ran refused = here(Stream.concat(Stream.of("token", "create", "--db", database()), Stream.of(options)).toArray(String[]::new));
     assertThat(refused.status()).isEqualTo(2);
     assertThat(refused.err()).contains(why).doesNotContain("\tat ");
   }
@@ -153,6 +150,11 @@ final class TokenCommandTest {
     twice[10] = "a";
     assertThat(here(twice).output()).contains("--jwt-issuer a is given twice");
     assertThat(here("serve", "--rate-limit", "-1").err()).contains("--rate-limit must be 0..100000, got -1");
+  }
+
+  @Test
+  void a_pattern_of_queues_may_have_four_stars() {
+    assertThat(here("token", "create", "--db", database(), "--principal", "a", "--scope", "work", "--queue", "*a*b*c*").out()).matches(A_TOKEN);
   }
 
   /** That of the folder, as a command there would find it. */

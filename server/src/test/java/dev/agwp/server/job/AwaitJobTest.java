@@ -1,15 +1,22 @@
 package dev.agwp.server.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agwp.server.AgwpDatabase;
+import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -60,6 +67,34 @@ final class AwaitJobTest {
     assertThat(waitFor(api, jobId, 0).join().get("state").asText()).isEqualTo("claimed");
     api.get("/v1/jobs/unknown?wait_seconds=60").refused(404, "not_found");
     api.get("/v1/jobs/" + jobId + "?wait_seconds=61").refused(400, "invalid_argument");
+  }
+
+  @EveryDatabase
+  void the_end_of_a_job_that_nobody_told_is_found_all_the_same(TestDatabase database) {
+    Api api = database.serve();
+    CompletableFuture<ObjectNode> waits = waitFor(api, api.aQueuedJob(), 60);
+    await().until(() -> waiting(api) == 1);
+
+    database.change("update job set state = 'cancelled', claimable = false, finished_at = updated_at");
+
+    assertThat(waits.orTimeout(10, TimeUnit.SECONDS).join().get("state").asText()).isEqualTo("cancelled");
+  }
+
+  @Test
+  void ten_thousand_may_wait_until_their_callers_are_gone_or_the_server_stops() {
+    try (TestDatabase file = TestDatabase.sqlite(); Database database = AgwpDatabase.open(file.url())) {
+      JobWaiters waiters = new JobWaiters(database);
+      AtomicBoolean isGone = new AtomicBoolean();
+      try (waiters) {
+        IntStream.range(0, 10_000).forEach(i -> waiters.untilEnded("j", 60, () -> i > 0 && isGone.get()));
+        assertThatThrownBy(() -> waiters.untilEnded("j", 60, () -> false)).hasMessageContaining("10000 calls wait for jobs already");
+
+        isGone.set(true);
+        await().until(() -> waiters.waiting() == 1);
+      }
+      assertThat(waiters.waiting()).isZero();
+      assertThat(waiters.untilEnded("j", 60, () -> false)).isCompletedWithValue(false);
+    }
   }
 
   private static CompletableFuture<ObjectNode> waitFor(Api api, String jobId, int seconds) {

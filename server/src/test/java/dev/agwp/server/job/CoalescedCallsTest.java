@@ -3,6 +3,7 @@ package dev.agwp.server.job;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.Api.Answer;
 import dev.agwp.server.testing.AuditRows;
@@ -78,6 +79,45 @@ final class CoalescedCallsTest {
 
     assertThat(calls).extracting(call -> ClaimTest.ids(call.join().ok().get("jobs")))
         .containsExactlyInAnyOrder(jobs.subList(0, ClaimTest.LARGE_PAYLOADS_MAX), List.of(jobs.get(35)));
+  }
+
+  @EveryDatabase
+  void of_claims_together_each_is_given_jobs_of_its_own_queue_or_those_that_it_had(TestDatabase database) throws SQLException {
+    Api api = database.serve();
+    List<String> asked = List.of("q", "q", "other", "keyed", "keyed");
+    for (String job : List.of("q", "q", "other", "keyed\", \"concurrency_key\": \"a", "keyed\", \"concurrency_key\": \"a", "keyed")) {
+      api.post("/v1/jobs", "{\"queue\": \"" + job + "\"}").ok();
+    }
+    List<List<JsonNode>> answers = new ArrayList<>();
+
+    for (int round = 0; round < 2; round++) {
+      try (Connection inTheWay = heldUp(database)) {
+        api.postLater("/v1/jobs", "{\"queue\": \"first\"}");
+        await().until(() -> metric(api, "agwp_calls_in_work") == 1);
+        var calls = IntStream.range(0, asked.size()).mapToObj(i -> api.postLater("/v1/jobs/claim",
+            "{\"queues\": [\"" + asked.get(i) + "\"], \"worker\": \"w\", \"request_id\": \"r" + i + "\"}")).toList();
+        await().until(() -> metric(api, "agwp_calls_waiting") == calls.size());
+        inTheWay.rollback();
+        answers.add(calls.stream().flatMap(call -> call.join().ok().get("jobs").valueStream()).toList());
+      }
+    }
+
+    assertThat(answers.get(0)).doesNotHaveDuplicates().isEqualTo(answers.get(1)).extracting(job -> job.get("queue").asText()).isEqualTo(asked);
+  }
+
+  @EveryDatabase
+  void a_call_of_more_than_64_kib_is_written_alone(TestDatabase database) {
+    Api api = database.serve();
+    String jobId = api.aClaimedJob("w");
+    double before = metric(api, "agwp_calls_together_count");
+
+    for (int more = 0; more < 2; more++) {
+      api.aQueuedJob("\"payload\": {\"a\":\"" + "x".repeat(64 * 1024 - "{'a':''}".length() + more) + "\"}");
+    }
+    api.call("complete", jobId, "w", Signer.attestation("text/plain", "x".repeat(40_000)), "\"result\": {\"a\": \"" + "x".repeat(40_000) + "\"}").ok();
+
+    assertThat(metric(api, "agwp_calls_together_count") - before).isOne();
+    assertThat(database.number("select count(*) from job")).isEqualTo(3);
   }
 
   @Test

@@ -5,8 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.testing.Api;
+import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.spec.audit.Event.Field;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -155,5 +157,35 @@ final class LeaseExpiryTest {
       JsonNode job = heartbeat.orTimeout(10, TimeUnit.SECONDS).join().ok();
       assertThat(Instant.parse(job.get("lease_expires_at").asText()).toEpochMilli()).isGreaterThanOrEqualTo(released + 1000);
     }
+  }
+
+  /** On PostgreSQL a claim passes over a job that the server's own watch is seeing to. */
+  @Test
+  void a_claim_finds_by_itself_that_a_lease_ran_out_and_counts_it() {
+    try (TestDatabase database = TestDatabase.sqlite()) {
+      Api api = database.serve();
+      String jobId = api.aClaimedJob("gone");
+      String held = api.aClaimedJob("w");
+
+      database.expireLease(jobId);
+      assertThat(api.claim("next")).hasSize(1);
+      database.expireLease(jobId);
+      String alone = "\"result\": {\"a\": \"" + "x".repeat(70_000) + "\"}";
+      assertThat(api.call("complete", held, "w", alone, "\"claim_next\": {\"queues\": [\"q\"]}").ok().has("next_job")).isTrue();
+
+      await().until(() -> api.get("/metrics").text().contains("agwp_leases_expired_total 2.0"));
+    }
+  }
+
+  @EveryDatabase
+  void a_job_that_ends_for_want_of_a_claim_number_leaves_an_event(TestDatabase database) {
+    Api api = database.serve();
+    String jobId = api.aClaimedJob("w");
+    database.change("update job set attempts = 4294967295");
+
+    api.call("release", jobId, "w").ok();
+
+    await().until(() -> api.job(jobId).get("state").asText().equals("dead"));
+    assertThat(AuditRows.events(database)).last().satisfies(event -> assertThat(event.text(Field.OUTCOME)).isEqualTo("dead"));
   }
 }

@@ -238,6 +238,18 @@ final class LongPollTest {
     }
   }
 
+  @EveryDatabase
+  void a_job_that_nobody_told_of_is_found_all_the_same(TestDatabase database) {
+    Api api = database.serve();
+    String jobId = api.aQueuedJob("\"run_at\": \"2100-01-01T00:00:00Z\"");
+    CompletableFuture<Api.Answer> claim = api.postLater("/v1/jobs/claim", WAIT.formatted("w", 10));
+    await().until(() -> transactions(api) == 2);
+
+    database.change("update job set claimable = true, run_at = 1, due_at = null");
+
+    assertThat(ClaimTest.ids(claim.join().ok().get("jobs"))).containsExactly(jobId);
+  }
+
   private static CompletionStage<List<JobRow>> claimOrWait(ClaimWaiters waiters, int waitSeconds, Supplier<List<JobRow>> claim) {
     return waiters.claimOrWait(Claiming.of(null, List.of("q"), null, null, null, null), waitSeconds, () -> false,
         wanted -> Collections.nCopies(wanted.size(), claim));

@@ -9,12 +9,14 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -91,6 +93,42 @@ final class PromptClaimTest {
         assertThat(Duration.ofNanos(System.nanoTime() - enqueued)).isLessThan(Duration.ofMillis(500));
       }
     }
+  }
+
+  @EveryDatabase
+  void a_waiting_claim_gets_a_job_the_moment_it_is_there_however_it_came(TestDatabase database) {
+    Api api = database.serve();
+
+    assertWakes(api, "q", api::aQueuedJob);
+    assertWakes(api, "q", () -> api.post("/v1/jobs/batch", "{\"jobs\": [{\"queue\": \"q\"}]}").ok());
+    assertWakes(api, "q", () -> api.aQueuedJob("\"run_at\": \"" + Instant.now().plusMillis(150) + "\""));
+  }
+
+  @EveryDatabase
+  void a_waiting_claim_gets_a_job_the_moment_its_queue_has_room(TestDatabase database) {
+    Api api = database.serve();
+    api.patch("/v1/queues/q", "{\"concurrency_limit\": 1}").ok();
+    api.aClaimedJob("w");
+    IntStream.range(0, 4).forEach(i -> api.aQueuedJob());
+
+    assertWakes(api, "q", () -> api.call("complete", database.rows("select job_id from job where state = 'claimed'").get(0), "w").ok());
+  }
+
+  @EveryDatabase
+  void who_waits_for_a_job_is_answered_the_moment_it_ends(TestDatabase database) {
+    Api api = database.serve();
+
+    List<Duration> waited = IntStream.range(0, 4).mapToObj(i -> {
+      String jobId = api.aQueuedJob();
+      CompletableFuture<Api.Answer> waits = api.getLater("/v1/jobs/" + jobId + "?wait_seconds=10");
+      await().until(() -> api.get("/metrics").text().contains("agwp_jobs_waited 1.0"));
+      long begun = System.nanoTime();
+      api.cancel(jobId).ok();
+      waits.join().ok();
+      return Duration.ofNanos(System.nanoTime() - begun);
+    }).toList();
+
+    assertThat(Collections.min(waited.subList(1, waited.size()))).isLessThan(Duration.ofMillis(500));
   }
 
   private static void awaitListening(TestDatabase database) {

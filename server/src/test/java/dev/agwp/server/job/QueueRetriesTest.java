@@ -142,6 +142,17 @@ final class QueueRetriesTest {
     api.patch("/v1/queues/q", "{\"non_retryable_reasons\": \"a, b\"}").refused(400, "invalid_argument");
   }
 
+  @EveryDatabase
+  void a_job_that_ends_in_another_way_leaves_no_dead_letter(TestDatabase database) {
+    Api api = database.serve();
+    api.patch("/v1/queues/q", "{\"dead_letter_queue\": \"triage\"}").ok();
+
+    api.call("complete", api.aClaimedJob("w"), "w").ok();
+    api.cancel(api.aQueuedJob()).ok();
+
+    assertThat(database.rows("select queue from job")).containsOnly("q");
+  }
+
   private static String stateAfter(Api api, String reason) {
     return api.call("fail", api.aClaimedJob("w"), "w", "\"retry_delay_seconds\": 3600", "\"reason\": \"" + reason + "\"").ok().get("state").asText();
   }

@@ -65,6 +65,10 @@ final class SearchJobsTest {
     assertThat(search(api, "text=NO%20answer")).containsExactly(dead);
     assertThat(search(api, "text=%25")).isEmpty();
     api.get("/v1/jobs?text=%00").refused(400, "invalid_argument");
+    api.get("/v1/jobs?error_reason=%00").refused(400, "invalid_argument");
+    JsonNode page = api.get("/v1/jobs?worker=runner-1&page_size=1").ok();
+    assertThat(ClaimTest.ids(page.get("jobs"))).containsExactly(dead);
+    assertThat(search(api, "worker=runner-1&page_size=1&page_token=" + page.get("next_page_token").asText())).containsExactly(failed);
     assertThat(api.get("/v1/jobs?outcome=good").json().toString()).contains("outcome must be one of passed, failed, got");
   }
 
@@ -81,6 +85,7 @@ final class SearchJobsTest {
     assertThat(search(api, "created_after=2026-12-01T02:00:00Z&created_before=2026-12-01T04:00:00Z")).containsExactly(ids.get(2), ids.get(1));
     assertThat(search(api, "created_after=2026-12-01T06:00:00%2B01:00")).containsExactly(ids.get(4));
     assertThat(search(api, "created_before=2026-12-01T01:00:00Z")).isEmpty();
+    assertThat(search(api, "created_before=2026-12-01T05:00:01Z")).hasSize(5);
     Api.Answer refused = api.get("/v1/jobs?created_after=yesterday");
     refused.refused(400, "invalid_argument");
     assertThat(refused.json().toString()).contains("created_after must be");

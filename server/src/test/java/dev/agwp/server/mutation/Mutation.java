@@ -43,7 +43,6 @@ public final class Mutation implements Callable<Integer> {
   private boolean isList;
 
   public static void main(String[] args) {
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> ProcessHandle.current().descendants().toList().forEach(ProcessHandle::destroy)));
     System.exit(new CommandLine(new Mutation()).execute(args));
   }
 

@@ -14,6 +14,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -88,6 +89,7 @@ final class JobChangesTest {
     String id = aChangeThatStandsHalfway(database, api);
 
     assertThat(stop(api, id).ok().get("state").asText()).isEqualTo("stopped");
+    assertThat(AuditRows.kinds(database)).endsWith("jobs_changed");
     stop(api, id).ok();
     database.change("drop index two_are_too_many");
 
@@ -151,6 +153,23 @@ final class JobChangesTest {
     begin(some, "cancel", "\"labels\": [\"a\"]").refused(403, "permission_denied");
     begin(some, "cancel", "\"queue\": \"mine\"").ok();
     assertThat(database.number("select count(*) from job_change")).isEqualTo(1);
+  }
+
+  @EveryDatabase
+  void a_change_that_has_ended_is_kept_and_shown_to_credentials_that_are_for_its_jobs(TestDatabase database) {
+    Api api = database.serve();
+    Api all = api.as(database.aToken("all", Scope.values()));
+    Api some = api.as(database.aToken("ci", new NamePatterns(List.of("mine")), Scope.values()));
+    List<Integer> shown = new ArrayList<>();
+
+    for (String jobs : List.of("\"queue\": \"mine\"", "\"queue\": \"q\"", "\"labels\": [\"a\"]")) {
+      String id = begin(all, "cancel", jobs).ok().get("job_change_id").asText();
+      await().until(() -> change(all, id).get("state").asText().equals("done"));
+      shown.add(some.get("/v1/job-changes/" + id).status());
+    }
+
+    assertThat(shown).containsExactly(200, 404, 404);
+    assertThat(database.number("select count(*) from job_change")).isEqualTo(3);
   }
 
   private static void enqueue(Api api, int jobs, String fields) {

@@ -119,6 +119,7 @@ final class DependenciesTest {
     assertThat(refusal(some, job("a"), job("a"))).startsWith("jobs[1].name must be that of no other job");
     assertThat(refusal(some, job("a", ofOthers))).startsWith("jobs[0].after must have names of jobs of this call");
     String dense = job("b", Collections.nCopies(100, "a").toArray(String[]::new));
+    assertThat(refusal(some, Collections.nCopies(100, dense).toArray(String[]::new))).as("not too many").startsWith("jobs[1].name must");
     assertThat(refusal(some, Collections.nCopies(101, dense).toArray(String[]::new))).startsWith("jobs must have at most 10000 entries");
     assertThat(database.everything()).isEqualTo(before);
   }
@@ -132,6 +133,7 @@ final class DependenciesTest {
 
     assertThat(first.at("/jobs/1/after/0").asText()).isEqualTo(alive);
     assertThat(graph(api, job("test"), job("release", "test")).ok()).isEqualTo(first);
+    assertThat(api.post("/v1/jobs", job("release", alive)).status()).isEqualTo(200);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.agwp.server.lease.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -160,6 +161,8 @@ final class IntegrateTest {
     assertThat(refused.json().get("reason").asText()).isEqualTo("stale_base");
     assertThat(refused.json().get("detail").asText()).contains(without.get("integration_id").asText()).contains("b/c");
     assertThat(database.everything()).isEqualTo(before);
+    api.post("/v1/job-changes", "{\"change\": \"retry\", \"queue\": \"q\"}").ok();
+    await().until(() -> database.number("select count(*) from job_change where state = 'done'") == 1);
     assertThat(leases.state(rejected)).isEqualTo("rejected");
   }
 

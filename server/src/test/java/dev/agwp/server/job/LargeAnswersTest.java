@@ -1,0 +1,76 @@
+package dev.agwp.server.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.agwp.server.AgwpDatabase;
+import dev.agwp.server.allowance.AnswerMemory;
+import dev.agwp.server.allowance.AnswerShare;
+import dev.agwp.server.caller.Caller;
+import dev.agwp.server.job.claim.ClaimWaiters;
+import dev.agwp.server.job.write.DueJobs;
+import dev.agwp.server.job.write.JobTimes;
+import dev.agwp.server.job.write.JobWrites;
+import dev.agwp.server.job.write.QueueHeads;
+import dev.agwp.server.lease.integration.ValidatedChanges;
+import dev.agwp.server.message.ClaimJobRequest;
+import dev.agwp.server.message.CompleteJobRequest;
+import dev.agwp.server.message.EnqueueJobRequest;
+import dev.agwp.server.message.JobOutcome;
+import dev.agwp.server.queue.LimitedQueues;
+import dev.agwp.server.queue.QueueSignals;
+import dev.agwp.server.storage.Database;
+import dev.agwp.server.testing.TestDatabase;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** ADR-0058: whichever call is answered with a large job holds memory for it, so that the answers of others are shorter. */
+final class LargeAnswersTest {
+  private static final Map<String, Object> LARGE = Map.of("a", "x".repeat(40_000));
+  private static final long ALL = Long.MAX_VALUE;
+
+  @Test
+  void each_answer_with_a_large_job_holds_memory() {
+    try (TestDatabase file = TestDatabase.sqlite(); Database database = AgwpDatabase.open(file.url());
+        ClaimWaiters waiters = new ClaimWaiters(database)) {
+      JobOperations jobs = operations(database, waiters);
+      EnqueueJobRequest enqueue = new EnqueueJobRequest().queue("q").uniqueKey("k").payload(Map.of("a", LARGE, "b", LARGE));
+      String jobId = jobs.enqueue().one(Caller.LOCAL, enqueue).job().getJobId();
+      Runnable claim = () -> jobs.claim().run(Caller.LOCAL, new ClaimJobRequest().queues(List.of("q")).worker("w").requestId("r"), () -> false);
+      Runnable complete = () -> jobs.complete().one(Caller.LOCAL, jobId,
+          new CompleteJobRequest().worker("w").fencingToken(1L).outcome(JobOutcome.PASSED).result(LARGE));
+
+      assertThat(roomOfOthers(() -> {})).isEqualTo(ALL);
+      long besideThePayload = roomOfOthers(() -> jobs.enqueue().one(Caller.LOCAL, enqueue));
+      assertThat(besideThePayload).as("the job that has the unique key").isLessThan(ALL);
+      assertThat(roomOfOthers(claim)).isEqualTo(besideThePayload);
+      assertThat(roomOfOthers(claim)).as("repeated").isEqualTo(besideThePayload);
+      long besideTheResultToo = roomOfOthers(complete);
+      assertThat(besideTheResultToo).isLessThan(besideThePayload);
+      assertThat(roomOfOthers(complete)).as("repeated").isEqualTo(besideTheResultToo);
+    }
+  }
+
+  private static long roomOfOthers(Runnable call) {
+    AnswerMemory memory = new AnswerMemory(10_000_000);
+    AnswerShare share = memory.begin(() -> true, () -> 0);
+    try {
+      call.run();
+    } finally {
+      share.leaveThread();
+    }
+    AnswerShare other = memory.begin(() -> true, () -> 0);
+    other.leaveThread();
+    return other.room(ALL) > 10_000_000 ? ALL : other.room(ALL);
+  }
+
+  private static JobOperations operations(Database database, ClaimWaiters waiters) {
+    MeterRegistry metrics = new SimpleMeterRegistry();
+    QueueSignals signals = new QueueSignals(waiters::wake, queue -> {});
+    JobWrites writes = new JobWrites(new ValidatedChanges(), new LimitedQueues(database, signals), new QueueHeads(database), signals,
+        new JobTimes(metrics), jobId -> {});
+    return JobOperations.on(database, writes, signals, new DueJobs(database, writes, signals, metrics.counter("expired")), waiters, metrics, false, false);
+  }
+}

@@ -1,0 +1,144 @@
+package dev.agwp.server.job.claim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.agwp.server.AgwpDatabase;
+import dev.agwp.server.job.store.Claiming;
+import dev.agwp.server.job.store.JobRow;
+import dev.agwp.server.storage.Database;
+import dev.agwp.server.testing.TestDatabase;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** What becomes of claims that wait, whatever comes between their tries. Which jobs a try finds, the test says. */
+final class ClaimWaiterTest {
+  private static final List<JobRow> A_JOB = Collections.singletonList(null);
+  private static final List<JobRow> NONE = List.of();
+
+  private final List<Integer> triedTogether = new CopyOnWriteArrayList<>();
+  private final Queue<Supplier<List<JobRow>>> found = new ConcurrentLinkedQueue<>();
+  private final Claims claims = wanted -> {
+    triedTogether.add(wanted.size());
+    return wanted.stream().map(each -> Objects.requireNonNullElse(found.poll(), () -> NONE)).toList();
+  };
+
+  @Test
+  void those_that_want_the_same_as_the_first_try_with_it_up_to_one_that_does_not() {
+    for (ClaimWaiter other : List.of(waiter(1, "other"), waiter(2, "q"), new ClaimWaiter(wanted(1, "q"), () -> true, claims))) {
+      List<ClaimWaiter> inOrder = List.of(waiter(1, "q"), waiter(1, "q"), other, waiter(1, "q"));
+      found.add(() -> A_JOB);
+
+      assertThat(ClaimWaiter.tryNow(inOrder)).containsExactly(inOrder.get(0));
+    }
+    assertThat(triedTogether).containsExactly(2, 2, 2);
+  }
+
+  @Test
+  void a_try_that_fails_is_the_answer_of_all_in_it() {
+    Claims failing = wanted -> {
+      throw new IllegalStateException("no database");
+    };
+    List<ClaimWaiter> both = Stream.generate(() -> new ClaimWaiter(wanted(1, "q"), () -> false, failing)).limit(2).toList();
+
+    assertThat(ClaimWaiter.tryNow(both)).isEqualTo(both).allMatch(waiter -> waiter.answer().isCompletedExceptionally());
+  }
+
+  @Test
+  void one_that_is_told_of_a_job_during_a_try_that_finds_none_tries_again() {
+    for (Predicate<ClaimWaiter> tries : waysToTry()) {
+      ClaimWaiter waiter = waiter(1, "q");
+      assertThat(tries.test(waiter)).isFalse();
+      assertThat(waiter.wasSignalled()).isFalse();
+      found.addAll(List.of(meanwhile(waiter::tryNow), () -> A_JOB));
+
+      assertThat(tries.test(waiter)).isTrue();
+
+      assertThat(waiter.answer()).isCompletedWithValue(A_JOB);
+    }
+  }
+
+  @Test
+  void a_wait_that_ends_during_a_try_is_answered_after_it_and_tries_no_more() {
+    for (Predicate<ClaimWaiter> tries : waysToTry()) {
+      ClaimWaiter waiter = waiter(1, "q");
+      found.add(meanwhile(() -> {
+        waiter.tryNow();
+        waiter.waitIsOver();
+      }));
+
+      assertThat(tries.test(waiter)).isTrue();
+
+      assertThat(waiter.answer()).isCompletedWithValue(NONE);
+    }
+    assertThat(triedTogether).hasSize(2);
+  }
+
+  @Test
+  void one_whose_caller_is_gone_makes_way_without_a_try() {
+    assertThat(new ClaimWaiter(wanted(1, "q"), () -> true, claims).tryNow()).isTrue();
+    assertThat(triedTogether).isEmpty();
+  }
+
+  @Test
+  void who_got_a_job_lets_those_try_that_wait_for_its_other_queues() {
+    try (TestDatabase file = TestDatabase.sqlite(); Database database = AgwpDatabase.open(file.url());
+        ClaimWaiters waiters = new ClaimWaiters(database)) {
+      waiters.claimOrWait(wanted(1, "q", "other"), 60, () -> false, claims);
+      Queue<List<JobRow>> ofLast = new ConcurrentLinkedQueue<>(List.of(NONE, A_JOB));
+      var last = waiters.claimOrWait(wanted(1, "other"), 60, () -> false, wanted -> List.of(ofLast::remove));
+      found.add(() -> A_JOB);
+
+      waiters.wake("q");
+
+      assertThat(last).succeedsWithin(Duration.ofSeconds(10)).isEqualTo(A_JOB);
+    }
+  }
+
+  @Test
+  void ten_thousand_may_wait_and_twice_as_many_try_each_time_when_signals_may_have_been_missed() {
+    try (TestDatabase file = TestDatabase.sqlite(); Database database = AgwpDatabase.open(file.url());
+        ClaimWaiters waiters = new ClaimWaiters(database)) {
+      IntStream.range(0, 10_000).forEach(i -> waiters.claimOrWait(wanted(1, "q"), 60, () -> false, claims));
+
+      assertThatThrownBy(() -> waiters.claimOrWait(wanted(1, "q"), 60, () -> false, claims)).hasMessageContaining("10000 claims wait already");
+      assertThat(waiters.waiting()).isEqualTo(10_000);
+
+      triedTogether.clear();
+      found.addAll(Collections.nCopies(7, () -> A_JOB));
+      waiters.wakeAll();
+      await().untilAsserted(() -> assertThat(triedTogether).containsExactly(1, 2, 4, 8));
+    }
+  }
+
+  /** Alone, and as one of those that try together. */
+  private static List<Predicate<ClaimWaiter>> waysToTry() {
+    return List.of(waiter -> waiter.tryNow(), waiter -> !ClaimWaiter.tryNow(List.of(waiter)).isEmpty());
+  }
+
+  private static Supplier<List<JobRow>> meanwhile(Runnable happens) {
+    return () -> {
+      happens.run();
+      return NONE;
+    };
+  }
+
+  private ClaimWaiter waiter(int maxJobs, String queue) {
+    return new ClaimWaiter(wanted(maxJobs, queue), () -> false, claims);
+  }
+
+  private static Claiming wanted(int maxJobs, String... queues) {
+    return Claiming.of(null, List.of(queues), null, maxJobs, null, null);
+  }
+}
