@@ -1,1 +1,38 @@
-tests: [audit.*, cli.AuditCommandsTest, retention.ArchiveTest, retention.CompressionTest]
+tests:
+  - audit.*
+  - cli.AuditCommandsTest
+  - retention.ArchiveTest
+  - retention.CompressionTest
+  - cli.RestoredCommandTest
+  - StoppedServerTest
+
+survivors:
+  audit.AuditMapper:
+    - line: events.size() < eventsMax
+      change: boundary
+      why: One more row is looked at, of which no event is taken.
+    - line: eventsMax - events.size(), eventsMax
+      change: subtraction
+      why: More rows are read than are needed.
+  audit.CheckpointFiles:
+    - line: toMillis() > restoredAt
+      change: boundary
+      why: It differs in one millisecond.
+    - line: toNanos(AGE_MS_MAX);
+      change: boundary
+      why: It differs in one nanosecond.
+  audit.ReadAudit:
+    - line: return Double.NaN;
+      change: with 0
+      why: The gauge would say 0 while the database is away. No test of this JVM reads it then.
+  audit.Segment:
+    - line: packed.length < HEAD_BYTES
+      change: boundary
+      why: A segment without any bytes of events is told as changed either way.
+  audit.VerifyLog:
+    - line: '!passed.contains(each)'
+      change: with true
+      why: A file is then read twice, to the same end.
+    - line: is none", noEvent
+      change: addition
+      why: Only the number in the message about a line that is no event.

@@ -60,6 +60,9 @@ survivors:
     - line: return false;
       change: with false for
       why: PIT puts in what stands there.
+    - line: return answer().complete(List.of());
+      change: with true
+      why: False only where it was answered before, and then it no longer waits either.
   job.graph.BlockedJobs:
     - line: anyUnsettled()
       change: 'True'
@@ -77,6 +80,10 @@ survivors:
     - line: '!linked.contains(id)'
       change: with true
       why: A job is then linked again, which changes nothing.
+  job.search.SearchIndexes:
+    - line: hasSearchIndexes()
+      change: 'False'
+      why: They are then made anew though they are there.
   job.store.JobSearch:
     - line: rule -> rule != null
       change: with true
@@ -93,6 +100,9 @@ survivors:
     - line: '>= TRIGRAM'
       change: boundary
       why: A text of three characters is then searched without the index.
+    - line: queue != null || all.isEmpty()
+      change: negated
+      why: It says which indexes are tried; each finds the same jobs.
   job.write.CoalescedCalls:
     - line: first.waiting() + second.waiting()
       change: addition
@@ -140,6 +150,12 @@ survivors:
     - line: thread.join(STOP_WITHIN_MS);
       change: removed call
       why: The thread ends a moment later all the same.
+    - line: left > 0 && !stopping
+      change: negated
+      why: It then looks without a rest, which costs processor time and changes no answer.
+    - line: sooner.signal();
+      change: Condition::signal
+      why: 'Of a server that stops: the thread then ends at its next look, within a second.'
   job.write.EvidenceFaults:
     - line: row.completions() == counts.get(
       change: with true

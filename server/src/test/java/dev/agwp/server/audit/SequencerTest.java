@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.attestation.Sha256;
 import dev.agwp.server.AgwpDatabase;
+import dev.agwp.server.caller.NamePatterns;
+import dev.agwp.server.caller.Scope;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.AgwpCommand.Running;
@@ -21,6 +23,8 @@ import dev.agwp.spec.WireSchema;
 import dev.agwp.spec.audit.Chain;
 import dev.agwp.spec.audit.Event;
 import dev.agwp.spec.audit.EventKind;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,6 +34,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -262,6 +267,32 @@ final class SequencerTest {
 
     await().until(() -> database.number("select count(*) from audit_event") == 1);
     assertThat(database.number("select count(*) from audit_unsealed")).isZero();
+  }
+
+  @EveryDatabase
+  void all_that_waits_is_sealed_and_counted_and_who_reads_on_is_told_only_when_there_is_more(TestDatabase file) {
+    try (ALog log = new ALog(file)) {
+      Counter sealed = new SimpleMeterRegistry().counter("sealed");
+      AtomicInteger told = new AtomicInteger();
+      Sequencer sequencer = new Sequencer(log.database(), sealed, told::incrementAndGet, false);
+      // One more than are sealed at a time.
+      log.writeTogether(2_000).write(1);
+
+      sequencer.sealAll();
+      assertThat(sealed.count()).isEqualTo(2_001);
+      sequencer.sealAll();
+
+      assertThat(told).hasValue(2);
+    }
+  }
+
+  @EveryDatabase
+  void the_log_is_read_with_no_credential_that_is_for_some_queues_only(TestDatabase database) {
+    Api some = database.serve().as(database.aToken("ci", new NamePatterns(List.of("q")), Scope.values()));
+
+    for (String path : List.of("/v1/audit/events", "/v1/audit/head")) {
+      await().untilAsserted(() -> some.get(path).refused(403, "permission_denied"));
+    }
   }
 
   private static List<String> jobs(TestDatabase file) {

@@ -34,7 +34,7 @@ final class CoalescedCallsTest {
   @EveryDatabase
   void calls_of_every_kind_that_wait_at_the_same_moment_are_written_in_one_transaction(TestDatabase database) throws SQLException {
     Api api = database.serve();
-    List<String> held = IntStream.range(0, 6).mapToObj(i -> api.aClaimedJob("w" + i)).toList();
+    List<String> held = IntStream.range(0, 8).mapToObj(i -> api.aClaimedJob("w" + i)).toList();
     List<CompletableFuture<Answer>> calls = new ArrayList<>();
     double before = metric(api, "agwp_calls_together_count");
 
@@ -47,17 +47,21 @@ final class CoalescedCallsTest {
         calls.add(call(api, "fail", held.get(i + 4), "w" + (i + 4), TOKEN + ", \"retry_delay_seconds\": 3600"));
         calls.add(api.postLater("/v1/jobs", "{\"queue\": \"other\"}"));
         calls.add(api.postLater("/v1/jobs/claim", "{\"queues\": [\"other\"], \"worker\": \"claimer" + i + "\"}"));
+        calls.add(call(api, "release", held.get(i + 6), "w" + (i + 6), TOKEN));
       }
-      await().until(() -> metric(api, "agwp_calls_waiting") == 10);
+      await().until(() -> metric(api, "agwp_calls_waiting") == 12);
       inTheWay.rollback();
     }
 
     calls.forEach(call -> call.join().ok());
     assertThat(calls.get(5).join().ok().at("/jobs/0/claimed_by").asText()).isEqualTo("local|claimer0");
     assertThat(metric(api, "agwp_calls_together_count") - before).isEqualTo(2);
-    assertThat(metric(api, "agwp_calls_together_max")).isEqualTo(10);
+    assertThat(metric(api, "agwp_calls_together_max")).isEqualTo(12);
     assertThat(database.rows("select state, count(*) from job where queue = 'q' group by state order by state"))
-        .containsExactly("claimed|2", "queued|2", "succeeded|2");
+        .containsExactly("claimed|2", "queued|4", "succeeded|2");
+    if (database.isPostgresql()) {
+      assertThat(database.number("select count(distinct cast(xmin as text)) from job where queue <> 'first'")).as("transactions").isOne();
+    }
   }
 
   @EveryDatabase

@@ -64,6 +64,8 @@ final class SearchJobsTest {
     assertThat(search(api, "text=links%20ARE")).containsExactly(failed);
     assertThat(search(api, "text=NO%20answer")).containsExactly(dead);
     assertThat(search(api, "text=%25")).isEmpty();
+    assertThat(search(api, "worker=1&outcome=failed&error_reason=r&text=t&created_after=2020-01-01T00:00:00Z&created_before=2100-01-01T00:00:00Z"))
+        .isEmpty();
     api.get("/v1/jobs?text=%00").refused(400, "invalid_argument");
     api.get("/v1/jobs?error_reason=%00").refused(400, "invalid_argument");
     JsonNode page = api.get("/v1/jobs?worker=runner-1&page_size=1").ok();

@@ -156,7 +156,6 @@ final class ArchiveTest {
     Path early = checkpoint(database, "early");
     api.aClaimedJob("w1");
     AuditRows.awaitSealed(database);
-
     cut(database, 4);
     api.aClaimedJob("w1");
     AuditRows.awaitSealed(database);
@@ -204,7 +203,6 @@ final class ArchiveTest {
     List<JsonNode> events = lines("audit-v1-");
     ((ObjectNode) events.get(1)).put("outcome", "forged");
     Files.delete(file);
-
     assertThat(verify(database, "--archive", archive.toString()).err()).contains("no file goes on behind event 0");
     try (GZIPOutputStream forged = new GZIPOutputStream(Files.newOutputStream(file))) {
       forged.write((events.get(0) + "\n" + events.get(1) + "\n").getBytes(StandardCharsets.UTF_8));
@@ -306,6 +304,9 @@ final class ArchiveTest {
     Ran withArchive = verify(database, "--archive", archive.toString());
     assertThat(withArchive.status()).isEqualTo(2);
     assertThat(withArchive.err()).contains("no file goes on behind event 4, and the log begins after event 7");
+    database.change("update audit_cut set seq = 4, checkpoint = 'none'");
+    assertThat(verify(database, "--archive", archive.toString()).err()).as("with another hash").contains("no file goes on behind event 4");
+    assertThat(verify(database).out()).startsWith("deletion: events 1 to 4 are missing, and no checkpoint stands for them");
   }
 
   @EveryDatabase

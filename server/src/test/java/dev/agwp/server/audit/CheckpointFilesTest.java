@@ -1,0 +1,77 @@
+package dev.agwp.server.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.agwp.server.testing.Signer;
+import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.spec.audit.CheckpointKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPairGenerator;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** When checkpoints are written, and which of those in the folder tell that a database is an older copy. */
+final class CheckpointFilesTest {
+  private final TestDatabase database = TestDatabase.sqlite();
+  private final ALog log = new ALog(database);
+  private CheckpointKey key;
+
+  @TempDir
+  private Path folder;
+
+  @BeforeEach
+  void makeAKey() throws GeneralSecurityException {
+    key = CheckpointKey.ofPrivate(Signer.pem("PRIVATE KEY", KeyPairGenerator.getInstance("Ed25519").generateKeyPair().getPrivate().getEncoded()));
+  }
+
+  @AfterEach
+  void close() {
+    log.close();
+    database.close();
+  }
+
+  @Test
+  void within_a_minute_of_one_the_next_is_written_after_ten_thousand_events_and_no_sooner() throws IOException {
+    log.write(1).seal();
+    try (CheckpointFiles files = new CheckpointFiles(log.database(), key, folder)) {
+      files.start();
+      await().until(() -> Files.exists(checkpoint(1)));
+
+      log.writeTogether(9_999).seal();
+      await().during(Duration.ofMillis(1_500)).until(() -> !Files.exists(checkpoint(10_000)));
+      log.write(1).seal();
+
+      await().until(() -> Files.exists(checkpoint(10_001)));
+      Files.delete(checkpoint(10_001));
+    }
+    assertThat(checkpoint(10_001)).as("nor as it stops, where nothing has come since").doesNotExist();
+  }
+
+  @Test
+  void only_a_later_checkpoint_of_this_very_log_tells_of_an_older_copy() throws IOException {
+    String ours = key.sign(log.write(1).seal().checkpoint());
+    try (TestDatabase another = database.empty(); ALog ofAnother = new ALog(another)) {
+      Files.writeString(checkpoint(2), key.sign(ofAnother.write(2).seal().checkpoint()));
+    }
+    Files.writeString(checkpoint(1), ours);
+    Files.writeString(checkpoint(3), "nonsense");
+    Files.writeString(Path.of(checkpoint(4) + ".tmp"), ours);
+
+    new CheckpointFiles(log.database(), key, folder).close();
+
+    Files.writeString(checkpoint(4), ours);
+    assertThatThrownBy(() -> new CheckpointFiles(log.database(), key, folder)).hasMessageContaining("older than the checkpoint " + checkpoint(4));
+  }
+
+  private Path checkpoint(long seq) {
+    return folder.resolve("%019d.checkpoint".formatted(seq));
+  }
+}
