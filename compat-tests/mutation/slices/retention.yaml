@@ -1,1 +1,128 @@
-tests: [retention.*]
+tests:
+  - retention.*
+  - StoppedServerTest
+
+survivors:
+  retention.ArchivedEvents:
+    - line: last.seq() - from.seq() < EVENTS_A_FILE
+      change: ''
+      why: It says how much goes into one file. All is written either way.
+    - line: atMs > until.toEpochMilli()
+      change: boundary
+      why: It differs in one millisecond.
+    - line: .cut()).seq() > seq
+      change: boundary
+      why: It says which of two messages a broken log gets, where it was cut just before the break.
+  retention.ArchivedJobs:
+    - line: from < seqs.length
+      change: boundary
+      why: One more look for no jobs.
+    - line: job.attestationDigest() != null
+      change: with true
+      why: Attestations are looked for that there are not.
+  retention.CutLog:
+    - line: turn.keep();
+      change: removed call
+      why: A turn that is not kept ends by itself, and two may then remove at once, which is slower and loses nothing. No test has a turn that long.
+    - line: file.lines() > 0
+      change: boundary
+      why: The archive gets a file without lines, which its readers take.
+    - line: turn.rest();
+      change: removed call
+      why: After a failure it tries again sooner. The turn then ends by itself, and others wait that long.
+    - line: remove(before.seq());
+      change: removed call
+      why: What a server that died had cut and not removed then goes with the next cut.
+  retention.EndedJobs:
+    - line: turn.keep();
+      change: removed call
+      why: A turn that is not kept ends by itself, and two may then remove at once, which is slower and loses nothing. No test has a turn that long.
+    - line: gone < enqueued + allowedSince
+      change: boundary
+      why: It says how many jobs go in a second. The same ones go; the bench measures the pace.
+    - line: gone += remove(
+      change: addition
+      why: It says how many jobs go in a second. The same ones go; the bench measures the pace.
+    - line: lastSeq()), 0L)
+      change: with 0
+      why: It says how many jobs go in a second. The same ones go; the bench measures the pace.
+    - line: newestSeq - before
+      change: ''
+      why: It says how many jobs go in a second. The same ones go; the bench measures the pace.
+    - line: JOBS_A_SECOND_MORE * (1
+      change: ''
+      why: It says how many jobs go in a second. The same ones go; the bench measures the pace.
+    - line: if (!waitsForTurn) {
+      change: negated
+      why: It says how many jobs go in a second. The same ones go; the bench measures the pace.
+    - line: return gone;
+      change: with 0
+      why: It says how many jobs go in a second. The same ones go; the bench measures the pace.
+    - line: file.lines() < JOBS_A_FILE
+      change: boundary
+      why: It says how much goes into one file. All is written either way.
+    - line: file.lines() > 0
+      change: boundary
+      why: The archive gets a file without lines, which its readers take.
+    - line: turn.rest();
+      change: removed call
+      why: It then looks more often than it need, and finds nothing.
+  retention.OldAttestations:
+    - line: ms >>> TIME_BITS
+      change: Shift
+      why: The search ends at another id, and each attestation that it finds is still held to its time.
+  retention.OldRecords:
+    - line: turn.keep();
+      change: removed call
+      why: A turn that is not kept ends by itself, and two may then remove at once, which is slower and loses nothing. No test has a turn that long.
+    - line: records < RECORDS_A_FILE
+      change: boundary
+      why: It says how much goes into one file. All is written either way.
+    - line: records += next
+      change: addition
+      why: It says how much goes into one file. All is written either way.
+    - line: file.lines() > 0
+      change: boundary
+      why: The archive gets a file without lines, which its readers take.
+    - line: turn.rest();
+      change: removed call
+      why: It then looks more often than it need, and finds nothing.
+    - line: return told;
+      change: with ""
+      why: Nobody reads what that transaction returns.
+  retention.Overdue:
+    - line: System.nanoTime() - nextNanos >= 0
+      change: boundary
+      why: It differs in one nanosecond.
+    - line: System.nanoTime() - nextNanos >= 0
+      change: subtraction
+      why: It then looks more often than it need, and finds nothing.
+    - line: TimeUnit.MINUTES.toNanos(1)
+      change: addition
+      why: It then looks more often than it need, and finds nothing.
+  retention.Turn:
+    - line: System.nanoTime() - nextNanos >= 0
+      change: boundary
+      why: It differs in one nanosecond.
+    - line: KEPT_EVERY_MS)) {
+      change: ''
+      why: A turn that is not kept ends by itself, and two may then remove at once, which is slower and loses nothing. No test has a turn that long.
+    - line: keepTurn(
+      change: with 0
+      why: Nobody reads how many rows were changed.
+    - line: archive == null ?
+      change: negated
+      why: It says whether the next turn is in a minute or an hour, and no test waits for that.
+    - line: everyMs - TimeUnit
+      change: subtraction
+      why: It says when the next turn is, and no test waits for that.
+    - line: waitFor(TAKEN_FOR_MS);
+      change: removed call
+      why: Who did not get the turn then asks again sooner.
+  retention.WholeArchive:
+    - line: file.lines() < JOBS_A_FILE
+      change: boundary
+      why: It says how much goes into one file. All is written either way.
+    - line: to.seq() - first.seq()
+      change: subtraction
+      why: Only the number of events that the command prints, of a log that was cut.

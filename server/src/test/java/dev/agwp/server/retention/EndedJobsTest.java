@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.server.AgwpDatabase;
+import dev.agwp.server.archive.Archive;
 import dev.agwp.server.lease.Leases;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.Api;
@@ -44,9 +45,10 @@ final class EndedJobsTest {
     twoDaysPass(database, old, dead, endsNow, waits);
     api.call("complete", endsNow, "w").ok();
 
-    database.serve(SUCCEEDED_FOR_A_DAY);
+    Api removes = database.serve(SUCCEEDED_FOR_A_DAY);
 
-    await().until(() -> status(api, old) == 404);
+    await().until(() -> removes.get("/metrics").text().contains("agwp_jobs_removed_total 1.0"));
+    assertThat(status(api, old)).isEqualTo(404);
     for (String kept : List.of(young, dead, waits, endsNow)) {
       assertThat(status(api, kept)).as(kept).isEqualTo(200);
     }
@@ -92,6 +94,7 @@ final class EndedJobsTest {
     await().until(() -> status(api, other) == 404);
     assertThat(leases.state(integration)).isEqualTo("validated");
     assertThat(ArchiveTest.lines(archive, "jobs-v1-")).extracting(job -> job.get("job_id").asText()).containsExactly(other);
+    assertThat(Archive.toRead(archive).files("jobs-v1-")).singleElement().asString().contains("jobs-v1-20");
   }
 
   @EveryDatabase
@@ -192,6 +195,22 @@ final class EndedJobsTest {
       assertThat(database.number("select count(*) from job")).isZero();
       assertThat(api.get("/v1/jobs/" + api.aQueuedJob()).status()).isEqualTo(200);
     }
+  }
+
+  @EveryDatabase
+  void an_archive_that_is_asked_for_has_each_job_once_however_many_there_are_and_no_file_for_none(TestDatabase database) throws IOException {
+    String[] command = {"archive", "--db", database.url(), archive.toString()};
+    database.change("insert into queue (name, created_at) values ('q', 1)");
+    database.change("with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < 1200) "
+        + "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, finished_at, payload) "
+        + "select 'j' || n, 'q', 'cancelled', 1 = 0, 0, n, 5, n, n, 4102444800000, '{}' from numbers");
+    assertThat(here(command).out()).startsWith("Wrote 0 jobs");
+    assertThat(Archive.toRead(archive).files("jobs-v1-")).isEmpty();
+    database.change("update job set finished_at = 1");
+
+    assertThat(here(command).out()).startsWith("Wrote 1200 jobs");
+
+    assertThat(ArchiveTest.lines(archive, "jobs-v1-")).extracting(job -> job.get("job_id").asText()).hasSize(1200).doesNotHaveDuplicates();
   }
 
   private static String completed(Api api) {

@@ -16,6 +16,7 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.spec.audit.Event.Field;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -107,12 +108,13 @@ final class OldRecordsTest {
     ObjectNode lease = leases.given("alice", "a");
     Leases.expire(database, lease);
 
-    removeAfter(database, now -> new OldLeases(leases.repo(), 0, now), () -> {
+    String told = removeAfter(database, now -> new OldLeases(leases.repo(), 0, now), () -> {
       leases.renew(lease).ok();
       leases.release(lease).ok();
     });
 
     assertThat(database.rows("select state from lease")).containsExactly("released");
+    assertThat(told).isNull();
   }
 
   @EveryDatabase
@@ -123,13 +125,14 @@ final class OldRecordsTest {
     String validates = change.get("job_id").asText();
     api.cancel(validates).ok();
 
-    removeAfter(database, now -> new OldIntegrations(leases.repo(), 0, now), () -> {
+    String told = removeAfter(database, now -> new OldIntegrations(leases.repo(), 0, now), () -> {
       api.retry(validates).ok();
       api.claim("w");
       api.call("complete", validates, "w").ok();
     });
 
     assertThat(leases.state(change)).isEqualTo("validated");
+    assertThat(told).isNull();
   }
 
   @EveryDatabase
@@ -144,7 +147,8 @@ final class OldRecordsTest {
 
     await().until(() -> database.number("select count(*) from lease") == 0);
     assertThat(lines("leases-v1-")).extracting(line -> line.get("repo").asText()).containsExactly("r1", "r2", "r3");
-    assertThat(Archive.toRead(archive).files("leases-v1-")).hasSize(1);
+    assertThat(Archive.toRead(archive).files("leases-v1-")).singleElement().asString().contains("leases-v1-20");
+    assertThat(AuditRows.events(database)).last().extracting(event -> event.text(Field.DETAIL)).isEqualTo("leases=1 kept_seconds=0 repo=r3");
   }
 
   @EveryDatabase
@@ -205,14 +209,26 @@ final class OldRecordsTest {
     assertThat(api.get("/v1/jobs/0").json().get("reason").asText()).isEqualTo("unknown_job");
   }
 
-  /** A turn of retention that finds one record, and is held up before it removes it. */
-  private static <R> void removeAfter(TestDatabase database, Function<Instant, OldRecords.Kind<R>> kindAt, Runnable meanwhile) {
+  @EveryDatabase
+  void an_integration_that_was_not_found_for_the_archive_stays_however_old_it_is(TestDatabase database) {
+    Leases leases = Leases.of(database.serve());
+    ObjectNode lease = leases.given("alice", "a");
+    leases.integrate(lease, A).ok();
+
+    String told = removeAfter(database, now -> new OldIntegrations("r", 0, now.plus(DAY)), () -> leases.integrate(lease, A).ok());
+
+    assertThat(database.rows("select sequence from integration")).containsExactly("2");
+    assertThat(told).isEqualTo("integrations=1 kept_seconds=0 repo=r");
+  }
+
+  /** A turn of retention that finds one record, and is held up before it removes it. Returns what the audit log would be told. */
+  private static <R> String removeAfter(TestDatabase database, Function<Instant, OldRecords.Kind<R>> kindAt, Runnable meanwhile) {
     try (Database opened = AgwpDatabase.open(database.url())) {
       OldRecords.Kind<R> kind = kindAt.apply(Instant.ofEpochMilli(opened.read(tx -> AuditMapper.of(tx).now())));
       List<R> found = opened.read(kind::find);
       assertThat(found).hasSize(1);
       meanwhile.run();
-      opened.inTransaction(tx -> kind.remove(tx, found));
+      return opened.inTransaction(tx -> kind.remove(tx, found));
     }
   }
 
