@@ -19,6 +19,7 @@ survivors:
       why: It differs in one nanosecond.
     - line: now - next >= 0
       change: Replaced long
+      times: 2
       why: Both have a server without tokens look at every call. That costs a read each time, and changes no answer that is promised.
     - line: TokenMapper.of(tx).used(id)
       change: with 0

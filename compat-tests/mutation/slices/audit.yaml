@@ -10,6 +10,7 @@ survivors:
   audit.AuditMapper:
     - line: events.size() < eventsMax
       change: boundary
+      times: 2
       why: One more row is looked at, of which no event is taken.
     - line: eventsMax - events.size(), eventsMax
       change: subtraction

@@ -1,1 +1,3 @@
-tests: [access.*, lease.LeaseAccessTest]
+tests:
+  - access.*
+  - lease.LeaseAccessTest

@@ -17,6 +17,7 @@ survivors:
   job.EnqueueJob:
     - line: database.checkRoom();
       change: removed call
+      times: 2
       why: It takes a disk that is nearly full, which no server in the JVM of the tests has. DatabaseTest has the reserve itself.
     - line: tries < UNIQUE_KEY_TRIES_MAX
       change: boundary
@@ -30,6 +31,7 @@ survivors:
   job.FailJob:
     - line: dueJobs.mayBeDueIn(
       change: ''
+      times: 2
       why: Only a delay under a second is told there, and the next look, within a second, finds the job as well.
   job.HolderCalls:
     - line: if (call.next() == null) {
@@ -52,6 +54,7 @@ survivors:
   job.claim.ClaimJob:
     - line: findClaimed(List.of(wanted))
       change: emptyList
+      times: 2
       why: Only two transactions at once come here, in a race that no test brings about at will.
   job.claim.ClaimWaiter:
     - line: return true;
@@ -72,10 +75,12 @@ survivors:
       why: Claims that wait find these jobs at their look of each second.
     - line: return !ended.isEmpty();
       change: ''
+      times: 2
       why: It then looks without a rest, or goes on at the next look, half a second later. No answer changes.
   job.graph.JobGraph:
     - line: job.name() != null || !job.after().isEmpty()
       change: with true
+      times: 2
       why: Jobs are then stored one by one, as those of a graph are.
     - line: '!linked.contains(id)'
       change: with true
@@ -87,6 +92,7 @@ survivors:
   job.store.JobSearch:
     - line: rule -> rule != null
       change: with true
+      times: 2
       why: A plain list is then made as a search is, of the same jobs.
     - line: reaches < lookedTo
       change: boundary
@@ -109,9 +115,11 @@ survivors:
       why: The gauge is wrong only while calls wait in the second lane, behind 128 that are held up.
     - line: second.waiting() + second.inWork() < inFirst
       change: ''
+      times: 2
       why: It says which of two full lanes a call waits in, and changes no answer.
     - line: .clear();
       change: removed call
+      times: 2
       why: Only a transaction that PostgreSQL broke off for a deadlock runs twice. Only two transactions at once come here, in a race that no test brings about at will.
     - line: String.valueOf(job.subject())
       change: with ""
@@ -125,24 +133,29 @@ survivors:
       why: It is stopped before any server ends.
     - line: ms <= 0 || ms >= LOOK_EVERY_MS
       change: boundary
+      times: 2
       why: One look more, or a millisecond sooner.
     - line: System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms)
       change: addition
+      times: 2
       why: It then looks more often than it need, which costs processor time and changes no answer.
     - line: at - wakeAtNanos < 0
       change: boundary
       why: It differs in one nanosecond.
     - line: Long dueInMs =
       change: ''
+      times: 2
       why: It then looks more often than it need, which costs processor time and changes no answer.
     - line: wakeIn(
       change: wakeIn
+      times: 2
       why: It then looks more often than it need, which costs processor time and changes no answer.
     - line: left > 0
       change: boundary
       why: It differs in one nanosecond.
     - line: return false;
       change: waitUntilDue
+      times: 2
       why: Nobody interrupts this thread.
     - line: Thread.currentThread().interrupt();
       change: removed call

@@ -12,6 +12,7 @@ survivors:
       why: Each hundred of expired leases is then a transaction of its own. The call goes on, and answers the same.
     - line: from >= ENDED_IN_A_TRANSACTION_MAX
       change: boundary
+      times: 3
       why: A transaction ends a hundred leases later, or a millisecond sooner. The call goes on, and answers the same.
     - line: Deadline.leftMs(Long.MAX_VALUE) < forCommitMs
       change: negated

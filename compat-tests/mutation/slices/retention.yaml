@@ -6,9 +6,11 @@ survivors:
   retention.ArchivedEvents:
     - line: last.seq() - from.seq() < EVENTS_A_FILE
       change: ''
+      times: 2
       why: It says how much goes into one file. All is written either way.
     - line: atMs > until.toEpochMilli()
       change: boundary
+      times: 2
       why: It differs in one millisecond.
     - line: .cut()).seq() > seq
       change: boundary
@@ -36,6 +38,7 @@ survivors:
   retention.EndedJobs:
     - line: turn.keep();
       change: removed call
+      times: 2
       why: A turn that is not kept ends by itself, and two may then remove at once, which is slower and loses nothing. No test has a turn that long.
     - line: gone < enqueued + allowedSince
       change: boundary
@@ -48,9 +51,11 @@ survivors:
       why: It says how many jobs go in a second. The same ones go; the bench measures the pace.
     - line: newestSeq - before
       change: ''
+      times: 2
       why: It says how many jobs go in a second. The same ones go; the bench measures the pace.
     - line: JOBS_A_SECOND_MORE * (1
       change: ''
+      times: 3
       why: It says how many jobs go in a second. The same ones go; the bench measures the pace.
     - line: if (!waitsForTurn) {
       change: negated
@@ -66,6 +71,7 @@ survivors:
       why: The archive gets a file without lines, which its readers take.
     - line: turn.rest();
       change: removed call
+      times: 2
       why: It then looks more often than it need, and finds nothing.
   retention.OldAttestations:
     - line: ms >>> TIME_BITS
@@ -74,6 +80,7 @@ survivors:
   retention.OldRecords:
     - line: turn.keep();
       change: removed call
+      times: 3
       why: A turn that is not kept ends by itself, and two may then remove at once, which is slower and loses nothing. No test has a turn that long.
     - line: records < RECORDS_A_FILE
       change: boundary
@@ -86,6 +93,7 @@ survivors:
       why: The archive gets a file without lines, which its readers take.
     - line: turn.rest();
       change: removed call
+      times: 2
       why: It then looks more often than it need, and finds nothing.
     - line: return told;
       change: with ""
@@ -106,15 +114,18 @@ survivors:
       why: It differs in one nanosecond.
     - line: KEPT_EVERY_MS)) {
       change: ''
+      times: 3
       why: A turn that is not kept ends by itself, and two may then remove at once, which is slower and loses nothing. No test has a turn that long.
     - line: keepTurn(
       change: with 0
+      times: 2
       why: Nobody reads how many rows were changed.
     - line: archive == null ?
       change: negated
       why: It says whether the next turn is in a minute or an hour, and no test waits for that.
     - line: everyMs - TimeUnit
       change: subtraction
+      times: 2
       why: It says when the next turn is, and no test waits for that.
     - line: waitFor(TAKEN_FOR_MS);
       change: removed call

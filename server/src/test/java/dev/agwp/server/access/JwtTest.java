@@ -8,6 +8,7 @@ import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.OctetKeyPair;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jose.util.Base64URL;
+import com.nimbusds.jwt.SignedJWT;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.Scope;
 import dev.agwp.server.testing.Api;
@@ -19,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.text.ParseException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -265,10 +267,12 @@ final class JwtTest {
   }
 
   @Test
-  void a_key_that_is_none_of_ed25519_verifies_nothing() {
-    for (OctetKeyPair key : List.of(new OctetKeyPair.Builder(Curve.X25519, Base64URL.encode(new byte[32])).build(),
-        new OctetKeyPair.Builder(Curve.Ed25519, Base64URL.encode(new byte[31])).build())) {
-      assertThat(Ed25519.isSigned(key, new byte[1], new byte[64])).isFalse();
-    }
+  void the_bytes_of_a_key_verify_nothing_when_they_are_said_to_be_of_another_curve() throws ParseException {
+    Base64URL bytes = JWKSet.parse(ISSUER.jwks()).getKeyByKeyId("ed").toOctetKeyPair().getX();
+    SignedJWT token = SignedJWT.parse(ISSUER.signedBy("EdDSA", Map.of("alg", "EdDSA"), TestIssuer.claims(AS_EVER)));
+
+    assertThat(List.of(Curve.Ed25519, Curve.X25519))
+        .map(curve -> Ed25519.isSigned(new OctetKeyPair.Builder(curve, bytes).build(), token.getSigningInput(), token.getSignature().decode()))
+        .containsExactly(true, false);
   }
 }

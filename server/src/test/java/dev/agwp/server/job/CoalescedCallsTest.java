@@ -118,7 +118,8 @@ final class CoalescedCallsTest {
     for (int more = 0; more < 2; more++) {
       api.aQueuedJob("\"payload\": {\"a\":\"" + "x".repeat(64 * 1024 - "{'a':''}".length() + more) + "\"}");
     }
-    api.call("complete", jobId, "w", Signer.attestation("text/plain", "x".repeat(40_000)), "\"result\": {\"a\": \"" + "x".repeat(40_000) + "\"}").ok();
+    api.call("complete", jobId, "w", Signer.attestation("text/plain", "x".repeat(40_000)), "\"result\": {\"a\": \"" + "x".repeat(40_000) + "\"}")
+        .ok();
 
     assertThat(metric(api, "agwp_calls_together_count") - before).isOne();
     assertThat(database.number("select count(*) from job")).isEqualTo(3);

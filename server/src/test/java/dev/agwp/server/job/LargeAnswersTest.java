@@ -71,6 +71,7 @@ final class LargeAnswersTest {
     QueueSignals signals = new QueueSignals(waiters::wake, queue -> {});
     JobWrites writes = new JobWrites(new ValidatedChanges(), new LimitedQueues(database, signals), new QueueHeads(database), signals,
         new JobTimes(metrics), jobId -> {});
-    return JobOperations.on(database, writes, signals, new DueJobs(database, writes, signals, metrics.counter("expired")), waiters, metrics, false, false);
+    return JobOperations.on(database, writes, signals, new DueJobs(database, writes, signals, metrics.counter("expired")), waiters, metrics, false,
+        false);
   }
 }

@@ -92,7 +92,7 @@ final class Findings {
         all.put(found.name(), found);
       }
     } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
+      throw new UncheckedIOException(file(name) + " cannot be read; mend it, or delete it to begin anew", failed);
     }
     return all;
   }

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** What {@code compat-tests/mutation/run} does. Results add up: of a class whose source is the same only the survivors are tried again. */
-@Command(name = "run", mixinStandardHelpOptions = true, sortOptions = false,
+@Command(name = "run", sortOptions = false,
     description = "Has PIT make one small change after another in the packages that decide, and sees whether a test notices.",
     footer = {"", "--built, as the first option, builds nothing anew.", "Exit code 1: a change survives, and its slice does not say why."})
 public final class Mutation implements Callable<Integer> {
@@ -41,6 +41,9 @@ public final class Mutation implements Callable<Integer> {
 
   @Option(names = "--list", description = "Run nothing: list what is open, and write the page.")
   private boolean isList;
+
+  @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this.")
+  private boolean isHelp;
 
   public static void main(String[] args) {
     System.exit(new CommandLine(new Mutation()).execute(args));
@@ -73,7 +76,7 @@ public final class Mutation implements Callable<Integer> {
         throw new ParameterException(spec.commandLine(), "NAME is one of " + slices.keySet() + ", or a package or class in it, got " + name);
       }
     }
-    if (!List.of("sqlite", "postgresql").containsAll(databases) || seconds < 1) {
+    if (databases.isEmpty() || !List.of("sqlite", "postgresql").containsAll(databases) || seconds < 1) {
       throw new ParameterException(spec.commandLine(), "--database is sqlite or postgresql, and --seconds at least 1");
     }
   }
@@ -95,8 +98,13 @@ public final class Mutation implements Callable<Integer> {
     List<String> wanted = open.stream().flatMap(name -> findings.of(name)
         .map(found -> slice.unexplained(name, found.survivors()).stream().map(mutant -> name + " " + mutant.id()).toList())
         .orElse(List.of(name)).stream()).toList();
+    List<String> notBuilt = open.stream().filter(name -> !Slice.isBuilt(name)).toList();
+    if (!notBuilt.isEmpty()) {
+      throw new ParameterException(spec.commandLine(), notBuilt + " have changed since they were built: run this without --built");
+    }
     Map<String, List<Mutant>> mutants = new Pit(database, tests, seconds).run(open, wanted, slice.tests());
-    for (String name : open) {
+    // One that was edited meanwhile is not what was changed.
+    for (String name : open.stream().filter(Slice::isBuilt).toList()) {
       findings.add(name, mutants.getOrDefault(name, List.of()));
     }
   }

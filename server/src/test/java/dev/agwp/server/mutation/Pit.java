@@ -82,7 +82,7 @@ record Pit(String database, Pattern tests, int seconds) {
       Element mutation = (Element) all.item(i);
       String name = nameOf(text(mutation, "mutatedClass"));
       int number = Integer.parseInt(text(mutation, "lineNumber"));
-      String line = Files.readAllLines(Slice.source("main", name)).get(number - 1).strip();
+      String line = Files.readAllLines(Slice.source("main", name)).stream().skip(number - 1).findFirst().orElse("").strip();
       String id = Mutant.id(number, text(mutation, "mutatedMethod"), Integer.parseInt(text(mutation, "index")), text(mutation, "mutator"));
       mutants.computeIfAbsent(name, first -> new ArrayList<>())
           .add(new Mutant(id, number, line, text(mutation, "description"), mutation.getAttribute("status")));

@@ -55,7 +55,8 @@ public final class SharedJvms implements MutationGrouperFactory, EnvironmentRese
       List<MutationDetails> all = List.copyOf(changes);
       long tested = all.stream().filter(change -> !change.getTestsInOrder().isEmpty()).count();
       int jvms = Math.min(all.size(), threads * (int) (1 + tested / (threads * CHANGES_OF_A_JVM_MAX)));
-      return IntStream.range(0, jvms).mapToObj(jvm -> IntStream.iterate(jvm, i -> i < all.size(), i -> i + jvms).mapToObj(all::get).toList()).toList();
+      return IntStream.range(0, jvms).mapToObj(jvm -> IntStream.iterate(jvm, i -> i < all.size(), i -> i + jvms).mapToObj(all::get).toList())
+          .toList();
     };
   }
 

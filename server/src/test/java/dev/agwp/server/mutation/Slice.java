@@ -1,5 +1,6 @@
 package dev.agwp.server.mutation;
 
+import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.File;
 import java.io.IOException;
@@ -29,8 +30,17 @@ record Slice(List<String> tests, Map<String, List<Reason>> survivors) {
    *
    * @param line some of the line
    * @param change some of what PIT says of the change
+   * @param times how many survivors it is for; 1 if not given. Where it fits more it is for none: one of them may be a mistake
    */
-  record Reason(String line, String change, String why) {
+  record Reason(String line, String change, Integer times, String why) {
+    Reason {
+      times = times == null ? 1 : times;
+    }
+
+    long among(List<Mutant> survivors) {
+      return survivors.stream().filter(this::isFor).count();
+    }
+
     boolean isFor(Mutant mutant) {
       return mutant.line().contains(line) && mutant.change().contains(change);
     }
@@ -40,8 +50,12 @@ record Slice(List<String> tests, Map<String, List<Reason>> survivors) {
   static Map<String, Slice> all() throws IOException {
     Map<String, Slice> all = new TreeMap<>();
     try (Stream<Path> files = Files.list(Mutation.FOLDER.resolve("slices"))) {
-      for (Path file : files.toList()) {
-        all.put(file.getFileName().toString().replace(".yaml", ""), new YAMLMapper().readValue(file.toFile(), Slice.class));
+      for (Path file : files.filter(each -> each.toString().endsWith(".yaml")).toList()) {
+        try {
+          all.put(file.getFileName().toString().replace(".yaml", ""), new YAMLMapper().readValue(file.toFile(), Slice.class));
+        } catch (JacksonException malformed) {
+          throw new IOException(file + " is no slice: " + malformed.getOriginalMessage(), malformed);
+        }
       }
     }
     return all;
@@ -63,13 +77,20 @@ record Slice(List<String> tests, Map<String, List<Reason>> survivors) {
     return Path.of(folder(kind, name) + ".java");
   }
 
+  /** Whether what PIT would change is the source as it is now. */
+  static boolean isBuilt(String name) {
+    File built = Path.of("target/classes", (PACKAGE + name).replace('.', '/') + ".class").toFile();
+    return built.lastModified() >= source("main", name).toFile().lastModified();
+  }
+
   static Path folder(String kind, String name) {
     return Path.of("src", kind, "java", (PACKAGE + name).replace('.', '/'));
   }
 
   /** Those survivors of a class that have no reason. */
   List<Mutant> unexplained(String name, List<Mutant> mutants) {
-    return mutants.stream().filter(mutant -> reasons(name).noneMatch(reason -> reason.isFor(mutant))).toList();
+    return mutants.stream().filter(mutant -> reasons(name).noneMatch(reason -> reason.isFor(mutant) && reason.among(mutants) <= reason.times()))
+        .toList();
   }
 
   /** A line for each survivor of a class that has no reason, and for each reason that has no survivor. */
@@ -77,8 +98,8 @@ record Slice(List<String> tests, Map<String, List<Reason>> survivors) {
     return Stream.concat(
         unexplained(name, mutants).stream()
             .map(mutant -> "%s:%d %s, %s: %s".formatted(name, mutant.number(), mutant.status(), mutant.change(), mutant.line())),
-        reasons(name).filter(reason -> mutants.stream().noneMatch(reason::isFor))
-            .map(reason -> "%s has no such survivor; take it out of its slice: %s: %s".formatted(name, reason.change(), reason.line())))
+        reasons(name).filter(reason -> reason.among(mutants) < reason.times())
+            .map(reason -> "%s has fewer such survivors; take it out, or set its times: %s: %s".formatted(name, reason.change(), reason.line())))
         .toList();
   }
 

@@ -17,7 +17,7 @@ final class SliceTest {
   private static final String LINE = "return age < limit;";
   private static final String CLASS = "job.CancelJob";
 
-  private final Slice slice = new Slice(List.of(), Map.of("A", List.of(new Reason("age < limit", "boundary", "never equal"))));
+  private final Slice slice = new Slice(List.of(), Map.of("A", List.of(new Reason("age < limit", "boundary", null, "never equal"))));
 
   @Test
   void a_survivor_is_a_fault_unless_that_very_change_has_a_reason() {
@@ -26,6 +26,11 @@ final class SliceTest {
     assertThat(slice.faults("A", List.of(explained))).isEmpty();
     assertThat(slice.faults("B", List.of(explained))).containsExactly("B:7 SURVIVED, changed conditional boundary: " + LINE);
     assertThat(slice.faults("A", List.of(explained, mutant("negated conditional", "SURVIVED")))).singleElement().asString().contains("negated");
+  }
+
+  @Test
+  void a_reason_that_fits_more_survivors_than_it_says_is_for_none() {
+    assertThat(slice.faults("A", List.of(mutant("boundary", "SURVIVED"), mutant("another boundary", "SURVIVED")))).hasSize(2);
   }
 
   @Test

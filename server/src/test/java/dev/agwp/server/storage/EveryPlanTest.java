@@ -66,7 +66,8 @@ final class EveryPlanTest {
       BY_DAY.forEach(change -> database.change("with numbers (n) as (select generate_series(1, " + rows + ")) " + change));
       BY_NIGHT.forEach(database::change);
 
-      assertThat(scansWithoutAKey(database)).containsExactlyInAnyOrderElementsOf(Stream.concat(AT_AN_END.stream(), MEANT_TO_READ_ALL.stream()).toList());
+      assertThat(scansWithoutAKey(database))
+          .containsExactlyInAnyOrderElementsOf(Stream.concat(AT_AN_END.stream(), MEANT_TO_READ_ALL.stream()).toList());
     }
   }
 
@@ -80,7 +81,8 @@ final class EveryPlanTest {
       for (String id : session.getConfiguration().getMappedStatementNames().stream().filter(each -> each.startsWith(SERVER)).toList()) {
         String name = id.replaceAll(".*\\.(\\w+\\.\\w+)$", "$1");
         if (!NOT_EXPLAINED.contains(name)
-            && session.getConfiguration().getMappedStatement(id).getBoundSql(lists()).getSql().matches("(?s)(with|select|insert|update|delete)\\s.*")) {
+            && session.getConfiguration().getMappedStatement(id).getBoundSql(lists()).getSql()
+                .matches("(?s)(with|select|insert|update|delete)\\s.*")) {
           String plan = new HotStatement(database.url(), id, lists(), List.of()).explained(session, "explain (generic_plan, format json) ").get(0);
           steps(new ObjectMapper().readTree(plan).get(0).get("Plan"))
               .filter(step -> step.get("Node Type").asText().endsWith("Scan") && GROWING.contains(step.path("Relation Name").asText()))
