@@ -190,6 +190,9 @@ survivors:
     - line: request.requestId() != null
       change: with true
       why: A request without an id is then looked up too, and never found.
+    - line: claimSince(queues, runAtMin
+      change: multiplication
+      why: Fewer jobs are taken from behind the head, and who gets none goes on as ever.
   job.write.QueueHeads:
     - line: heldForLooks >= HELD_AFTER_LOOKS
       change: boundary

@@ -35,6 +35,25 @@ survivors:
     - line: remove(before.seq());
       change: removed call
       why: What a server that died had cut and not removed then goes with the next cut.
+    - line: return false;
+      change: 'True'
+      why: A cut that another server has passed is then taken for its own, and what is cut off anyway is removed.
+    - line: if (isCut) {
+      change: negated
+      why: The next round, which follows at once, removes what was cut before it.
+    - line: remove(cut.seq());
+      change: removed call
+      why: As above.
+    - line: return isCut;
+      change: ''
+      times: 2
+      why: It says whether another round follows at once or in the next turn.
+    - line: removeCut(upToSeq, EVENTS_AT_ONCE)
+      change: with 0
+      why: Each round then removes 5,000 of the events that are cut off, and leaves the rest to later ones.
+    - line: repeated.close();
+      change: removed call
+      why: Its thread would be left behind. StoppedServerTest has a server that cuts nothing, and so has none.
   retention.EndedJobs:
     - line: turn.keep();
       change: removed call
@@ -73,6 +92,38 @@ survivors:
       change: removed call
       times: 2
       why: It then looks more often than it need, and finds nothing.
+    - line: if (last && !isIdle()) {
+      change: negated
+      times: 2
+      why: It says whether a server that stops in the middle gives its turn back. The turn then ends by itself within five minutes, and others wait that long.
+    - line: turn.release();
+      change: removed call
+      times: 2
+      why: The turn then ends by itself within five minutes, and others wait that long.
+    - line: overdue.lookEachMinute();
+      change: removed call
+      times: 2
+      why: Of the two places, the other one looks.
+    - line: if (isIdle() && !begins()) {
+      change: negated
+      why: It then begins a second later.
+    - line: shrinks && database.shrink()
+      change: negated
+      why: The file then shrinks at every other look.
+    - line: if (isIdle()) {
+      change: negated
+      why: The turn is then given back before all is removed, and not after. The turn then ends by itself within five minutes, and others wait that long.
+    - line: return false;
+      change: begins
+      times: 3
+      why: It then goes through a look with nothing to remove.
+    - line: return true;
+      change: begins
+      why: It then begins a second later.
+    - line: shelves.clear();
+      change: removed call
+      times: 3
+      why: Shelves are then looked at again, and what is found is held to the policy and written to the archive as ever.
   retention.OldAttestations:
     - line: ms >>> TIME_BITS
       change: Shift
@@ -98,6 +149,12 @@ survivors:
     - line: return told;
       change: with ""
       why: Nobody reads what that transaction returns.
+    - line: shortestOfAttestations(
+      change: with 0
+      why: The search then goes further, and each attestation is still held to its time.
+    - line: turn.release();
+      change: removed call
+      why: The turn then ends by itself within five minutes, and others wait that long.
   retention.Overdue:
     - line: System.nanoTime() - nextNanos >= 0
       change: boundary

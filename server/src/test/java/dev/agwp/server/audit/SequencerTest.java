@@ -295,6 +295,19 @@ final class SequencerTest {
     }
   }
 
+  @EveryDatabase
+  void events_that_are_cut_off_and_not_removed_yet_are_verified_as_all_others(TestDatabase file) {
+    try (ALog log = new ALog(file)) {
+      log.write(3).seal().database().inTransaction(tx -> AuditMapper.of(tx).noteCut(2, new byte[32], "none"));
+
+      assertThat(log.verify()).isEqualTo(new VerifyLog.Verdict(3, null, null));
+
+      AuditRows.unlock(file);
+      file.change("update audit_event set chain_hash = preimage where seq = 1");
+      assertThat(log.verify().tampering()).isEqualTo(VerifyLog.Tampering.EDIT);
+    }
+  }
+
   private static List<String> jobs(TestDatabase file) {
     return AuditRows.events(file).stream().map(event -> event.text(Event.Field.JOB_ID)).toList();
   }

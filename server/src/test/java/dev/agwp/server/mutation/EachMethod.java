@@ -37,8 +37,9 @@ import org.pitest.testapi.TestUnit;
 import org.pitest.testapi.TestUnitFinder;
 
 /**
- * Hands PIT each test method of JUnit by itself. Its own plugin for JUnit finds tests by running whole classes, in each JVM that it starts, which takes
- * minutes. And it tries a change with one method, which it has never run alone without one: a class that cannot run twice then notices everything.
+ * Hands PIT each test method of JUnit by itself. Its own plugin for JUnit finds tests by running whole classes, in each JVM that it starts, which
+ * takes minutes. And it tries a change with one method, which it has never run alone without one: a class that cannot run twice then notices
+ * everything.
  */
 public final class EachMethod implements TestPluginFactory, Configuration {
   /** Of the environment: the regular expression of {@code --tests}. */
@@ -76,7 +77,9 @@ public final class EachMethod implements TestPluginFactory, Configuration {
   }
 
   private record Method(Launcher launcher, String id, Description description) implements TestUnit {
-    /** It has noticed a change when it fails twice with it and passes without: a busy machine, or what an earlier change left, must not pass for that. */
+    /**
+     * It has noticed a change when it fails twice with it and passes without: a busy machine, or what an earlier change left, must not pass for that.
+     */
     @Override
     public void execute(ResultCollector results) {
       results.notifyStart(description);

@@ -26,8 +26,8 @@ import org.pitest.mutationtest.build.TestPrioritiserFactory;
 import org.pitest.mutationtest.engine.MutationDetails;
 
 /**
- * Tells PIT which tests to try against a change. Nearly all tests come to the lines that claim a job, so those go first that come to lines of the class
- * which few others do, for the time that they take. A change that is not wanted gets none.
+ * Tells PIT which tests to try against a change. Nearly all tests come to the lines that claim a job, so those go first that come to lines of the
+ * class which few others do, for the time that they take. A change that is not wanted gets none.
  */
 public final class LikeliestFirst implements TestPrioritiserFactory {
   /** A system property: the file with a line for each class that is wanted whole, and for each single change its class and its id. */

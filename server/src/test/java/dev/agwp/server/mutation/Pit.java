@@ -32,7 +32,9 @@ record Pit(String database, Pattern tests, int seconds) {
   private static final int TEST_MS_MORE = 30_000;
   /** One more than there are cores, since tests also wait. */
   private static final int THREADS = Runtime.getRuntime().availableProcessors() + 1;
-  /** Those that PIT makes unless it is told otherwise, but for returning null: that is a third of all, and tells little more than that a line is run. */
+  /**
+   * Those that PIT makes unless it is told otherwise, but for returning null: that is a third of all, and tells little more than that a line is run.
+   */
   private static final String CHANGES = "CONDITIONALS_BOUNDARY,NEGATE_CONDITIONALS,VOID_METHOD_CALLS,MATH,INCREMENTS,INVERT_NEGS,"
       + "EMPTY_RETURNS,FALSE_RETURNS,TRUE_RETURNS,PRIMITIVE_RETURNS";
   private static final String OF_TESTS = "-XX:TieredStopAtLevel=1,-XX:+UseSerialGC,-XX:ReservedCodeCacheSize=240m,-Xmx1g";

@@ -22,8 +22,8 @@ import org.pitest.mutationtest.execute.CatchNewClassLoadersTransformer;
 import org.pitest.mutationtest.tooling.EntryPoint;
 
 /**
- * Has one JVM try the changes of many classes. PIT would start one for each, whose first server takes as long as fifty tests do. So the class that was
- * changed last is put back as it was, which PIT has no need to do.
+ * Has one JVM try the changes of many classes. PIT would start one for each, whose first server takes as long as fifty tests do. So the class that
+ * was changed last is put back as it was, which PIT has no need to do.
  */
 public final class SharedJvms implements MutationGrouperFactory, EnvironmentResetPlugin {
   private static final int CHANGES_OF_A_JVM_MAX = 100;

@@ -18,6 +18,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -211,6 +213,21 @@ final class EndedJobsTest {
     assertThat(here(command).out()).startsWith("Wrote 1200 jobs");
 
     assertThat(ArchiveTest.lines(archive, "jobs-v1-")).extracting(job -> job.get("job_id").asText()).hasSize(1200).doesNotHaveDuplicates();
+  }
+
+  @EveryDatabase
+  void jobs_that_were_found_stay_when_their_file_cannot_be_finished_and_it_is_not_tried_each_second(TestDatabase database) throws IOException {
+    Api api = database.serve();
+    String jobId = completed(api);
+    twoDaysPass(database, jobId);
+    for (int day = 0; day < 2; day++) {
+      Files.createDirectories(archive.resolve(LocalDate.now(ZoneOffset.UTC).plusDays(day).toString()).resolve("SHA256SUMS"));
+    }
+
+    database.serve(new Retention(Duration.ofDays(1), Duration.ofDays(1), Duration.ofDays(1), null, null, null, null, archive));
+
+    await().during(Duration.ofMillis(2_500)).atMost(Duration.ofSeconds(30))
+        .until(() -> Archive.toRead(archive).files("jobs-v1-").size() == 1 && status(api, jobId) == 200);
   }
 
   private static String completed(Api api) {

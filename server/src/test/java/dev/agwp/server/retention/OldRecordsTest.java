@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.archive.Archive;
 import dev.agwp.server.audit.AuditMapper;
+import dev.agwp.server.audit.CutRow;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.Scope;
 import dev.agwp.server.lease.Leases;
@@ -219,6 +220,19 @@ final class OldRecordsTest {
 
     assertThat(database.rows("select sequence from integration")).containsExactly("2");
     assertThat(told).isEqualTo("integrations=1 kept_seconds=0 repo=r");
+  }
+
+  @EveryDatabase
+  void events_are_cut_up_to_the_first_that_is_not_old(TestDatabase database) throws IOException {
+    database.serve().aQueuedJob();
+    AuditRows.awaitSealed(database);
+    try (Database opened = AgwpDatabase.open(database.url())) {
+      CutRow none = opened.read(tx -> AuditMapper.of(tx).cut());
+      Instant now = Instant.now();
+
+      assertThat(ArchivedEvents.write(opened, none, now, now.minus(DAY), null, () -> {}).seq()).isZero();
+      assertThat(ArchivedEvents.write(opened, none, now, now.plus(MOMENT), null, () -> {}).seq()).isOne();
+    }
   }
 
   /** A turn of retention that finds one record, and is held up before it removes it. Returns what the audit log would be told. */

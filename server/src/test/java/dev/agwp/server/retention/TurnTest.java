@@ -16,8 +16,8 @@ final class TurnTest {
       Turn second = Turn.eachMinute(database, null);
       assertThat(first.isTime()).isTrue();
       assertThat(first.take()).isTrue();
+      assertThat(first.isTime()).isTrue();
 
-      assertThat(second.take()).isFalse();
       second.rest();
       assertThat(second.isTime()).isFalse();
       assertThat(second.take()).isFalse();

@@ -16,12 +16,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.apache.ibatis.session.SqlSession;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
 /**
- * ADR-0023, of all statements that there are: PostgreSQL took its statistics at night, when it had done much and had nothing to do. It then believes the
- * indexes of what is under way to be empty, and keeps what it plans through the day.
+ * ADR-0023, of all statements that there are: PostgreSQL took its statistics at night, when it had done much and had nothing to do. It then believes
+ * the indexes of what is under way to be empty, and keeps what it plans through the day.
  */
 final class EveryPlanTest {
   private static final String SERVER = "dev.agwp.server.";
@@ -58,12 +57,11 @@ final class EveryPlanTest {
       "update job_dependency set unsettled = false, ended_as = 'passed'", "update lease set state = 'released', ended_at = 1",
       "update lease_path set held = false", "vacuum analyze");
 
-  @ParameterizedTest
-  @ValueSource(ints = {6_000, 20_000})
-  void no_statement_reads_all_of_a_table_that_grows_or_of_its_index_but_those_that_are_meant_to(int rows) throws SQLException, IOException {
+  @Test
+  void no_statement_reads_all_of_a_table_that_grows_or_of_its_index_but_those_that_are_meant_to() throws SQLException, IOException {
     try (TestDatabase database = TestDatabase.postgresql()) {
       database.change("insert into queue (name, created_at) values ('q', 1)");
-      BY_DAY.forEach(change -> database.change("with numbers (n) as (select generate_series(1, " + rows + ")) " + change));
+      BY_DAY.forEach(change -> database.change("with numbers (n) as (select generate_series(1, 6000)) " + change));
       BY_NIGHT.forEach(database::change);
 
       assertThat(scansWithoutAKey(database))

@@ -85,6 +85,14 @@ final class HeldSnapshotTest {
     }
   }
 
+  @Test
+  void while_nobody_holds_a_snapshot_the_order_stays_strict() throws SQLException {
+    holder = database.connect();
+
+    // Longer than it takes to believe in one.
+    await().during(Duration.ofSeconds(7)).atMost(SOON).failFast(this::isRelaxed).until(() -> api.claim("w").isEmpty());
+  }
+
   private void holdASnapshot() throws SQLException {
     holder = database.connect();
     holder.createStatement().execute("begin isolation level repeatable read; select count(*) from job");
