@@ -39,7 +39,8 @@ final class AwaitJobTest {
       end.accept(jobId);
       return waits.join().get("state").asText();
     })).containsExactly("succeeded", "dead", "cancelled");
-    assertThat(waiting(api)).isZero();
+    // The last one is answered a moment before it is no longer counted.
+    await().until(() -> waiting(api) == 0);
   }
 
   @EveryDatabase
