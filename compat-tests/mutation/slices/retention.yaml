@@ -61,27 +61,27 @@ survivors:
       why: A turn that is not kept ends by itself, and two may then remove at once, which is slower and loses nothing. No test has a turn that long.
     - line: gone < enqueued + allowedSince
       change: boundary
-      why: It says how many jobs go in a second. The same ones go; the bench measures the pace.
+      why: It says how many jobs go in a second. The same ones go, and no test measures the pace.
     - line: gone += remove(
       change: addition
-      why: It says how many jobs go in a second. The same ones go; the bench measures the pace.
+      why: It says how many jobs go in a second. The same ones go, and no test measures the pace.
     - line: lastSeq()), 0L)
       change: with 0
-      why: It says how many jobs go in a second. The same ones go; the bench measures the pace.
+      why: It says how many jobs go in a second. The same ones go, and no test measures the pace.
     - line: newestSeq - before
       change: ''
       times: 2
-      why: It says how many jobs go in a second. The same ones go; the bench measures the pace.
+      why: It says how many jobs go in a second. The same ones go, and no test measures the pace.
     - line: JOBS_A_SECOND_MORE * (1
       change: ''
       times: 3
-      why: It says how many jobs go in a second. The same ones go; the bench measures the pace.
+      why: It says how many jobs go in a second. The same ones go, and no test measures the pace.
     - line: if (!waitsForTurn) {
       change: negated
-      why: It says how many jobs go in a second. The same ones go; the bench measures the pace.
+      why: It says how many jobs go in a second. The same ones go, and no test measures the pace.
     - line: return gone;
       change: with 0
-      why: It says how many jobs go in a second. The same ones go; the bench measures the pace.
+      why: It says how many jobs go in a second. The same ones go, and no test measures the pace.
     - line: file.lines() < JOBS_A_FILE
       change: boundary
       why: It says how much goes into one file. All is written either way.
