@@ -51,6 +51,8 @@ final class Admission implements RequestExecutorProvider {
   private final Crowd crowd = new Crowd(System.nanoTime());
   /** How often workers were asked to take the next, and have yet to. A request that is refused while it waits leaves its own to a later one. */
   private int workersAsked;
+  private int workersAtWork;
+  private boolean rush;
 
   /** A request that waits to be worked on. */
   private record Turn(Runnable work, Request request, long cameNanos) {}
@@ -99,6 +101,9 @@ final class Admission implements RequestExecutorProvider {
   /** Lets it wait. */
   private synchronized boolean needsWorker(Queue<Turn> queue, Turn turn) {
     queue.add(turn);
+    if (rush && queue == urgent) {
+      notify();
+    }
     if (workersAsked >= waiting()) {
       return false;
     }
@@ -112,13 +117,44 @@ final class Admission implements RequestExecutorProvider {
 
   private void workOnNext() {
     Turn next = next();
-    if (next != null) {
-      next.work().run();
+    try {
+      if (next != null) {
+        next.work().run();
+      }
+    } finally {
+      oneEnds();
+    }
+  }
+
+  private synchronized void oneEnds() {
+    workersAtWork--;
+    if (rush && workersAtWork == 0) {
+      notify();
+    }
+  }
+
+  /** While more comes than is read, one worker goes on, and those for holders: dozens would leave the readers next to nothing of a processor. */
+  synchronized void rush(boolean lasts) {
+    rush = lasts;
+    if (!lasts) {
+      notifyAll();
+    }
+  }
+
+  private synchronized void awaitTurn() {
+    try {
+      while (rush && urgent.isEmpty() && workersAtWork > 0) {
+        wait();
+      }
+    } catch (InterruptedException stopping) {
+      Thread.currentThread().interrupt();
     }
   }
 
   /** Null when nobody waits. */
   private synchronized Turn next() {
+    awaitTurn();
+    workersAtWork++;
     workersAsked--;
     if (!urgent.isEmpty() || others.isEmpty()) {
       return urgent.poll();

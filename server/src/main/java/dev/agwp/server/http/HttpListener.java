@@ -8,6 +8,8 @@ import dev.agwp.server.http.connection.OpenConnections;
 import dev.agwp.server.http.connection.StrictHttpCodec;
 import dev.agwp.server.http.connection.UpgradesIgnored;
 import dev.agwp.server.http.connection.WholeRequests;
+import dev.agwp.server.http.entrance.Entrance;
+import dev.agwp.server.http.entrance.FirstBytes;
 import dev.agwp.server.http.message.Answer;
 import dev.agwp.server.http.message.BodyMemory;
 import dev.agwp.server.http.message.FieldRules;
@@ -58,6 +60,7 @@ public final class HttpListener {
 
   private final HttpServer server;
   private final NetworkListener listener;
+  private final Entrance entrance;
   private final OpenConnections connections;
   private final TlsFiles tls;
   private final FrontHandler front;
@@ -65,10 +68,11 @@ public final class HttpListener {
   /** Null without a port for probes. */
   private volatile OpenConnections ofProbes;
 
-  private HttpListener(HttpServer server, NetworkListener listener, OpenConnections connections, TlsFiles tls, FrontHandler front,
-      Problems problems) {
+  private HttpListener(HttpServer server, NetworkListener listener, Entrance entrance, OpenConnections connections, TlsFiles tls,
+      FrontHandler front, Problems problems) {
     this.server = server;
     this.listener = listener;
+    this.entrance = entrance;
     this.connections = connections;
     this.tls = tls;
     this.front = front;
@@ -94,14 +98,19 @@ public final class HttpListener {
     ServedPaths paths = new ServedPaths(resources);
     GrizzlyHttpContainer jersey = ContainerFactory.createContainer(
         GrizzlyHttpContainer.class, jersey(contract, metrics, rules, bodies, new ProblemMapper(problems, rules, paths), resources));
+    Admission admission = new Admission(calls, metrics);
     FrontHandler front = new FrontHandler(jersey, problems, paths, memory, new AnswerMemory(limits.heldBytesMax()), deprecated, origins,
-        new Admission(calls, metrics), new Deadlines(calls.time()));
+        admission, new Deadlines(calls.time()));
 
     HttpServer server = new HttpServer();
     OpenConnections connections = new OpenConnections(limits, problems, metrics);
     NetworkListener listener = listener("agwp", host, port, WORKERS, front, limits);
     listener.registerAddOn((each, filters) -> guard(filters, each, connections, limits, problems));
-    if (tls != null) {
+    Entrance entrance = new Entrance(connections::placesLeft, admission::rush);
+    if (tls == null) {
+      entrance.standBefore(listener.getTransport());
+      listener.registerAddOn((each, filters) -> filters.add(filters.indexOfType(TransportFilter.class) + 1, new FirstBytes()));
+    } else {
       listener.setSecure(true);
       listener.setSSLEngineConfig(tls);
     }
@@ -112,7 +121,7 @@ public final class HttpListener {
     // Every method comes to FrontHandler, which refuses what the contract does not have.
     configuration.setPassTraceRequest(true);
     configuration.setJmxEnabled(false);
-    HttpListener started = new HttpListener(server, listener, connections, tls, front, problems);
+    HttpListener started = new HttpListener(server, listener, entrance, connections, tls, front, problems);
     try {
       server.start();
     } catch (IOException cannotBind) {
@@ -244,6 +253,7 @@ public final class HttpListener {
   }
 
   private void endThreads() {
+    entrance.close();
     connections.close();
     if (ofProbes != null) {
       ofProbes.close();

@@ -22,9 +22,12 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A server in a process of its own that has just started, and a supervisor that connects anew for each probe. */
 @Timed
@@ -44,13 +47,17 @@ final class HealthUnderLoadTest {
     }
   }
 
-  @Test
-  void probes_are_answered_within_a_second_while_thousands_of_claims_begin_to_wait_and_the_database_freezes(@TempDir Path folder) throws IOException {
+  @ParameterizedTest(name = "on a port of their own: {0}")
+  @ValueSource(booleans = {false, true})
+  @Execution(ExecutionMode.SAME_THREAD)
+  void probes_are_answered_within_a_second_while_thousands_of_claims_begin_to_wait_and_the_database_freezes(boolean onTheirOwnPort,
+      @TempDir Path folder) throws IOException {
     try (TestDatabase database = TestDatabase.postgresql();
         DatabaseLine line = new DatabaseLine(database);
         Running server = new AgwpCommand(folder).start("serve", "--port", "0", "--health-port", "0", "--db", line.url())) {
       URI address = server.address();
-      URI probes = URI.create(server.process().inputReader(StandardCharsets.UTF_8).readLine().replace("Probes are answered at ", ""));
+      URI ofProbes = URI.create(server.process().inputReader(StandardCharsets.UTF_8).readLine().replace("Probes are answered at ", ""));
+      URI probes = onTheirOwnPort ? ofProbes : address;
       // As a start-up probe does.
       await().atMost(Duration.ofSeconds(30)).until(() -> Api.at(probes).get("/readyz").status() == 200);
 
@@ -76,7 +83,8 @@ final class HealthUnderLoadTest {
           workers.add(worker);
           worker.getOutputStream().write(REQUEST);
         }
-        assertThat(new RawHttp(server).send("GET /healthz HTTP/1.1", "", new byte[0])).startsWith("HTTP/1.1 200");
+        // Unlike a probe it passes nobody, and unlike a claim it waits for no worker.
+        assertThat(new RawHttp(server).send("no request\r\n\r\n")).startsWith("HTTP/1.1 400");
       } catch (IOException failed) {
         throw new UncheckedIOException(failed);
       }

@@ -99,6 +99,11 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
     return heldBytes.get() <= limits.heldBytesMax();
   }
 
+  /** How many more may come before one is closed for it. */
+  public int placesLeft() {
+    return limits.connectionsMax() + Limits.SPARE_CONNECTIONS - open.size();
+  }
+
   /** Whether some client still waits for an answer, or has one to take. */
   public boolean anyBusy() {
     return open.stream().anyMatch(OpenConnection::isBusy);

@@ -1,0 +1,161 @@
+package dev.agwp.server.http.entrance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.DOUBLE;
+import static org.awaitility.Awaitility.await;
+
+import dev.agwp.server.testing.AgwpCommand;
+import dev.agwp.server.testing.AgwpCommand.Running;
+import dev.agwp.server.testing.RawHttp;
+import dev.agwp.server.testing.Timed;
+import dev.agwp.testing.Command;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** More connections at once than a server reads in a moment: they come while it is stopped, and it finds them all when it goes on. */
+@Timed
+final class RushTest {
+  private static final int MANY = 1_500;
+  private static final int ANSWER_MS_MAX = 60_000;
+  /** Refused by the thread that reads it: who has an answer has been read. */
+  private static final String NO_REQUEST = "no request\r\n\r\n";
+  private static final String OPEN = "agwp_connections_open ";
+  private static final String ENQUEUE = "POST /v1/jobs HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nContent-Length: 13\r\n\r\n"
+      + "{\"queue\":\"q\"}";
+
+  private final List<Socket> sockets = new ArrayList<>();
+  private Running server;
+
+  @BeforeEach
+  void start(@TempDir Path folder) throws IOException {
+    server = new AgwpCommand(folder).start("serve", "--port", "0");
+    assertThat(answer(send(get("/healthz")))).startsWith("HTTP/1.1 200");
+    assertThat(answer(send(NO_REQUEST))).startsWith("HTTP/1.1 400");
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    server.close();
+    for (Socket socket : sockets) {
+      socket.close();
+    }
+  }
+
+  @ParameterizedTest(name = "their connections were open before: {0}")
+  @ValueSource(booleans = {false, true})
+  void a_probe_that_comes_last_is_answered_before_most_others_are_read_and_then_they_all_are(boolean wereOpen) throws IOException {
+    List<Socket> earlier = wereOpen ? many(MANY, "") : List.of();
+    awaitOpen(earlier.size());
+    stop();
+    earlier = wereOpen ? earlier : many(MANY, "");
+    for (Socket each : earlier) {
+      write(each, NO_REQUEST);
+    }
+    Socket probe = send(get("/healthz"));
+
+    goOn();
+
+    assertThat(answer(probe)).startsWith("HTTP/1.1 200");
+    int read = 0;
+    for (Socket each : earlier) {
+      read += Integer.signum(each.getInputStream().available());
+    }
+    assertThat(read).isLessThan(MANY / 2);
+    for (Socket each : earlier) {
+      assertThat(answer(each)).startsWith("HTTP/1.1 400");
+    }
+  }
+
+  @Test
+  void a_request_is_served_however_much_of_it_had_come_and_so_is_the_next_on_its_connection() throws IOException {
+    stop();
+    many(MANY / 10, NO_REQUEST);
+    List<Socket> callers = new ArrayList<>();
+    for (int bytes = 0; bytes <= ENQUEUE.length(); bytes++) {
+      callers.add(send(ENQUEUE.substring(0, bytes)));
+    }
+    Socket probe = send(get("/healthz"));
+
+    goOn();
+
+    assertThat(answer(probe)).startsWith("HTTP/1.1 200");
+    callers.add(probe);
+    for (int bytes = 0; bytes < callers.size(); bytes++) {
+      Socket caller = callers.get(bytes);
+      write(caller, caller == probe ? ENQUEUE : ENQUEUE.substring(bytes));
+      assertThat(answer(caller)).as("after %d bytes", bytes).startsWith("HTTP/1.1 201");
+      write(caller, get("/healthz"));
+      assertThat(answer(caller)).startsWith("HTTP/1.1 200");
+    }
+  }
+
+  @Test
+  void connections_that_their_clients_have_closed_or_reset_meanwhile_are_forgotten_and_calls_are_worked_on_again() throws IOException {
+    stop();
+    List<Socket> gone = many(MANY / 5, get("/v1/queues"));
+    for (int i = 0; i < gone.size(); i++) {
+      gone.get(i).setSoLinger(i % 2 == 0, 0);
+      gone.get(i).close();
+    }
+
+    goOn();
+
+    assertThat(answer(send(ENQUEUE))).startsWith("HTTP/1.1 201");
+    awaitOpen(0);
+  }
+
+  /** And a few of this test's own. */
+  private void awaitOpen(int connections) {
+    await().atMost(Duration.ofMillis(ANSWER_MS_MAX)).untilAsserted(() -> assertThat(new RawHttp(server.address()).send(get("/metrics")).lines()
+        .filter(line -> line.startsWith(OPEN)).map(line -> Double.valueOf(line.substring(OPEN.length()))))
+        .singleElement(DOUBLE).isBetween(connections + 1.0, connections + 9.0));
+  }
+
+  private void stop() {
+    Command.signal("STOP", server.process().toHandle());
+  }
+
+  private void goOn() {
+    Command.signal("CONT", server.process().toHandle());
+  }
+
+  private static String get(String path) {
+    return "GET " + path + " HTTP/1.1\r\nHost: a\r\n\r\n";
+  }
+
+  private List<Socket> many(int count, String request) throws IOException {
+    List<Socket> some = new ArrayList<>();
+    while (some.size() < count) {
+      some.add(send(request));
+    }
+    return some;
+  }
+
+  private Socket send(String bytes) throws IOException {
+    Socket socket = new Socket(server.address().getHost(), server.address().getPort());
+    sockets.add(socket);
+    socket.setSoTimeout(ANSWER_MS_MAX);
+    write(socket, bytes);
+    return socket;
+  }
+
+  private static void write(Socket socket, String bytes) throws IOException {
+    socket.getOutputStream().write(bytes.getBytes(StandardCharsets.US_ASCII));
+  }
+
+  private static String answer(Socket socket) throws IOException {
+    return RawHttp.answer(new BufferedInputStream(socket.getInputStream()));
+  }
+}
