@@ -16,7 +16,7 @@ import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 
 /** The server of this build with some of its files changed: a small jar that has those, and names the server's jar for all else. */
-final class PatchedServer {
+public final class PatchedServer {
   private static final String TURN = "dev/agwp/server/retention/Turn.java";
   /** Retention looks each second and not each hour, and so soon takes the turn from a server that hangs that two are at it at once. */
   static final List<Patch> HURRIED_RETENTION = List.of(new Patch(TURN, " MS = 300_000;", " MS = 1_000;"),
@@ -33,7 +33,7 @@ final class PatchedServer {
    * @param file below {@code server/src/main/java} or {@code resources}
    * @param from what stands there once
    */
-  record Patch(String file, String from, String to) {
+  public record Patch(String file, String from, String to) {
     private String apply(String text) {
       if (text.indexOf(from) < 0 || text.indexOf(from) != text.lastIndexOf(from)) {
         throw new IllegalStateException(file + " must have this once: " + from);
@@ -43,7 +43,7 @@ final class PatchedServer {
   }
 
   /** @param folder an empty one, which it needs as long as the server runs */
-  static Path jar(List<Patch> patches, Path folder) {
+  public static Path jar(List<Patch> patches, Path folder) {
     try {
       Path classes = Files.createDirectories(folder.resolve("classes"));
       for (String file : patches.stream().map(Patch::file).distinct().toList()) {

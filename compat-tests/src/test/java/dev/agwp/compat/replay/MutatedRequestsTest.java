@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agwp.compat.Postgres;
 import dev.agwp.compat.Releases;
+import dev.agwp.compat.faults.PatchedServer;
+import dev.agwp.compat.faults.PatchedServer.Patch;
 import dev.agwp.sdk.testing.ServerProcess;
 import dev.agwp.spec.Contract.Operation;
 import dev.agwp.testing.Mutants;
@@ -41,7 +43,11 @@ final class MutatedRequestsTest {
   private static final int ANSWER_MS_MAX = 90_000;
   /** Of a request whose end may have been changed away: then the client says that no more comes. */
   private static final int PATIENCE_MS = 200;
-  private static final int REPETITIONS_MAX = 12;
+  private static final int REPETITIONS_MAX = 20;
+  /** A leak need not be on the way of every request. */
+  private static final int LEAKS_IN_ONE_OF = 4;
+  private static final int FEW = 8;
+  private static final String MAPPER = "dev/agwp/server/http/ProblemMapper.java";
   private static final Path ERRORS = Path.of("../server/docs/errors.md");
   private static final Pattern CODE_OF_4XX = Pattern.compile("(?m)^\\| `(\\w+)` \\| (4\\d\\d) \\|");
   private static final String CLOSED = "closed";
@@ -69,22 +75,47 @@ final class MutatedRequestsTest {
     sendAll("jdbc:sqlite:" + folder.resolve("agwp.db"));
   }
 
+  @Test
+  @Thorough
+  void a_server_that_fails_at_what_it_cannot_read_and_keeps_an_object_of_each_refusal_is_told_of_both(@TempDir Path folder) throws IOException {
+    Path broken = PatchedServer.jar(List.of(
+        new Patch("dev/agwp/server/problem/ErrorCode.java", "INVALID_ARGUMENT(400,", "INVALID_ARGUMENT(500,"),
+        new Patch(MAPPER, "  private final Problems problems;", "private final Problems problems; record Leak(Leak before) {} static Leak leak;"),
+        new Patch(MAPPER, "ApiException refusal = refusal(thrown);", "ApiException refusal = refusal(thrown); leak = new Leak(leak);")), folder);
+
+    Map<String, Long> left = send(conversations().stream().limit(FEW).toList(), broken, "jdbc:sqlite:" + folder.resolve("agwp.db"));
+
+    assertThat(left).containsKey("dev.agwp.server.http.ProblemMapper$Leak");
+    assertThat(faults).anyMatch(fault -> fault.startsWith("HTTP/1.1 500"));
+  }
+
   private void sendAll(String databaseUrl) throws IOException {
-    List<List<Exchange>> conversations = new ArrayList<>(corpus.conversations().values());
-    conversations.removeIf(conversation -> conversation.stream().anyMatch(exchange -> exchange.as() != null));
-    Collections.shuffle(conversations, new Random(SEED));
-    CODE_OF_4XX.matcher(Files.readString(ERRORS)).results().forEach(row -> statusOfCode.put(row.group(1), row.group(2)));
-    try (ServerProcess server = ServerProcess.start(Releases.serverJar(Releases.CURRENT), databaseUrl, Releases.serverOptions(Releases.CURRENT))) {
-      for (List<Exchange> conversation : conversations) {
-        mutateOne(conversation, server.uri());
-      }
-      assertThat(leftOfLastRepetition(server)).as("objects that %d requests leave, however often they are sent", sent.size()).isEmpty();
-    }
+    Map<String, Long> left = send(conversations(), Releases.serverJar(Releases.CURRENT), databaseUrl);
+
+    assertThat(left).as("objects that %d requests leave, however often they are sent", sent.size()).isEmpty();
     assertThat(faults).isEmpty();
     assertThat(mutated.keySet()).map(kind -> kind.get(0)).containsAll(corpus.contract().operations().stream().map(Operation::id).toList());
   }
 
-  /** Sends all again until no class has an object more for each: what threads keep for their next requests fills up, and a leak does not. */
+  private List<List<Exchange>> conversations() {
+    List<List<Exchange>> conversations = new ArrayList<>(corpus.conversations().values());
+    conversations.removeIf(conversation -> conversation.stream().anyMatch(exchange -> exchange.as() != null));
+    Collections.shuffle(conversations, new Random(SEED));
+    return conversations;
+  }
+
+  /** @return how many objects of which class the server keeps each time that all is sent again */
+  private Map<String, Long> send(List<List<Exchange>> conversations, Path jar, String databaseUrl) throws IOException {
+    CODE_OF_4XX.matcher(Files.readString(ERRORS)).results().forEach(row -> statusOfCode.put(row.group(1), row.group(2)));
+    try (ServerProcess server = ServerProcess.start(jar, databaseUrl, Releases.serverOptions(Releases.CURRENT))) {
+      for (List<Exchange> conversation : conversations) {
+        mutateOne(conversation, server.uri());
+      }
+      return leftOfLastRepetition(server);
+    }
+  }
+
+  /** Sends all again until no class has an object more for some: what threads keep for their next requests fills up, and a leak does not. */
   private Map<String, Long> leftOfLastRepetition(ServerProcess server) throws IOException {
     Footprint now = Footprint.of(server.pid());
     Map<String, Long> left;
@@ -95,7 +126,7 @@ final class MutatedRequestsTest {
       }
       Footprint before = now;
       now = Footprint.of(server.pid());
-      left = now.grownBy(sent.size(), before);
+      left = now.grownBy(sent.size() / LEAKS_IN_ONE_OF, before);
     } while (!left.isEmpty() && ++repetitions < REPETITIONS_MAX);
     return left;
   }
