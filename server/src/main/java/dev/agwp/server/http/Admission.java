@@ -51,8 +51,7 @@ final class Admission implements RequestExecutorProvider {
   private final Crowd crowd = new Crowd(System.nanoTime());
   /** How often workers were asked to take the next, and have yet to. A request that is refused while it waits leaves its own to a later one. */
   private int workersAsked;
-  private int workersAtWork;
-  private boolean rush;
+  private boolean resting;
 
   /** A request that waits to be worked on. */
   private record Turn(Runnable work, Request request, long cameNanos) {}
@@ -101,7 +100,7 @@ final class Admission implements RequestExecutorProvider {
   /** Lets it wait. */
   private synchronized boolean needsWorker(Queue<Turn> queue, Turn turn) {
     queue.add(turn);
-    if (rush && queue == urgent) {
+    if (resting && queue == urgent) {
       notify();
     }
     if (workersAsked >= waiting()) {
@@ -117,33 +116,20 @@ final class Admission implements RequestExecutorProvider {
 
   private void workOnNext() {
     Turn next = next();
+    if (next != null) {
+      next.work().run();
+    }
+  }
+
+  /** While they rest, workers begin nothing but calls of holders: dozens of them would leave one other thread next to nothing of a processor. */
+  synchronized void rest(boolean begins) {
+    resting = begins;
+    notifyAll();
+  }
+
+  private synchronized void awaitEndOfRest() {
     try {
-      if (next != null) {
-        next.work().run();
-      }
-    } finally {
-      oneEnds();
-    }
-  }
-
-  private synchronized void oneEnds() {
-    workersAtWork--;
-    if (rush && workersAtWork == 0) {
-      notify();
-    }
-  }
-
-  /** While more comes than is read, one worker goes on, and those for holders: dozens would leave the readers next to nothing of a processor. */
-  synchronized void rush(boolean lasts) {
-    rush = lasts;
-    if (!lasts) {
-      notifyAll();
-    }
-  }
-
-  private synchronized void awaitTurn() {
-    try {
-      while (rush && urgent.isEmpty() && workersAtWork > 0) {
+      while (resting && urgent.isEmpty()) {
         wait();
       }
     } catch (InterruptedException stopping) {
@@ -153,8 +139,7 @@ final class Admission implements RequestExecutorProvider {
 
   /** Null when nobody waits. */
   private synchronized Turn next() {
-    awaitTurn();
-    workersAtWork++;
+    awaitEndOfRest();
     workersAsked--;
     if (!urgent.isEmpty() || others.isEmpty()) {
       return urgent.poll();

@@ -11,7 +11,7 @@ final class Crowd {
   /** A request that has waited for longer is late. */
   static final long LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-  /** Once requests have been late for so long, the crowd lasts. */
+  /** Once requests have been late for so long, and more keep coming, the crowd lasts. */
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
   /** It is over when nobody was refused for so long. That nobody waits says too little, since few may. */
   private static final long CALM_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -25,6 +25,8 @@ final class Crowd {
   private long lastsUntilNanos;
   private int begunSinceLook;
   private double begunPerLook;
+  private int cameSinceLook;
+  private double camePerLook;
 
   Crowd(long nowNanos) {
     inTimeNanos = nowNanos;
@@ -35,11 +37,18 @@ final class Crowd {
   void look(long nowNanos, long waitedNanos) {
     begunPerLook += WEIGHT_OF_LAST_LOOK * (begunSinceLook - begunPerLook);
     begunSinceLook = 0;
+    camePerLook += WEIGHT_OF_LAST_LOOK * (cameSinceLook - camePerLook);
+    cameSinceLook = 0;
     if (waitedNanos <= LATE_NANOS) {
       inTimeNanos = nowNanos;
-    } else if (lasts(nowNanos) || nowNanos - inTimeNanos >= PATIENCE_NANOS) {
+    } else if (lasts(nowNanos) || nowNanos - inTimeNanos >= PATIENCE_NANOS && !ebbs()) {
       lastsUntilNanos = nowNanos + CALM_NANOS;
     }
+  }
+
+  /** Whether half as many come as are begun, or fewer: then those who wait get their turn without anybody being refused. */
+  private boolean ebbs() {
+    return camePerLook < begunPerLook / 2;
   }
 
   boolean lasts(long nowNanos) {
@@ -53,6 +62,7 @@ final class Crowd {
 
   /** Whether one more may wait behind so many. */
   boolean letsIn(long nowNanos, int waiting) {
+    cameSinceLook++;
     if (!lasts(nowNanos) || waiting < Math.max(ROOM_MIN, begunPerLook * ROOM_MS / LOOKS_EVERY_MS)) {
       return true;
     }

@@ -14,6 +14,7 @@ import dev.agwp.server.http.connection.ClientCertificate;
 import dev.agwp.server.http.connection.ClientConnection;
 import dev.agwp.server.http.connection.OpenConnection;
 import dev.agwp.server.http.connection.WholeRequests;
+import dev.agwp.server.http.entrance.Entrance;
 import dev.agwp.server.http.message.BodyMemory;
 import dev.agwp.server.http.message.Format;
 import dev.agwp.server.http.message.Problems;
@@ -93,7 +94,7 @@ final class FrontHandler extends HttpHandler {
     response.setHeader(Header.Date, FastHttpDateFormat.getCurrentDate());
     OpenConnection client = OpenConnection.of(request.getRequest().getConnection());
     // Whoever stands between may read chunks otherwise, so what comes after them is not read as another request (RFC 9112, 6.1).
-    if (request.getHeader(Header.TransferEncoding) != null || client.isSpare()) {
+    if (request.getHeader(Header.TransferEncoding) != null || client.isSpare() || Entrance.isForOneAnswer(request.getRequest().getConnection())) {
       response.setHeader(Header.Connection, "close");
     }
     request.addAfterServiceListener(answered -> client.isAnswered());

@@ -106,7 +106,7 @@ public final class HttpListener {
     OpenConnections connections = new OpenConnections(limits, problems, metrics);
     NetworkListener listener = listener("agwp", host, port, WORKERS, front, limits);
     listener.registerAddOn((each, filters) -> guard(filters, each, connections, limits, problems));
-    Entrance entrance = new Entrance(connections::placesLeft, admission::rush);
+    Entrance entrance = new Entrance(connections, admission::rest);
     if (tls == null) {
       entrance.standBefore(listener.getTransport());
       listener.registerAddOn((each, filters) -> filters.add(filters.indexOfType(TransportFilter.class) + 1, new FirstBytes()));
@@ -233,7 +233,7 @@ public final class HttpListener {
       boolean over;
       do {
         over = endsSoon(shutdown);
-      } while (!over && connections.anyBusy() && System.nanoTime() - end < 0);
+      } while (!over && (entrance.anyWaits() || connections.anyBusy()) && System.nanoTime() - end < 0);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 final class CrowdTest {
@@ -49,11 +50,25 @@ final class CrowdTest {
     assertThat(crowd.letsIn(now, MANY)).isTrue();
   }
 
-  /** Time goes by, in which 1,000 requests are begun a second. */
+  @Test
+  void a_crowd_that_came_at_once_may_wait_for_longer_while_few_come_behind_it() {
+    pass(9_000, 2_000, 400);
+    assertThat(crowd.lasts(now)).isFalse();
+
+    pass(1_000, 2_000, 600);
+    assertThat(crowd.lasts(now)).isTrue();
+  }
+
   private void pass(int ms, int longestWaitMs) {
+    pass(ms, longestWaitMs, 1_000);
+  }
+
+  /** Time goes by, in which 1,000 requests are begun a second. */
+  private void pass(int ms, int longestWaitMs, int comeASecond) {
     for (int look = 0; look < ms / Crowd.LOOKS_EVERY_MS; look++) {
       now += MILLISECONDS.toNanos(Crowd.LOOKS_EVERY_MS);
       IntStream.range(0, (int) Crowd.LOOKS_EVERY_MS).forEach(i -> crowd.oneBegins());
+      LongStream.range(0, comeASecond * Crowd.LOOKS_EVERY_MS / 1_000).forEach(i -> crowd.letsIn(now, 0));
       crowd.look(now, MILLISECONDS.toNanos(longestWaitMs));
     }
   }

@@ -63,8 +63,7 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
     OpenConnection client = OpenConnection.begin(context.getConnection(), heldBytes);
     open.add(client);
     int ofAddress = byAddress.merge(client.address(), 1, Integer::sum);
-    if (ofAddress > limits.connectionsPerAddressMax() && limits.connectionsPerAddressMax() < limits.connectionsMax()
-        || open.size() > limits.connectionsMax() + Limits.SPARE_CONNECTIONS && !makeRoom()) {
+    if (isTooManyOfOneAddress(ofAddress) || open.size() > places() && !makeRoom()) {
       end(client, "too_many");
       return context.getStopAction();
     }
@@ -73,6 +72,18 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
       spare.add(client);
     }
     return context.getInvokeAction();
+  }
+
+  private boolean isTooManyOfOneAddress(int count) {
+    return count > limits.connectionsPerAddressMax() && limits.connectionsPerAddressMax() < limits.connectionsMax();
+  }
+
+  /** Whether one more is to be closed, with which so many of its address are on their way in. It is counted then. */
+  public boolean refusesOneOf(int ofAddress) {
+    if (isTooManyOfOneAddress(ofAddress)) {
+      count("too_many");
+    }
+    return isTooManyOfOneAddress(ofAddress);
   }
 
   /** Or connections that say nothing, or not all of a request, would keep a probe or a heartbeat out. */
@@ -99,9 +110,9 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
     return heldBytes.get() <= limits.heldBytesMax();
   }
 
-  /** How many more may come before one is closed for it. */
-  public int placesLeft() {
-    return limits.connectionsMax() + Limits.SPARE_CONNECTIONS - open.size();
+  /** How many may be open before one is closed for the next. */
+  public int places() {
+    return limits.connectionsMax() + Limits.SPARE_CONNECTIONS;
   }
 
   /** Whether some client still waits for an answer, or has one to take. */

@@ -1,7 +1,10 @@
 package dev.agwp.server.http.entrance;
 
+import dev.agwp.server.http.connection.OpenConnections;
 import dev.agwp.server.http.entrance.FirstBytes.Seen;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.SelectableChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
@@ -14,9 +17,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
 import org.glassfish.grizzly.CompletionHandler;
 import org.glassfish.grizzly.Connection;
+import org.glassfish.grizzly.Grizzly;
+import org.glassfish.grizzly.attributes.Attribute;
 import org.glassfish.grizzly.nio.DefaultSelectorHandler;
 import org.glassfish.grizzly.nio.RegisterChannelResult;
 import org.glassfish.grizzly.nio.RoundRobinConnectionDistributor;
@@ -37,40 +41,48 @@ public final class Entrance extends DefaultSelectorHandler implements AutoClosea
   /** In a rush one that has said nothing yet is looked at so often, for so long: it may be a probe. */
   private static final long LOOKS_EVERY_MS = 20;
   private static final long SILENT_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(200);
+  /** So many are accepted when no place is left: each is closed, or closes another. */
+  private static final int BEYOND_PLACES = 64;
   private static final long FULL_FOR_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+  /** Connections that the acceptor keeps after their probe. With more it would be a reader like the others. */
+  private static final int KEPT_MAX = 64;
+  private static final Attribute<Boolean> FOR_ONE_ANSWER = Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("agwp.forOneAnswer");
 
-  private final IntSupplier placesLeft;
-  private final Consumer<Boolean> toldOfRush;
+  private final OpenConnections connections;
+  private final Precedence precedence;
   private final Map<SelectorRunner, Queue<Newcomer>> lines = new ConcurrentHashMap<>();
   private final Queue<Newcomer> silent = new ConcurrentLinkedQueue<>();
-  /** How many are accepted and not let in, the silent among them. */
-  private final AtomicInteger inLine = new AtomicInteger();
+  /** How many are accepted and not yet among the open ones, and the same by address. */
+  private final AtomicInteger waiting = new AtomicInteger();
+  private final Map<InetAddress, Integer> waitingByAddress = new ConcurrentHashMap<>();
   /** The threads that are in a rush. */
   private final Set<SelectorRunner> behind = ConcurrentHashMap.newKeySet();
   private volatile SelectorRunner acceptor;
   private volatile TCPNIOServerConnection port;
-  /** Whether the system has more connections for us. Readers leave the processor to the acceptor meanwhile. */
-  private volatile boolean acceptsFirst;
-  /** Of the acceptor alone: whether one has come since it last asked. */
+  /** Of the acceptor alone: whether one has come since it last asked, and when it has looked at the silent. */
   private boolean oneCame;
   private long lookedNanos = System.nanoTime();
 
-  private record Newcomer(SocketChannel channel, int interest, Connection<?> connection, CompletionHandler<RegisterChannelResult> registered,
-      SelectorRunner reader, long cameNanos) {}
-
-  /**
-   * @param placesLeft for connections, beside those that are let in
-   * @param toldOfRush when one begins, and with false when it is over
-   */
-  public Entrance(IntSupplier placesLeft, Consumer<Boolean> toldOfRush) {
-    this.placesLeft = placesLeft;
-    this.toldOfRush = toldOfRush;
+  /** @param toldToRest when workers are to leave the processor to the thread that accepts, and with false when that is over */
+  public Entrance(OpenConnections connections, Consumer<Boolean> toldToRest) {
+    this.connections = connections;
+    this.precedence = new Precedence(toldToRest, System.nanoTime());
   }
 
   /** Before it starts. It speaks plain HTTP, and has {@link FirstBytes} among its filters. */
   public void standBefore(TCPNIOTransport transport) {
     transport.setSelectorHandler(this);
     transport.setNIOChannelDistributor(new RoundRobinConnectionDistributor(transport, true));
+  }
+
+  /** Whether the answer to its probe is to close it. */
+  public static boolean isForOneAnswer(Connection<?> connection) {
+    return FOR_ONE_ANSWER.isSet(connection);
+  }
+
+  /** Whether a connection is accepted, and has yet to be read. */
+  public boolean anyWaits() {
+    return waiting.get() > 0;
   }
 
   @Override
@@ -83,26 +95,38 @@ public final class Entrance extends DefaultSelectorHandler implements AutoClosea
       return;
     }
     oneCame = true;
-    inLine.incrementAndGet();
-    direct(new Newcomer((SocketChannel) channel, interest, (Connection<?>) attachment, registered, runner, System.nanoTime()));
+    Newcomer newcomer = new Newcomer((SocketChannel) channel, (Connection<?>) attachment, runner, registered, this::waitsNoLonger);
+    waiting.incrementAndGet();
+    if (connections.refusesOneOf(waitingByAddress.merge(newcomer.address, 1, Integer::sum))) {
+      newcomer.turnAway();
+    } else {
+      direct(newcomer);
+    }
+  }
+
+  private void waitsNoLonger(InetAddress address) {
+    waitingByAddress.computeIfPresent(address, (any, count) -> count == 1 ? null : count - 1);
+    waiting.decrementAndGet();
   }
 
   private void direct(Newcomer newcomer) {
-    Seen seen = FirstBytes.look(newcomer.connection(), newcomer.channel());
+    Seen seen = FirstBytes.look(newcomer.connection, newcomer.channel);
     if (seen == Seen.PROBE) {
+      if (descriptorsOf(acceptor) > KEPT_MAX) {
+        FOR_ONE_ANSWER.set(newcomer.connection, true);
+      }
       letIn(newcomer, acceptor);
     } else if (behind.isEmpty()) {
-      letIn(newcomer, newcomer.reader());
-    } else if (seen == Seen.TOO_LITTLE && System.nanoTime() - newcomer.cameNanos() < SILENT_NANOS_MAX) {
+      letIn(newcomer, newcomer.reader);
+    } else if (seen == Seen.TOO_LITTLE && System.nanoTime() - newcomer.cameNanos < SILENT_NANOS_MAX) {
       silent.add(newcomer);
     } else {
-      lineOf(newcomer.reader()).add(newcomer);
+      lineOf(newcomer.reader).add(newcomer);
     }
   }
 
   private void letIn(Newcomer newcomer, SelectorRunner reader) {
-    super.registerChannelAsync(reader, newcomer.channel(), newcomer.interest(), newcomer.connection(), newcomer.registered());
-    inLine.decrementAndGet();
+    super.registerChannelAsync(reader, newcomer.channel, SelectionKey.OP_READ, newcomer.connection, newcomer);
   }
 
   private Queue<Newcomer> lineOf(SelectorRunner reader) {
@@ -131,27 +155,39 @@ public final class Entrance extends DefaultSelectorHandler implements AutoClosea
 
   /** Grizzly takes one connection each time it has asked which are ready. */
   private void acceptMore() {
-    int accepted = 0;
-    while (oneCame && accepted < AT_A_TIME && !isFull()) {
+    for (int i = 0; oneCame && i < AT_A_TIME && !isFull(); i++) {
       oneCame = false;
       acceptOne();
-      accepted++;
     }
-    acceptsFirst = oneCame && !isFull();
-    set(acceptor, acceptsFirst);
-    if (acceptsFirst) {
+    boolean more = oneCame && !isFull();
+    set(acceptor, more);
+    precedence.ask(more, System.nanoTime());
+    if (more) {
       acceptor.getSelector().wakeup();
-    } else if (inLine.get() > 0) {
-      lines.keySet().forEach(reader -> reader.getSelector().wakeup());
-      if (isFull()) {
-        // Or a flood would take all file descriptors, before a reader has closed what is too many.
-        LockSupport.parkNanos(FULL_FOR_NANOS);
-      }
+    }
+    if (!precedence.isTaken()) {
+      lines.forEach(Entrance::wakeIfAny);
+    }
+  }
+
+  private static void wakeIfAny(SelectorRunner reader, Queue<Newcomer> line) {
+    if (!line.isEmpty()) {
+      reader.getSelector().wakeup();
     }
   }
 
   private boolean isFull() {
-    return inLine.get() >= placesLeft.getAsInt();
+    long descriptors = waiting.get() + descriptorsOf(acceptor) + lines.keySet().stream().mapToLong(Entrance::descriptorsOf).sum();
+    return descriptors - BEYOND_PLACES >= connections.places();
+  }
+
+  /** A connection that is closed keeps its own until the reader has come round. */
+  private static int descriptorsOf(SelectorRunner reader) {
+    try {
+      return reader.getSelector().keys().size();
+    } catch (ClosedSelectorException stopped) {
+      return 0;
+    }
   }
 
   private void acceptOne() {
@@ -164,27 +200,28 @@ public final class Entrance extends DefaultSelectorHandler implements AutoClosea
 
   private void letInSome(SelectorRunner reader) {
     Queue<Newcomer> line = lineOf(reader);
-    for (int i = 0; i < AT_A_TIME && !acceptsFirst; i++) {
-      Newcomer next = line.poll();
-      if (next == null) {
-        break;
+    if (!precedence.isTaken()) {
+      for (int i = 0; i < AT_A_TIME && !line.isEmpty(); i++) {
+        letIn(line.poll(), reader);
       }
-      letIn(next, reader);
+      wakeIfAny(reader, line);
     }
-    boolean more = !line.isEmpty();
-    set(reader, more);
-    if (more && !acceptsFirst) {
-      reader.getSelector().wakeup();
-    }
+    set(reader, !line.isEmpty());
   }
 
   @Override
   public Set<SelectionKey> select(SelectorRunner runner) throws IOException {
+    Set<SelectionKey> ready;
     if (runner == acceptor && !silent.isEmpty() && runner.getPostponedTasks().isEmpty()) {
       runner.getSelector().select(LOOKS_EVERY_MS);
-      return runner.getSelector().selectedKeys();
+      ready = runner.getSelector().selectedKeys();
+    } else {
+      ready = super.select(runner);
     }
-    Set<SelectionKey> ready = super.select(runner);
+    if (runner == acceptor && isFull() && ready.remove(port.getSelectionKey())) {
+      // It waits with the system, or a flood would take all file descriptors.
+      LockSupport.parkNanos(FULL_FOR_NANOS);
+    }
     if (ready.size() > READY_MAX) {
       set(runner, true);
     }
@@ -192,30 +229,17 @@ public final class Entrance extends DefaultSelectorHandler implements AutoClosea
   }
 
   private void set(SelectorRunner runner, boolean isBehind) {
-    if (behind.contains(runner) != isBehind) {
-      synchronized (behind) {
-        if (isBehind) {
-          behind.add(runner);
-        } else {
-          behind.remove(runner);
-        }
-        toldOfRush.accept(!behind.isEmpty());
-      }
+    if (isBehind) {
+      behind.add(runner);
+    } else {
+      behind.remove(runner);
     }
   }
 
-  /** When its threads have ended: closes what still stands in line. */
+  /** When its threads have ended: closes what still waits. */
   @Override
   public void close() {
-    silent.forEach(Entrance::turnAway);
-    lines.values().forEach(line -> line.forEach(Entrance::turnAway));
-  }
-
-  private static void turnAway(Newcomer newcomer) {
-    try {
-      newcomer.channel().close();
-    } catch (IOException gone) {
-      // It is closed all the same.
-    }
+    silent.forEach(Newcomer::turnAway);
+    lines.values().forEach(line -> line.forEach(Newcomer::turnAway));
   }
 }

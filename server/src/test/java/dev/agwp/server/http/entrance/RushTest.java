@@ -10,16 +10,22 @@ import dev.agwp.server.testing.RawHttp;
 import dev.agwp.server.testing.Timed;
 import dev.agwp.testing.Command;
 import java.io.BufferedInputStream;
+import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,14 +42,9 @@ final class RushTest {
       + "{\"queue\":\"q\"}";
 
   private final List<Socket> sockets = new ArrayList<>();
+  @TempDir
+  private Path folder;
   private Running server;
-
-  @BeforeEach
-  void start(@TempDir Path folder) throws IOException {
-    server = new AgwpCommand(folder).start("serve", "--port", "0");
-    assertThat(answer(send(get("/healthz")))).startsWith("HTTP/1.1 200");
-    assertThat(answer(send(NO_REQUEST))).startsWith("HTTP/1.1 400");
-  }
 
   @AfterEach
   void close() throws IOException {
@@ -56,6 +57,7 @@ final class RushTest {
   @ParameterizedTest(name = "their connections were open before: {0}")
   @ValueSource(booleans = {false, true})
   void a_probe_that_comes_last_is_answered_before_most_others_are_read_and_then_they_all_are(boolean wereOpen) throws IOException {
+    start();
     List<Socket> earlier = wereOpen ? many(MANY, "") : List.of();
     awaitOpen(earlier.size());
     stop();
@@ -80,6 +82,8 @@ final class RushTest {
 
   @Test
   void a_request_is_served_however_much_of_it_had_come_and_so_is_the_next_on_its_connection() throws IOException {
+    start();
+    assertThat(answer(send(ENQUEUE))).startsWith("HTTP/1.1 201");
     stop();
     many(MANY / 10, NO_REQUEST);
     List<Socket> callers = new ArrayList<>();
@@ -91,10 +95,13 @@ final class RushTest {
     goOn();
 
     assertThat(answer(probe)).startsWith("HTTP/1.1 200");
+    for (int bytes = 0; bytes < callers.size(); bytes++) {
+      write(callers.get(bytes), ENQUEUE.substring(bytes));
+    }
+    write(probe, ENQUEUE);
     callers.add(probe);
     for (int bytes = 0; bytes < callers.size(); bytes++) {
       Socket caller = callers.get(bytes);
-      write(caller, caller == probe ? ENQUEUE : ENQUEUE.substring(bytes));
       assertThat(answer(caller)).as("after %d bytes", bytes).startsWith("HTTP/1.1 201");
       write(caller, get("/healthz"));
       assertThat(answer(caller)).startsWith("HTTP/1.1 200");
@@ -103,6 +110,7 @@ final class RushTest {
 
   @Test
   void connections_that_their_clients_have_closed_or_reset_meanwhile_are_forgotten_and_calls_are_worked_on_again() throws IOException {
+    start();
     stop();
     List<Socket> gone = many(MANY / 5, get("/v1/queues"));
     for (int i = 0; i < gone.size(); i++) {
@@ -114,6 +122,60 @@ final class RushTest {
 
     assertThat(answer(send(ENQUEUE))).startsWith("HTTP/1.1 201");
     awaitOpen(0);
+  }
+
+  @Test
+  void of_many_connections_that_begin_with_a_probe_most_are_closed_after_it_and_say_so() throws IOException {
+    start();
+    stop();
+    List<Socket> probes = many(MANY / 5, get("/healthz"));
+
+    goOn();
+
+    List<String> answers = new ArrayList<>();
+    for (Socket probe : probes) {
+      answers.add(answer(probe));
+    }
+    assertThat(answers).allMatch(answer -> answer.startsWith("HTTP/1.1 200"))
+        .filteredOn(answer -> !answer.contains("Connection: close")).hasSizeBetween(1, 64);
+  }
+
+  @EnabledOnOs(OS.LINUX)
+  @ParameterizedTest
+  @ValueSource(strings = {"--connections-max", "--connections-per-address-max"})
+  void a_rush_takes_no_more_file_descriptors_than_the_limit_and_500(String limit) throws IOException {
+    start(limit, "100");
+    stop();
+    List<Socket> rush = many(MANY, "POST /v1/jobs HTTP/1.1\r\n");
+    Socket last = send(NO_REQUEST);
+
+    goOn();
+
+    File descriptors = new File("/proc/" + server.process().pid() + "/fd");
+    CompletableFuture<Void> allAccepted = CompletableFuture.runAsync(() -> awaitEnd(last), work -> new Thread(work, "last").start());
+    int most = 0;
+    while (!allAccepted.isDone()) {
+      most = Math.max(most, descriptors.list().length);
+    }
+    allAccepted.join();
+    assertThat(most).as("of %d connections", rush.size()).isBetween(1, 100 + 500);
+  }
+
+  /** Of its answer, or of the connection. */
+  private static void awaitEnd(Socket socket) {
+    try {
+      answer(socket);
+    } catch (SocketException reset) {
+      // It was one too many.
+    } catch (IOException silent) {
+      throw new UncheckedIOException(silent);
+    }
+  }
+
+  private void start(String... options) throws IOException {
+    server = new AgwpCommand(folder).start(Stream.concat(Stream.of("serve", "--port", "0"), Stream.of(options)).toArray(String[]::new));
+    assertThat(answer(send(get("/healthz")))).startsWith("HTTP/1.1 200");
+    assertThat(answer(send(NO_REQUEST))).startsWith("HTTP/1.1 400");
   }
 
   /** And a few of this test's own. */
