@@ -63,6 +63,7 @@ Acquire(seen, holder, path, request) ==
 
 Refusal(lease) ==
   CASE lease.state = "gone" -> "removed"
+    [] lease.state = "lost" -> "unknown_lease"  \* With its database: see RestoredLeases.
     [] lease.state = "released" -> "lease_released"
     [] OTHER -> "stale_fencing_token"
 
@@ -104,7 +105,7 @@ Becomes(n, state, call, by) ==
 
 RunsOut(n) == leases[n].state = "held" /\ Becomes(n, "ran out", "lease runs out", "time")
 
-Remove(n) == Retention /\ leases[n].state \notin {"held", "gone"} /\ Becomes(n, "gone", "remove", "retention")
+Remove(n) == Retention /\ leases[n].state \notin {"held", "gone", "lost"} /\ Becomes(n, "gone", "remove", "retention")
 
 Read ==
   /\ ~Locked

@@ -15,7 +15,7 @@ BackUp ==
   /\ UNCHANGED <<leases, counter, changes, read, restored>>
 
 StateAfter(n) ==
-  CASE n > Len(backup.leases) -> "gone"
+  CASE n > Len(backup.leases) -> "lost"
     [] EndsLeases /\ Stands(backup.leases[n]) -> "ended"
     [] OTHER -> backup.leases[n].state
 

@@ -24,14 +24,14 @@ import java.util.UUID;
 import org.awaitility.Awaitility;
 
 /** A job on a real server, to which happens what happened to the one of the model. */
-final class JobOnServer implements OnServer {
+final class JobOnServer implements OnServer.Movable {
   private static final int LONG_SECONDS = 3600;
   private static final int SOON_SECONDS = 10;
 
-  private final AgwpClient client;
-  private final Connection database;
   private final String queue = UUID.randomUUID().toString();
   private final String jobId;
+  private AgwpClient client;
+  private Connection database;
   private Job seen;
 
   /** @param begun the first step, which enqueues it */
@@ -40,6 +40,12 @@ final class JobOnServer implements OnServer {
     this.database = database;
     seen = client.enqueueJob(new EnqueueJobRequest().queue(queue).maxAttempts(Long.parseLong(begun.row().get("max"))));
     jobId = seen.getJobId();
+  }
+
+  @Override
+  public void moveTo(AgwpClient client, Connection database) {
+    this.client = client;
+    this.database = database;
   }
 
   @Override

@@ -23,17 +23,24 @@ import java.util.Set;
 import java.util.UUID;
 
 /** A repo on a real server, to whose leases happens what happened to those of the model. */
-final class LeasesOnServer implements OnServer {
+final class LeasesOnServer implements OnServer.Movable {
   static final String DIGEST = "sha256:" + "ab".repeat(32);
   static final int LONG_SECONDS = 3600;
 
-  private final AgwpClient client;
-  private final Connection database;
   private final String repo = UUID.randomUUID().toString();
   private final Map<Long, String> idOfToken = new HashMap<>();
   private final Set<String> integrated = new HashSet<>();
+  private AgwpClient client;
+  private Connection database;
+  private int changes;
 
   LeasesOnServer(AgwpClient client, Connection database) {
+    this.client = client;
+    this.database = database;
+  }
+
+  @Override
+  public void moveTo(AgwpClient client, Connection database) {
     this.client = client;
     this.database = database;
   }
@@ -47,9 +54,8 @@ final class LeasesOnServer implements OnServer {
         case "renew" -> applied(client.renewLease(leaseId,
             new RenewLeaseRequest().holder(step.by()).fencingToken(step.of()).ttlSeconds(LONG_SECONDS)));
         case "release" -> applied(client.releaseLease(leaseId, new ReleaseLeaseRequest().holder(step.by()).fencingToken(step.of())));
-        case "integrate" -> integrate(step, step.of(), integrated.size() + 1);
-        // Without a restore the number of a lease is its token.
-        case "integrate again" -> integrate(step, Long.parseLong(step.rows("changes").get((int) step.of() - 1).get("lease")), step.of());
+        case "integrate" -> integrate(step, step.of(), changes + 1);
+        case "integrate again" -> integrate(step, Long.parseLong(token(step, step.rows("changes").get((int) step.of() - 1))), step.of());
         case "lease runs out" -> runOut(leaseId);
         default -> throw new AssertionError("nobody knows how to " + step.call());
       };
@@ -62,10 +68,17 @@ final class LeasesOnServer implements OnServer {
   public void isAsAfter(Step step, String steps) {
     assertThat(client.listLeasesAll(new ListLeasesQuery().repo(repo))).as(steps)
         .map(lease -> List.of(lease.getFencingToken().toString(), lease.getHolder(), lease.getPaths().get(0), lease.getState().toString()))
-        .containsExactlyInAnyOrderElementsOf(step.rows("leases").stream().map(LeasesOnServer::asSeen).toList());
+        .containsExactlyInAnyOrderElementsOf(step.rows("leases").stream().filter(lease -> !lease.get("state").equals("lost"))
+            .map(LeasesOnServer::asSeen).toList());
     assertThat(client.listIntegrationsAll(new ListIntegrationsQuery().repo(repo))).as(steps)
         .map(change -> List.of(change.getFencingTokens().get(0).toString(), change.getPaths().get(0)))
-        .containsExactlyInAnyOrderElementsOf(step.rows("changes").stream().map(change -> List.of(change.get("lease"), change.get("path"))).toList());
+        .containsExactlyInAnyOrderElementsOf(step.rows("changes").stream().map(change -> List.of(token(step, change), change.get("path"))).toList());
+    changes = step.rows("changes").size();
+  }
+
+  /** After a restore it is no longer the number of the lease. */
+  private static String token(Step step, Map<String, String> change) {
+    return step.rows("leases").get(Integer.parseInt(change.get("lease")) - 1).get("token");
   }
 
   /** Whether one that ran out has been ended a caller learns only by renewing it. */

@@ -11,6 +11,11 @@ interface OnServer {
     OnServer of(AgwpClient client, Connection database, Step first);
   }
 
+  /** One that outlives its server and its database. */
+  interface Movable extends OnServer {
+    void moveTo(AgwpClient client, Connection database);
+  }
+
   /** Does on the server what the step says, and tells what came of it in the words of the model. */
   String take(Step step);
 

@@ -33,6 +33,11 @@ record Step(String by, String call, String on, long of, String answer, String st
     return records(variable, state);
   }
 
+  /** Of any variable, as TLC prints it. */
+  String value(String variable) {
+    return state.split("/\\\\ " + variable + " = ")[1].split("\n/\\\\ ")[0].strip();
+  }
+
   /** Of the job, in the model of claims. */
   Map<String, String> row() {
     return rows("job").get(0);
