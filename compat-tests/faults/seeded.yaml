@@ -1,6 +1,6 @@
 # Faults for the server of this build, each put into a copy of it to see that the checker tells it: `run --seeded`. What `from` says must stand in the
 # file once; a change of the product that moves it moves it here too. Without `on` the server runs on SQLite. With `retention`
-# it looks each second for jobs to remove, as in the runs.
+# it looks each second for jobs to remove, as in the runs. With `clock_ahead_hours` its clock is wrong.
 
 - fault: a stale token is not looked at
   patches:
@@ -202,12 +202,13 @@
 
 - fault: each server goes by its own clock
   on: postgresql
+  clock_ahead_hours: 1
   patches:
     - file: dev/agwp/server/storage/Dialect.xml
       from: |-
         <sql id="now_ms" databaseId="postgresql">(extract(epoch from clock_timestamp()) * 1000)::bigint</sql>
       to: |-
-        <sql id="now_ms" databaseId="postgresql">((extract(epoch from clock_timestamp()) * 1000)::bigint + 3600000)</sql>
+        <sql id="now_ms" databaseId="postgresql">${@java.time.Instant@now().toEpochMilli()}::bigint</sql>
 
 - fault: two calls about one job are written in one statement
   patches:
@@ -284,6 +285,18 @@
                 commit(transaction);
                 transaction.afterCommit();
                 return answer;
+
+- fault: a call that was applied is told that nothing was done
+  patches:
+    - file: dev/agwp/server/job/write/CoalescedCalls.java
+      from: |-
+        dueJobs.announce(batch.settled);
+      to: |-
+        dueJobs.announce(batch.settled);
+        if (Math.random() < 0.1) {
+          ApiException busy = new ApiException(dev.agwp.server.problem.ErrorCode.UNAVAILABLE, "the database is too busy; try again");
+          return calls.stream().map(call -> new Answer(null, busy)).toList();
+        }
 
 - fault: of what is written together one call leaves no event
   patches:

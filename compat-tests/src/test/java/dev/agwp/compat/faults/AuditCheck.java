@@ -98,7 +98,7 @@ final class AuditCheck {
   }
 
   private static void check(History history, Map<String, Long> events, List<String> faults) {
-    history.calls().stream().filter(call -> call.subject() != null && KINDS.containsKey(call.action()))
+    history.calls().stream().filter(call -> call.subject() != null && KINDS.containsKey(call.action()) && !call.saysNothingWasDone())
         .collect(groupingBy(call -> call.subject() + " " + KINDS.get(call.action()))).forEach((key, calls) -> {
           long there = events.getOrDefault(key, 0L);
           if (there < fewest(calls) || there > most(calls)) {

@@ -38,7 +38,7 @@ record Call(String subject, Action action, String by, Long token, String request
     OK,
     /** Answered that nothing was changed. */
     REFUSED,
-    /** No answer, or one that says that nobody knows. */
+    /** No answer, or 5xx. */
     UNKNOWN
   }
 
@@ -66,6 +66,11 @@ record Call(String subject, Action action, String by, Long token, String request
   /** Whether it was refused because its job is no longer kept. */
   boolean saysRemoved() {
     return isRefused() && "removed".equals(told("reason"));
+  }
+
+  /** Whether the server could not do it, and does not say that it may have been applied: then it has not, now or later. */
+  boolean saysNothingWasDone() {
+    return answer == Answer.UNKNOWN && "unavailable".equals(told("code")) && !told("detail").contains("may have been applied");
   }
 
   /** Whether it asks for the same as another of which nobody knows either. */

@@ -89,11 +89,21 @@ final class Cluster implements AutoCloseable {
 
   /** Has a {@link MortalServer} get SIGSTOP there. @return its process, which goes on with SIGCONT */
   ProcessHandle stopAt(MortalServer.Place place) {
-    MortalServer.holdAt(place);
-    ProcessHandle server = firstAt(place, replica -> MortalServer.isHeld(replica.process())).process();
+    ProcessHandle server = holdAt(place, () -> {});
     Command.signal("STOP", server);
     MortalServer.letGo(server);
     return server;
+  }
+
+  /**
+   * Has a change stay there in a {@link MortalServer}, until that is let go.
+   *
+   * @param cause of the change
+   */
+  ProcessHandle holdAt(MortalServer.Place place, Runnable cause) {
+    MortalServer.holdAt(place);
+    cause.run();
+    return firstAt(place, replica -> MortalServer.isHeld(replica.process())).process();
   }
 
   private Replica firstAt(MortalServer.Place place, Predicate<Replica> isThere) {

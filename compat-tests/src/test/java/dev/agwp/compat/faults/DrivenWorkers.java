@@ -18,6 +18,8 @@ import java.util.stream.IntStream;
 /** The workers of all SDKs, one of each language, as people run them: what they tell of their jobs becomes part of the history. */
 final class DrivenWorkers implements AutoCloseable {
   static final int LEASE_SECONDS = 2;
+  /** Why a worker gives up a claim though no server has refused it. */
+  private static final String UNREFUSED = "its lease ran out while the server could not be reached";
 
   private final Cluster cluster;
   private final History history;
@@ -55,10 +57,20 @@ final class DrivenWorkers implements AutoCloseable {
     worker(whom).driver.signal("STOP");
   }
 
+  /** Has it end the job that it keeps. */
+  void finishHeld(int whom) {
+    worker(whom).finishHeld();
+  }
+
+  /** It goes on where it was. */
+  void wake(int whom) {
+    worker(whom).driver.signal("CONT");
+  }
+
   /** It goes on where it was, and ends the job it has held for so long. */
   void thaw(int whom) {
-    worker(whom).driver.signal("CONT");
-    worker(whom).finishHeld();
+    wake(whom);
+    finishHeld(whom);
   }
 
   private One worker(int whom) {
@@ -80,6 +92,8 @@ final class DrivenWorkers implements AutoCloseable {
     private final String language;
     private final URI server;
     private final Map<String, Call> finishing = new ConcurrentHashMap<>();
+    /** Jobs of which it has two claims, and does not say which it has lost. */
+    private final Set<String> twice = ConcurrentHashMap.newKeySet();
     private volatile Driver driver;
     /** The first job of each life, which it keeps until it is killed or was frozen. */
     private volatile String held;
@@ -130,7 +144,15 @@ final class DrivenWorkers implements AutoCloseable {
         claimed(from, jobId, event.get("fencing_token").asLong());
       } else if (what.equals("reported") && finishing.containsKey(jobId)) {
         keep(finishing.remove(jobId), Answer.OK);
+      } else if (what.equals("lost") && finishing.containsKey(jobId) && !twice.contains(jobId) && !event.get("why").asText().equals(UNREFUSED)) {
+        refused(finishing.get(jobId));
       }
+    }
+
+    /** A heartbeat or the completion was: either says that there was a moment at which the claim was not held. */
+    private void refused(Call completion) {
+      history.add(new Call(completion.subject(), Action.HEARTBEAT, language, completion.token(), null, null, completion.beganNanos() + 1,
+          History.nowNanos(), Answer.REFUSED, MissingNode.getInstance()));
     }
 
     private void claimed(Driver from, String jobId, long token) {
@@ -143,6 +165,7 @@ final class DrivenWorkers implements AutoCloseable {
       Call before = finishing.put(jobId, new Call(jobId, Action.COMPLETE, language, token, null,
           "passed " + Sha256.of(language.getBytes(StandardCharsets.UTF_8)), now, 0, null, MissingNode.getInstance()));
       if (before != null) {
+        twice.add(jobId);
         keep(before, Answer.UNKNOWN);
       }
       if (leftWith != null) {

@@ -55,10 +55,25 @@ final class FaultRun {
 
   /** @param drivers of those workers, as far as an earlier run has left them */
   Result run(List<Fault> plan, Duration length, List<String> languages, KeptDrivers drivers) throws InterruptedException, IOException {
+    return judge(languages, drivers, (workers, operator) -> setUpon(workers, plan, length));
+  }
+
+  /** Lasts until each fault of the plan has come and gone, however long a server takes to start. */
+  Result runToItsEnd(List<Fault> plan, List<String> languages) throws InterruptedException, IOException {
+    return run(plan, null, languages);
+  }
+
+  /** What happens in a run. */
+  interface Scene {
+    List<Trouble> play(DrivenWorkers workers, Session operator) throws InterruptedException;
+  }
+
+  /** @param scene in which the workers are left in the end */
+  Result judge(List<String> languages, KeptDrivers drivers, Scene scene) throws InterruptedException, IOException {
     try (Session operator = new Session(cluster.uris(), history, seed)) {
       AuditCheck audit = new AuditCheck(operator);
       try (DrivenWorkers workers = new DrivenWorkers(cluster, history, workersQueue, languages, drivers)) {
-        List<Trouble> made = setUpon(workers, plan, length);
+        List<Trouble> made = scene.play(workers, operator);
         List<String> faults = new ArrayList<>(new LastLook(operator, history, cluster.archive()).faults());
         faults.addAll(new HistoryCheck(history).faults());
         faults.addAll(audit.faults(history, lastJob(operator)));
@@ -67,13 +82,18 @@ final class FaultRun {
     }
   }
 
+  /** @param length null for as long as the plan takes */
   private List<Trouble> setUpon(DrivenWorkers workers, List<Fault> plan, Duration length) throws InterruptedException {
     List<Thread> callers = IntStream.range(0, callerCount()).mapToObj(i -> new Thread(() -> call(i), "caller-" + i)).toList();
     try {
       callers.forEach(Thread::start);
       Troubles troubles = new Troubles(cluster, workers, plan);
       try (troubles) {
-        TimeUnit.NANOSECONDS.timedJoin(callers.get(0), length.toNanos());
+        if (length == null) {
+          troubles.awaitAll();
+        } else {
+          TimeUnit.NANOSECONDS.timedJoin(callers.get(0), length.toNanos());
+        }
       }
       return troubles.made();
     } finally {
@@ -113,7 +133,7 @@ final class FaultRun {
     }
   }
 
-  private Call enqueueForWorkers(Session caller) {
+  Call enqueueForWorkers(Session caller) {
     ObjectNode body = Session.body().put("queue", workersQueue).put("max_attempts", JobCalls.MANY_ATTEMPTS);
     Call call = caller.post("/v1/jobs", body, null, Action.ENQUEUE, null, null, null);
     if (call.isOk()) {

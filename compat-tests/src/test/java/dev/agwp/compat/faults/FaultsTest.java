@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.agwp.compat.Driver;
 import dev.agwp.compat.Releases;
+import dev.agwp.compat.faults.Fault.Kind;
 import dev.agwp.sdk.testing.ServerProcess;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Thorough;
@@ -14,8 +15,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,11 +28,14 @@ final class FaultsTest {
   private static final List<String> SERVER = ServerProcess.program(Releases.serverJar(Releases.CURRENT));
   private static final Duration SHORT = Duration.ofSeconds(8);
   private static final long SEED = 1;
-  private static final Set<Fault.Kind> LONG = Set.of(Fault.Kind.FAILED_OVER_DATABASE, Fault.Kind.FULL_DISK, Fault.Kind.EXHAUSTED_POOL);
+  /** Those that take long have tests of their own. */
+  private static final List<Kind> OF_EACH_SORT = List.of(Kind.SLOW_CALLERS, Kind.CUT_CALLERS, Kind.RESET_CALLERS, Kind.HALF_CLOSED_CALLERS,
+      Kind.LOST_CALLERS, Kind.CUT_DATABASE, Kind.RESET_DATABASE, Kind.LOST_DATABASE, Kind.HELD_SNAPSHOT, Kind.STOPPED_WORKER, Kind.STOPPED_REPLICA,
+      Kind.FROZEN_DATABASE, Kind.KILLED_WORKER, Kind.ENDED_CONNECTIONS, Kind.KILLED_AFTER_COMMIT, Kind.KILLED_DATABASE);
 
   @Test
   void replicas_keep_what_they_told_their_callers_whatever_fails_around_them() throws IOException, InterruptedException {
-    try (Cluster cluster = Cluster.onPostgres(Collections.nCopies(3, SERVER), SEED)) {
+    try (Cluster cluster = Cluster.onPostgres(Runs.CLOCKS.stream().map(MortalServer::program).toList(), SEED)) {
       assertKept(cluster);
     }
   }
@@ -39,17 +43,16 @@ final class FaultsTest {
   @Test
   @Thorough
   void a_server_on_sqlite_keeps_what_it_told_its_callers_whatever_fails_around_it() throws IOException, InterruptedException {
-    try (Cluster cluster = Cluster.onSqlite(SERVER, SEED)) {
+    try (Cluster cluster = Cluster.onSqlite(MortalServer.program(Duration.ZERO), SEED)) {
       assertKept(cluster);
     }
   }
 
   private static void assertKept(Cluster cluster) throws IOException, InterruptedException {
-    // Some take too long, and a server with places is one of its own: they have their tests below.
-    List<Fault.Kind> kinds = cluster.kinds().stream().filter(kind -> !LONG.contains(kind) && kind.place() == null).toList();
-    List<Fault> plan = Fault.plan(SEED, SHORT.toMillis(), 1_000, kinds);
+    List<Kind> kinds = OF_EACH_SORT.stream().filter(cluster.kinds()::contains).toList();
+    List<Fault> plan = IntStream.range(0, kinds.size()).mapToObj(i -> new Fault(0, 600, kinds.get(i), i)).toList();
 
-    FaultRun.Result run = new FaultRun(cluster, SEED).run(plan, SHORT, Driver.languages());
+    FaultRun.Result run = new FaultRun(cluster, SEED).runToItsEnd(plan, Driver.languages());
 
     assertThat(run.faults()).isEmpty();
     assertThat(run.troubles()).hasSameSizeAs(plan);
@@ -68,13 +71,31 @@ final class FaultsTest {
   @Test
   @Thorough
   void a_server_that_dies_or_is_stopped_in_the_middle_of_a_change_has_made_it_or_not() throws IOException, InterruptedException {
-    List<Fault.Kind> kinds = Stream.of(Fault.Kind.values()).filter(kind -> kind.place() != null).toList();
+    List<Kind> kinds = Stream.of(Kind.values()).filter(kind -> kind.place() != null).toList();
     try (Cluster cluster = Cluster.onPostgres(Collections.nCopies(2, MortalServer.program(Duration.ZERO)), SEED)) {
-      for (Fault.Kind kind : kinds) {
+      for (Kind kind : kinds) {
         FaultRun.Result run = new FaultRun(cluster, kind.ordinal()).run(List.of(new Fault(0, 2_000, kind, 0)), Duration.ofSeconds(3), List.of());
 
         assertThat(run.faults()).as(kind.name()).isEmpty();
         assertThat(run.troubles()).hasSize(1);
+      }
+    }
+  }
+
+  @Test
+  @Thorough
+  void a_job_has_one_verdict_wherever_its_completion_is_when_its_worker_is_killed_or_stopped() throws IOException, InterruptedException {
+    try (Cluster cluster = Cluster.onPostgres(List.of(MortalServer.program(Duration.ZERO)), SEED); KeptDrivers drivers = new KeptDrivers()) {
+      long seed = SEED;
+      for (MortalServer.Place place : MortalServer.Place.values()) {
+        for (boolean killed : new boolean[] {true, false}) {
+          FaultRun run = new FaultRun(cluster, ++seed);
+          String language = Driver.languages().get((int) seed % Driver.languages().size());
+
+          FaultRun.Result result = run.judge(List.of(language), drivers, new StruckWorker(cluster, run, place, killed));
+
+          assertThat(result.faults()).as("%s at %s, killed: %s", language, place, killed).isEmpty();
+        }
       }
     }
   }
@@ -91,7 +112,7 @@ final class FaultsTest {
       // PostgreSQL has room in its files for some calls, and on a slow machine no more come in one run.
       for (long seed = SEED; calls.stream().noneMatch(FaultsTest::metFullDisk) || calls.stream().noneMatch(Call::saysRemoved); seed++) {
         assertThat(seed).as("runs until a call has met the full disk, and one a job that was removed").isLessThan(SEED + 10);
-        FaultRun.Result run = new FaultRun(cluster, seed).run(List.of(new Fault(1_000, 4_000, Fault.Kind.FULL_DISK, 0)), SHORT, List.of());
+        FaultRun.Result run = new FaultRun(cluster, seed).run(List.of(new Fault(1_000, 4_000, Kind.FULL_DISK, 0)), SHORT, List.of());
 
         assertThat(run.faults()).isEmpty();
         calls.addAll(run.history().calls());
@@ -111,7 +132,7 @@ final class FaultsTest {
       CompletableFuture<Void> allTaken = CompletableFuture.runAsync(() -> await().atMost(Duration.ofMinutes(1))
           .until(() -> cluster.postgres().count("select count(*) from pg_stat_activity where wait_event = 'relation'") >= 9));
 
-      FaultRun.Result run = new FaultRun(cluster, SEED).run(List.of(new Fault(1_000, 6_000, Fault.Kind.EXHAUSTED_POOL, 0)), SHORT, List.of());
+      FaultRun.Result run = new FaultRun(cluster, SEED).run(List.of(new Fault(1_000, 6_000, Kind.EXHAUSTED_POOL, 0)), SHORT, List.of());
 
       allTaken.join();
       assertThat(run.faults()).isEmpty();
@@ -121,16 +142,16 @@ final class FaultsTest {
   @Test
   @Thorough
   void a_standby_that_commits_wait_for_takes_over_with_all_that_was_acknowledged() throws IOException, InterruptedException {
-    assertThat(failOver(Fault.Kind.FAILED_OVER_DATABASE)).isEmpty();
+    assertThat(failOver(Kind.FAILED_OVER_DATABASE)).isEmpty();
   }
 
   @Test
   @Thorough
   void what_a_standby_had_not_received_when_it_took_over_is_lost_and_told() throws IOException, InterruptedException {
-    assertThat(failOver(Fault.Kind.FAILED_OVER_TO_OLDER_DATABASE)).isNotEmpty();
+    assertThat(failOver(Kind.FAILED_OVER_TO_OLDER_DATABASE)).anyMatch(fault -> fault.contains("is gone"));
   }
 
-  private static List<String> failOver(Fault.Kind kind) throws IOException, InterruptedException {
+  private static List<String> failOver(Kind kind) throws IOException, InterruptedException {
     try (Cluster cluster = Cluster.onPostgres(Collections.nCopies(2, SERVER), SEED)) {
       return new FaultRun(cluster, SEED).run(List.of(new Fault(500, 1_000, kind, 0)), SHORT, List.of()).faults();
     }

@@ -1,5 +1,6 @@
 package dev.agwp.compat.faults;
 
+import static java.util.function.Predicate.not;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toSet;
 
@@ -38,7 +39,8 @@ final class HistoryCheck {
         .forEach(call -> faults.add(call.action() + " of " + call.subject() + " was answered " + call.told()));
     history.calls().stream().filter(HistoryCheck::beginsAtAnotherTime)
         .forEach(call -> faults.add(call.action() + " of " + call.subject() + " was told a time that is not the database's: " + call.told()));
-    Map<String, List<Call>> bySubject = history.calls().stream().filter(call -> call.subject() != null).collect(groupingBy(Call::subject));
+    List<Call> mayCount = history.calls().stream().filter(not(Call::saysNothingWasDone)).toList();
+    Map<String, List<Call>> bySubject = mayCount.stream().filter(call -> call.subject() != null).collect(groupingBy(Call::subject));
     bySubject.entrySet().parallelStream().forEach(each -> {
       String fault = each.getValue().get(0).action().isOfJob() ? ofJob(each.getValue())
           : new Linearization<>(new LeaseRules(), each.getValue()).fault();
@@ -46,7 +48,7 @@ final class HistoryCheck {
         faults.add(each.getKey() + ": " + fault);
       }
     });
-    long unanswered = history.calls().stream().filter(call -> call.action() == Action.CLAIM && call.answer() == Answer.UNKNOWN).count();
+    long unanswered = mayCount.stream().filter(call -> call.action() == Action.CLAIM && call.answer() == Answer.UNKNOWN).count();
     if (lostClaims.get() > unanswered) {
       faults.add(lostClaims + " claims that nobody was told of, and " + unanswered + " without an answer");
     }

@@ -17,7 +17,7 @@ import org.awaitility.core.ConditionTimeoutException;
 final class Runs implements AutoCloseable {
   private static final long FAULT_EVERY_MS = 1_500;
   /** How far the clocks of the servers are ahead of that of the database. */
-  private static final List<Duration> CLOCKS = List.of(Duration.ofHours(1), Duration.ofHours(-1), Duration.ZERO);
+  static final List<Duration> CLOCKS = List.of(Duration.ofHours(1), Duration.ofHours(-1), Duration.ZERO);
   /** Of so many seeds the last quarter is on SQLite. */
   private static final int SEEDS_A_ROUND = 40;
   private static final int LANGUAGES_A_RUN = 3;

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.agwp.compat.Releases;
 import dev.agwp.compat.faults.PatchedServer.Patch;
 import dev.agwp.sdk.testing.ServerProcess;
+import dev.agwp.testing.Command;
 import dev.agwp.testing.Scratch;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,8 +18,9 @@ import java.util.regex.Pattern;
  * A fault of {@code faults/seeded.yaml}.
  *
  * @param onPostgres whether it takes two servers to show
+ * @param clockAhead of the machine's, that of the server which has the fault
  */
-record SeededFault(String name, boolean onPostgres, List<Patch> patches) {
+record SeededFault(String name, boolean onPostgres, Duration clockAhead, List<Patch> patches) {
   private static final Path FILE = Path.of("faults/seeded.yaml");
   private static final Duration ROUND = Duration.ofSeconds(2);
   /** Jobs are removed while callers are still at them. */
@@ -43,7 +45,8 @@ record SeededFault(String name, boolean onPostgres, List<Patch> patches) {
       if (fault.path("retention").asBoolean()) {
         patches.addAll(PatchedServer.HURRIED_RETENTION);
       }
-      faults.add(new SeededFault(fault.get("fault").asText(), fault.path("on").asText().equals("postgresql"), patches));
+      faults.add(new SeededFault(fault.get("fault").asText(), fault.path("on").asText().equals("postgresql"),
+          Duration.ofHours(fault.path("clock_ahead_hours").asInt()), patches));
     }
     return faults;
   }
@@ -56,10 +59,12 @@ record SeededFault(String name, boolean onPostgres, List<Patch> patches) {
   /** Has callers work on a server with the fault until the checker tells it. */
   Outcome hunt(long seed) throws IOException, InterruptedException {
     Path folder = Scratch.folder("agwp-seeded");
-    Path faulty = PatchedServer.jar(patches, folder);
+    Path jar = PatchedServer.jar(patches, folder);
+    List<String> faulty = clockAhead.isZero() ? ServerProcess.program(jar)
+        : Command.java(ClockAgent.bootClassPath(), ClockAgent.option(clockAhead), "-jar", jar.toString());
     try (Cluster cluster = onPostgres
-        ? Cluster.onPostgres(List.of(ServerProcess.program(faulty), ServerProcess.program(Releases.serverJar(Releases.CURRENT))), seed)
-        : Cluster.onSqlite(ServerProcess.program(faulty), seed)) {
+        ? Cluster.onPostgres(List.of(faulty, ServerProcess.program(Releases.serverJar(Releases.CURRENT))), seed)
+        : Cluster.onSqlite(faulty, seed)) {
       Duration length = patches.containsAll(PatchedServer.HURRIED_RETENTION) ? ROUND_WITH_RETENTION : ROUND;
       long began = System.nanoTime();
       for (int round = 0; round < ROUNDS_MAX; round++) {

@@ -54,6 +54,12 @@ final class Troubles implements AutoCloseable {
     }
   }
 
+  void awaitAll() throws InterruptedException {
+    for (Thread lane : lanes) {
+      lane.join();
+    }
+  }
+
   List<Trouble> made() {
     return List.copyOf(made);
   }
@@ -160,9 +166,7 @@ final class Troubles implements AutoCloseable {
   @Override
   public void close() throws InterruptedException {
     over.countDown();
-    for (Thread lane : lanes) {
-      lane.join();
-    }
+    awaitAll();
     if (failed != null) {
       throw failed;
     }
