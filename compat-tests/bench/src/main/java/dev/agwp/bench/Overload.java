@@ -5,6 +5,7 @@ import dev.agwp.bench.Offered.Tally;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -18,9 +19,12 @@ import picocli.CommandLine.ParentCommand;
 @Command(name = "overload", mixinStandardHelpOptions = true, sortOptions = false,
     description = "Offers up to 5 times what the server can serve; the report is target/overload.md and .svg.")
 final class Overload implements Callable<Integer> {
-  private static final List<Double> TIMES = List.of(0.5, 0.8, 1.0, 1.5, 2.0, 3.0, 5.0);
+  private static final double MOST = 5;
+  private static final List<Double> TIMES = List.of(0.5, 1.0, 1.5, 2.0, 3.0, MOST);
   /** Not measured of each step: the server takes more than 5 s to tell a load that lasts from a crowd that ends. */
   private static final int SETTLING_SECONDS = 7;
+  /** For what still waits of the load before. */
+  private static final int CALMING_SECONDS = 3;
   private static final int MIDDLE = 50;
   private static final int NEARLY_ALL = 99;
 
@@ -30,12 +34,19 @@ final class Overload implements Callable<Integer> {
   @Option(names = "--seconds", paramLabel = "N", defaultValue = "8", description = "How long each load is measured (default: ${DEFAULT-VALUE}).")
   private int seconds;
 
-  @Option(names = "--warm-up-seconds", paramLabel = "N", defaultValue = "50",
+  @Option(names = "--warm-up-seconds", paramLabel = "N", defaultValue = "180",
       description = "How long the server is kept busy before (default: ${DEFAULT-VALUE}).")
   private int warmUpSeconds;
 
-  private final List<Tally> steps = new ArrayList<>();
+  private final List<Step> steps = new ArrayList<>();
   private int failed;
+
+  /** @param capacity what could be served a second: the mean of just before and just after, since a machine's speed varies */
+  private record Step(Tally tally, ProcessorTime used, Duration stolen, double capacity) {
+    double goodput() {
+      return tally.perSecond(Kind.SERVED) / capacity;
+    }
+  }
 
   @Override
   public Integer call() throws IOException, SQLException {
@@ -44,7 +55,7 @@ final class Overload implements Callable<Integer> {
         Agwp server = new Agwp("agwp-overloaded", bench.server(), new OnPostgres(postgres));
         OpenCalls calls = new OpenCalls(server.uri())) {
       Offered load = new Offered(calls, held(server));
-      String found = measure(load);
+      String found = measure(load, server, postgres);
       Files.writeString(Bench.TARGET.resolve("overload.svg"), plots());
       Files.writeString(Bench.TARGET.resolve("overload.md"), heading(Machine.here(postgres, bench.commit())) + table() + "\n" + found);
       System.out.println(found);
@@ -60,21 +71,41 @@ final class Overload implements Callable<Integer> {
   }
 
   /** Answers what is to be said beside the steps. */
-  private String measure(Offered load) throws IOException {
-    load.asFastAsServed(warmUpSeconds);
-    double capacity = load.asFastAsServed(seconds).perSecond(Kind.SERVED);
+  private String measure(Offered load, Agwp server, Postgres postgres) throws IOException, SQLException {
+    warmUp(load);
+    double capacity = capacity(load);
     for (double times : TIMES) {
       counted(load.atRate(times * capacity, SETTLING_SECONDS));
-      steps.add(counted(load.atRate(times * capacity, seconds)));
+      ProcessorTime before = ProcessorTime.now(server, postgres);
+      Duration stolenBefore = ProcessorTime.stolen();
+      Tally tally = counted(load.atRate(times * capacity, seconds));
+      Duration stolen = ProcessorTime.stolen().minus(stolenBefore);
+      ProcessorTime used = ProcessorTime.now(server, postgres).since(before);
+      double after = capacity(load);
+      steps.add(new Step(tally, used, stolen, (capacity + after) / 2));
+      capacity = after;
       System.out.println(line(steps.size() - 1));
     }
+    counted(load.atRate(MOST * capacity, SETTLING_SECONDS));
     long calmNanos = System.nanoTime();
     counted(load.atRate(TIMES.get(0) * capacity, SETTLING_SECONDS));
     return String.format(Locale.ROOT, """
-        For 64 callers that wait for their answers it serves %,.0f enqueues and claims a second, with the completions of what they claim.
+        What it can serve is the enqueues and claims a second of 64 callers that wait for their answers, and complete what they claim.
         Of %d leases of %d s, %d were lost. %d calls failed otherwise than by a refusal of an enqueue or a claim with Retry-After.
         Back at half of what it can serve, the last refusal came after %.1f s.
-        """, capacity, Offered.HOLDERS, Offered.LEASE_SECONDS, load.leasesLost(), failed, Math.max(0, load.lastRefusalNanos() - calmNanos) / 1e9);
+        """, Offered.HOLDERS, Offered.LEASE_SECONDS, load.leasesLost(), failed, Math.max(0, load.lastRefusalNanos() - calmNanos) / 1e9);
+  }
+
+  /** With too much, too: else the JVM would compile how to refuse while that is measured. */
+  private void warmUp(Offered load) throws IOException {
+    for (int left = warmUpSeconds; left > 0; left -= 3 * SETTLING_SECONDS) {
+      counted(load.atRate(MOST * counted(load.asFastAsServed(2 * SETTLING_SECONDS)).perSecond(Kind.SERVED), SETTLING_SECONDS));
+    }
+  }
+
+  private double capacity(Offered load) throws IOException {
+    counted(load.asFastAsServed(CALMING_SECONDS));
+    return counted(load.asFastAsServed(seconds)).perSecond(Kind.SERVED);
   }
 
   private Tally counted(Tally tally) {
@@ -88,25 +119,34 @@ final class Overload implements Callable<Integer> {
   }
 
   private String table() {
-    StringBuilder table = new StringBuilder("| offered | sent/s | served/s | refused/s | served p50, ms | p99 | refused p50 | p99 | holders p99 "
-        + "| probes p99 |\n" + "| ---: ".repeat(10) + "|\n");
+    StringBuilder table = new StringBuilder("| offered | can serve/s | sent/s | served/s | goodput | refused/s | served p50, ms | p99 "
+        + "| refused p50 | p99 | holders p99 | probes p99 | cores: server | PostgreSQL | load | stolen |\n" + "| ---: ".repeat(16) + "|\n");
     for (int i = 0; i < steps.size(); i++) {
       table.append(line(i)).append('\n');
     }
     return table.toString();
   }
 
-  private String line(int step) {
-    Tally tally = steps.get(step);
-    return String.format(Locale.ROOT, "| %.1f x | %.0f | %.0f | %.0f | %.0f | %.0f | %.0f | %.0f | %.0f | %.0f |", TIMES.get(step),
-        tally.sentPerSecond(), tally.perSecond(Kind.SERVED), tally.perSecond(Kind.REFUSED), tally.ms(Kind.SERVED, MIDDLE),
-        tally.ms(Kind.SERVED, NEARLY_ALL), tally.ms(Kind.REFUSED, MIDDLE), tally.ms(Kind.REFUSED, NEARLY_ALL), tally.ms(Kind.OF_HOLDER, NEARLY_ALL),
-        tally.ms(Kind.PROBE, NEARLY_ALL)).replace("NaN", "-");
+  private String line(int row) {
+    Step step = steps.get(row);
+    Tally tally = step.tally();
+    return String
+        .format(Locale.ROOT, "| %.1f x | %.0f | %.0f | %.0f | %.2f | %.0f | %.0f | %.0f | %.0f | %.0f | %.0f | %.0f | %.2f | %.2f | %.2f | %.2f |",
+            TIMES.get(row), step.capacity(), tally.sentPerSecond(), tally.perSecond(Kind.SERVED), step.goodput(), tally.perSecond(Kind.REFUSED),
+            tally.ms(Kind.SERVED, MIDDLE), tally.ms(Kind.SERVED, NEARLY_ALL), tally.ms(Kind.REFUSED, MIDDLE), tally.ms(Kind.REFUSED, NEARLY_ALL),
+            tally.ms(Kind.OF_HOLDER, NEARLY_ALL), tally.ms(Kind.PROBE, NEARLY_ALL),
+            cores(step.used().server()), cores(step.used().database()), cores(step.used().load()), cores(step.stolen()))
+        .replace("NaN", "-");
+  }
+
+  private double cores(Duration used) {
+    return used.toMillis() / 1e3 / seconds;
   }
 
   private String plots() {
     return Plots.of("Offered load, in times what the server can serve", TIMES, List.of(
-        new Plots.Plot("Goodput: enqueues and claims that are served a second", List.of(curve("served", tally -> tally.perSecond(Kind.SERVED)))),
+        new Plots.Plot("Goodput: enqueues and claims that are served, in percent of what can be",
+            List.of(new Plots.Curve("served", steps.stream().map(step -> 100 * step.goodput()).toList()))),
         new Plots.Plot("Latency: 99 of 100 are answered in, ms", List.of(
             curve("served", tally -> tally.ms(Kind.SERVED, NEARLY_ALL)),
             curve("refused", tally -> tally.ms(Kind.REFUSED, NEARLY_ALL)),
@@ -115,6 +155,6 @@ final class Overload implements Callable<Integer> {
   }
 
   private Plots.Curve curve(String name, ToDoubleFunction<Tally> value) {
-    return new Plots.Curve(name, steps.stream().map(value::applyAsDouble).toList());
+    return new Plots.Curve(name, steps.stream().map(Step::tally).map(value::applyAsDouble).toList());
   }
 }

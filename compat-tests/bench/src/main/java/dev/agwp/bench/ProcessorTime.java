@@ -11,6 +11,8 @@ record ProcessorTime(Duration server, Duration database, Duration load) {
   /** Fields of /proc/PID/stat, counted from the one after the name. */
   private static final int CHILDREN_USER = 13;
   private static final int CHILDREN_SYSTEM = 14;
+  /** Of the first line of /proc/stat. */
+  private static final int STEAL = 8;
   private static final int MILLIS_PER_TICK = 10;
 
   static ProcessorTime now(Agwp server, Postgres postgres) throws IOException, SQLException {
@@ -30,6 +32,12 @@ record ProcessorTime(Duration server, Duration database, Duration load) {
     // The name, in brackets, may hold spaces.
     String[] fields = Files.readString(stat).replaceFirst(".*\\) ", "").split(" ");
     return Duration.ofMillis((Long.parseLong(fields[CHILDREN_USER]) + Long.parseLong(fields[CHILDREN_SYSTEM])) * MILLIS_PER_TICK);
+  }
+
+  /** What the host of a virtual machine gave to others while this one had work, as Linux tells it; elsewhere nothing is known of it. */
+  static Duration stolen() throws IOException {
+    Path stat = Path.of("/proc/stat");
+    return Duration.ofMillis(Files.exists(stat) ? Long.parseLong(Files.readAllLines(stat).get(0).split(" +")[STEAL]) * MILLIS_PER_TICK : 0);
   }
 
   static Duration used(ProcessHandle process) {
