@@ -22,7 +22,8 @@ final class Offered {
   private static final int SENT_AT_ONCE_MAX = 256;
   private static final int UNAVAILABLE = 503;
   private static final double MILLION = 1e6;
-  private static final String CLAIM = "{\"queues\":[\"held\",\"q\"],\"worker\":\"w\",\"lease_seconds\":600}";
+  /** Claims of one name are written one after the other: then that would be the limit, and not the processor. */
+  private static final int WORKERS = 1_000;
 
   private final OpenCalls calls;
   private final List<Claimed> held;
@@ -125,11 +126,12 @@ final class Offered {
       calls.post("/v1/jobs", Agwp.enqueueing("q"), noted(Kind.SERVED, dueNanos));
       return;
     }
-    calls.post("/v1/jobs/claim", CLAIM, (status, answer) -> {
+    String worker = "w" + sent / 2 % WORKERS;
+    calls.post("/v1/jobs/claim", "{\"queues\":[\"held\",\"q\"],\"worker\":\"" + worker + "\",\"lease_seconds\":600}", (status, answer) -> {
       noted(Kind.SERVED, dueNanos).with(status, answer);
       for (Claimed job : Claimed.in(answer)) {
         leasesLost += answer.contains("\"queue\":\"held\"") ? 1 : 0;
-        calls.post("/v1/jobs/" + job.id() + "/complete", Agwp.completion("w", job), noted(Kind.OF_HOLDER, System.nanoTime()));
+        calls.post("/v1/jobs/" + job.id() + "/complete", Agwp.completion(worker, job), noted(Kind.OF_HOLDER, System.nanoTime()));
       }
     });
   }
