@@ -54,7 +54,7 @@ final class CutInServer implements InServer.Played {
     }
   }
 
-  private static Held.Around oneAtATime(String limited) {
+  private static Spy.Around oneAtATime(String limited) {
     return (statement, arguments, real) -> {
       if (statement.equals(limited)) {
         arguments[1] = 1;
@@ -77,7 +77,7 @@ final class CutInServer implements InServer.Played {
     switch (step.call()) {
       case "begin" -> {
         CutLog log = new CutLog(server.database(), Duration.ofDays(1), key, archive);
-        replicas.put(step.by(), new Held(() -> Held.call(log, "cutSome", Instant.ofEpochMilli(step.of()))).with(oneAtATime(REMOVE)));
+        replicas.put(step.by(), new Held(() -> Spy.call(log, "cutSome", Instant.ofEpochMilli(step.of()))).with(oneAtATime(REMOVE)));
         goesOnTo(REMOVE, replicas.get(step.by()));
       }
       case "remove" -> goesOnTo(REMOVE, replica);
@@ -111,7 +111,7 @@ final class CutInServer implements InServer.Played {
         default -> Held.END;
       });
       // The verdict that it would give now tells how far it has come.
-      assertThat(((VerifyLog.Verdict) Held.call(each.getKey(), "found", null, null)).events()).as("events verified").isEqualTo(step.of());
+      assertThat(((VerifyLog.Verdict) Spy.call(each.getKey(), "found", null, null)).events()).as("events verified").isEqualTo(step.of());
       if (step.answer().equals("intact")) {
         assertThat(each.getValue().finish()).isEqualTo(new VerifyLog.Verdict(events, null, null));
       }

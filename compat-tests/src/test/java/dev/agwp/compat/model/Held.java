@@ -1,13 +1,9 @@
 package dev.agwp.compat.model;
 
+import dev.agwp.compat.model.Spy.Around;
 import dev.agwp.server.storage.Database;
-import java.lang.reflect.Field;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.Statement;
-import java.util.Arrays;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -31,11 +27,6 @@ final class Held {
   private volatile Object outcome;
   private Set<String> stops;
   private String at = "start";
-
-  /** A call on its way to what answers it. */
-  interface Around {
-    Object call(String name, Object[] arguments, Callable<Object> real) throws Exception;
-  }
 
   private static final class Killed extends Error {
     private static final long serialVersionUID = 1;
@@ -100,21 +91,18 @@ final class Held {
 
   /** Has the sessions of a database pass by here. Those of other threads stay as they are. */
   static void watch(Database database) throws ReflectiveOperationException {
-    Field field = Database.class.getDeclaredField("sessions");
-    field.setAccessible(true);
-    Object sessions = field.get(database);
-    field.set(database, proxy(field.getType(), sessions, (name, arguments, real) -> {
+    Spy.onSessions(database, (name, arguments, real) -> {
       Held held = OF_THREAD.get();
       if (held == null) {
         return real.call();
       }
       arguments[0] = held.connection((Connection) arguments[0]);
       return held.session(real.call());
-    }));
+    });
   }
 
   private Object connection(Connection connection) {
-    return proxy(Connection.class, connection, (name, arguments, real) -> {
+    return Spy.proxy(Connection.class, connection, (name, arguments, real) -> {
       if (name.equals("prepareStatement") && stops.contains(COMMIT)) {
         // The server sends its last statement and the commit at once; others see the moment between them all the same.
         arguments[0] = ((String) arguments[0]).replace("; commit", "");
@@ -137,41 +125,17 @@ final class Held {
   }
 
   private Object session(Object session) throws Exception {
-    Connection connection = (Connection) call(session, "getConnection");
-    return proxy(session.getClass().getInterfaces()[0], session, (name, arguments, real) -> {
+    Connection connection = (Connection) Spy.call(session, "getConnection");
+    return Spy.proxy(session.getClass().getInterfaces()[0], session, (name, arguments, real) -> {
       Object answer = real.call();
       if (name.equals("close")) {
         pass(CLOSED);
       }
-      return !name.equals("getMapper") ? answer : proxy((Class<?>) arguments[0], answer, (statement, values, sent) -> {
+      return !name.equals("getMapper") ? answer : Spy.proxy((Class<?>) arguments[0], answer, (statement, values, sent) -> {
         neverIdle(connection, statement);
         pass(statement);
         return around.call(statement, values, sent);
       });
     });
-  }
-
-  private static Object proxy(Class<?> type, Object real, Around around) {
-    return Proxy.newProxyInstance(Held.class.getClassLoader(), new Class<?>[] {type},
-        (proxy, method, arguments) -> around.call(method.getName(), arguments, () -> invoke(method, real, arguments)));
-  }
-
-  /** A method that is not public, or that names a library which this module is not compiled with. @param target its class, where it is static */
-  static Object call(Object target, String name, Object... arguments) throws Exception {
-    Method method = Arrays.stream((target instanceof Class<?> type ? type : target.getClass()).getDeclaredMethods())
-        .filter(each -> each.getName().equals(name) && each.getParameterCount() == arguments.length).findFirst().orElseThrow();
-    method.setAccessible(true);
-    return invoke(method, target, arguments);
-  }
-
-  private static Object invoke(Method method, Object target, Object[] arguments) throws Exception {
-    try {
-      return method.invoke(target, arguments);
-    } catch (InvocationTargetException failed) {
-      if (failed.getCause() instanceof Error error) {
-        throw error;
-      }
-      throw (Exception) failed.getCause();
-    }
   }
 }

@@ -7,11 +7,7 @@ import dev.agwp.server.retention.OldRecords;
 import dev.agwp.server.retention.Retention;
 import dev.agwp.server.storage.Database;
 import java.io.IOException;
-import java.lang.reflect.Field;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
@@ -45,11 +41,7 @@ final class HeldReplica {
 
   HeldReplica(String url) throws ReflectiveOperationException {
     database = AgwpDatabase.open(url);
-    Field field = Database.class.getDeclaredField("sessions");
-    field.setAccessible(true);
-    Object sessions = field.get(database);
-    field.set(database, proxy(field.getType(),
-        (self, open, args) -> watched(open.getReturnType(), call(sessions, open, args), (Connection) args[0])));
+    Spy.onSessions(database, (open, arguments, real) -> watched(real.call(), (Connection) arguments[0]));
   }
 
   /** @param kind {@code JOB}, {@code LEASE} or {@code INTEGRATION}: all else is kept for ever */
@@ -107,15 +99,15 @@ final class HeldReplica {
   }
 
   /** The session of one transaction. */
-  private Object watched(Class<?> type, Object session, Connection connection) {
+  private Object watched(Object session, Connection connection) {
     AtomicReference<String> first = new AtomicReference<>();
-    return proxy(type, (self, method, args) -> {
-      Object answer = call(session, method, args);
-      if (method.getName().equals("close") && first.get() != null && "found".equals(BEFORE.get(first.get())) && !goes.isCancelled()) {
+    return Spy.proxy(session.getClass().getInterfaces()[0], session, (method, arguments, real) -> {
+      Object answer = real.call();
+      if (method.equals("close") && first.get() != null && "found".equals(BEFORE.get(first.get())) && !goes.isCancelled()) {
         stand("written");
       }
-      return !method.getName().equals("getMapper") ? answer : proxy((Class<?>) args[0], (mapper, statement, values) -> {
-        String name = statement.getDeclaringClass().getSimpleName() + "." + statement.getName();
+      return !method.equals("getMapper") ? answer : Spy.proxy((Class<?>) arguments[0], answer, (statement, values, sent) -> {
+        String name = ((Class<?>) arguments[0]).getSimpleName() + "." + statement;
         if (first.compareAndSet(null, name) && BEFORE.containsKey(name) && passed.add(name)) {
           // It has done nothing yet, but on SQLite it would keep all other writers out.
           connection.setAutoCommit(true);
@@ -125,21 +117,8 @@ final class HeldReplica {
             connection.setAutoCommit(false);
           }
         }
-        return call(answer, statement, values);
+        return sent.call();
       });
     });
-  }
-
-  private static Object proxy(Class<?> type, InvocationHandler handler) {
-    return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler);
-  }
-
-  private static Object call(Object target, Method method, Object[] args) throws Throwable {
-    try {
-      method.setAccessible(true);
-      return method.invoke(target, args);
-    } catch (InvocationTargetException failed) {
-      throw failed.getCause();
-    }
   }
 }

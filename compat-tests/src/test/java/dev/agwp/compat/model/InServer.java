@@ -113,7 +113,7 @@ record InServer(String url, Database database, Connection sql) {
 
   /** Seals once, as a sequencer does. @return how many events */
   Object seal(boolean compress) throws Exception {
-    return Held.call(Sequencer.class.getConstructors()[0].newInstance(database, null, null, compress), "sealSome");
+    return Spy.call(Sequencer.class.getConstructors()[0].newInstance(database, null, null, compress), "sealSome");
   }
 
   /** The columns of each row. */

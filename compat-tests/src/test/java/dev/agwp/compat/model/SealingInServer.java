@@ -114,7 +114,7 @@ final class SealingInServer implements InServer.Played {
     List<Long> events = new ArrayList<>();
     for (List<Object> row : server.rows("select seq, preimage, chain_hash from audit_event order by seq")) {
       EventRow packed = new EventRow((Long) row.get(0), (byte[]) row.get(1), (byte[]) row.get(2));
-      for (Object event : (List<?>) Held.call(Class.forName("dev.agwp.server.audit.Segment"), "unpack", packed)) {
+      for (Object event : (List<?>) Spy.call(Class.forName("dev.agwp.server.audit.Segment"), "unpack", packed)) {
         events.add(InServer.number(((EventRow) event).preimage()));
       }
     }
