@@ -5,6 +5,8 @@ import static dev.agwp.server.problem.ErrorCode.UNAVAILABLE;
 
 import dev.agwp.server.http.connection.OpenConnection;
 import dev.agwp.server.http.connection.WholeRequests;
+import dev.agwp.server.http.entrance.FirstBytes.Seen;
+import dev.agwp.server.http.entrance.Workers;
 import dev.agwp.server.problem.ApiException;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
@@ -28,7 +30,7 @@ import org.glassfish.grizzly.http.server.RequestExecutorProvider;
  * Which request is worked on next, and which is refused since there are too many (ADR-0037, ADR-0058). What holders say of their claims and leases
  * has a queue of its own, and goes before all else: nobody loses one because others ask for work.
  */
-final class Admission implements RequestExecutorProvider {
+final class Admission implements RequestExecutorProvider, Workers {
   static final ApiException TOO_MANY =
       new ApiException(UNAVAILABLE, "more calls come than this server can answer; nothing was done, send it again");
   /** The name of the transport on which nothing but {@link #HEALTH} is served. */
@@ -41,6 +43,10 @@ final class Admission implements RequestExecutorProvider {
   private static final Set<String> OF_HOLDERS = Set.of("heartbeat", "complete", "fail", "release", "renew");
   /** It goes with those of holders, or nobody would see an overload. */
   private static final String METRICS = "/metrics";
+  /** For so long after a refusal it counts as refusing. */
+  private static final long REFUSING_NANOS = TimeUnit.SECONDS.toNanos(1);
+  /** Before each request: in a flood that is never all read, some are served all the same. */
+  private static final long FOR_READERS_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(250);
 
   private final ExecutorService health = Executors.newFixedThreadPool(HEALTH_THREADS, named("agwp-health"));
   private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(named("agwp-admission"));
@@ -51,7 +57,9 @@ final class Admission implements RequestExecutorProvider {
   private final Crowd crowd = new Crowd(System.nanoTime());
   /** How often workers were asked to take the next, and have yet to. A request that is refused while it waits leaves its own to a later one. */
   private int workersAsked;
-  private boolean resting;
+  private boolean acceptorIsFirst;
+  private boolean readersAreBehind;
+  private volatile long refusedNanos = System.nanoTime() - REFUSING_NANOS;
 
   /** A request that waits to be worked on. */
   private record Turn(Runnable work, Request request, long cameNanos) {}
@@ -72,7 +80,8 @@ final class Admission implements RequestExecutorProvider {
     long now = System.nanoTime();
     request.setAttribute(Call.STARTED_NANOS, now);
     String uri = request.getRequest().getRequestURIRef().getOriginalRequestURIBC().toString();
-    if (HEALTH.contains(uri)) {
+    Seen whose = whose(uri);
+    if (whose == Seen.PROBE) {
       return health;
     }
     Transport transport = request.getContext().getConnection().getTransport();
@@ -80,7 +89,7 @@ final class Admission implements RequestExecutorProvider {
       request.getRequest().setAttribute(WholeRequests.REFUSAL, NO_PROBE);
       return null;
     }
-    Queue<Turn> queue = uri.equals(METRICS) || OF_HOLDERS.contains(uri.substring(uri.lastIndexOf('/') + 1)) ? urgent : others;
+    Queue<Turn> queue = whose == Seen.HOLDER ? urgent : others;
     if (queue == others && OpenConnection.of(request.getRequest().getConnection()).isSpare() || !hasRoom(queue, now)) {
       refuse(request);
       // Answered by the thread that has read it, which takes less than to hand it over.
@@ -100,7 +109,7 @@ final class Admission implements RequestExecutorProvider {
   /** Lets it wait. */
   private synchronized boolean needsWorker(Queue<Turn> queue, Turn turn) {
     queue.add(turn);
-    if (resting && queue == urgent) {
+    if (queue == urgent) {
       notify();
     }
     if (workersAsked >= waiting()) {
@@ -121,16 +130,41 @@ final class Admission implements RequestExecutorProvider {
     }
   }
 
-  /** While they rest, workers begin nothing but calls of holders: dozens of them would leave one other thread next to nothing of a processor. */
-  synchronized void rest(boolean begins) {
-    resting = begins;
-    notifyAll();
+  @Override
+  public Seen whose(String path) {
+    if (HEALTH.contains(path)) {
+      return Seen.PROBE;
+    }
+    return path.equals(METRICS) || OF_HOLDERS.contains(path.substring(path.lastIndexOf('/') + 1)) ? Seen.HOLDER : Seen.OTHER;
   }
 
+  @Override
+  public synchronized void acceptorGoesFirst(boolean does) {
+    acceptorIsFirst = does;
+    if (!does) {
+      notifyAll();
+    }
+  }
+
+  @Override
+  public synchronized void readersAreBehind(boolean are) {
+    readersAreBehind = are;
+    if (!are) {
+      notifyAll();
+    }
+  }
+
+  /** Only while some are refused anyway: before that, what is read sooner would fill the queue. */
+  private boolean readersAreFirst() {
+    return readersAreBehind && System.nanoTime() - refusedNanos < REFUSING_NANOS;
+  }
+
+  /** A worker begins nothing meanwhile but calls of holders. */
   private synchronized void awaitEndOfRest() {
+    long untilNanos = System.nanoTime() + FOR_READERS_NANOS_MAX;
     try {
-      while (resting && urgent.isEmpty()) {
-        wait();
+      while (urgent.isEmpty() && (acceptorIsFirst || readersAreFirst() && System.nanoTime() - untilNanos < 0)) {
+        wait(acceptorIsFirst ? 0 : Math.max(1, TimeUnit.NANOSECONDS.toMillis(untilNanos - System.nanoTime())));
       }
     } catch (InterruptedException stopping) {
       Thread.currentThread().interrupt();
@@ -175,6 +209,7 @@ final class Admission implements RequestExecutorProvider {
   /** One that is refused already keeps its reason: what is left of it has not been read. */
   private void refuse(Request request) {
     refused.increment();
+    refusedNanos = System.nanoTime();
     if (request.getRequest().getAttribute(WholeRequests.REFUSAL) == null) {
       request.getRequest().setAttribute(WholeRequests.REFUSAL, TOO_MANY);
     }

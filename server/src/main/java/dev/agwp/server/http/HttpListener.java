@@ -106,7 +106,7 @@ public final class HttpListener {
     OpenConnections connections = new OpenConnections(limits, problems, metrics);
     NetworkListener listener = listener("agwp", host, port, WORKERS, front, limits);
     listener.registerAddOn((each, filters) -> guard(filters, each, connections, limits, problems));
-    Entrance entrance = new Entrance(connections, admission::rest);
+    Entrance entrance = new Entrance(connections, admission);
     if (tls == null) {
       entrance.standBefore(listener.getTransport());
       listener.registerAddOn((each, filters) -> filters.add(filters.indexOfType(TransportFilter.class) + 1, new FirstBytes()));

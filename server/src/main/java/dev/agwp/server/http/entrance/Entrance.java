@@ -16,7 +16,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
 import org.glassfish.grizzly.CompletionHandler;
 import org.glassfish.grizzly.Connection;
 import org.glassfish.grizzly.Grizzly;
@@ -29,9 +28,9 @@ import org.glassfish.grizzly.nio.transport.TCPNIOServerConnection;
 import org.glassfish.grizzly.nio.transport.TCPNIOTransport;
 
 /**
- * Lets a probe pass a rush: more connections or requests at once than are read in a moment (ADR-0060). One thread accepts connections and reads the
+ * Lets probes and holders pass a rush: more connections or requests at once than are read in a moment (ADR-0060). One thread accepts and reads the
  * probes among them; other threads read the rest. In a rush it first takes all connections from the system, which costs little, and they stand in
- * line for their readers.
+ * line for their readers, but for those of holders.
  */
 public final class Entrance extends DefaultSelectorHandler implements AutoCloseable {
   /** So many are accepted, or let in by a reader, before its thread looks at its other connections again. More that wait are a rush. */
@@ -49,6 +48,7 @@ public final class Entrance extends DefaultSelectorHandler implements AutoClosea
   private static final Attribute<Boolean> FOR_ONE_ANSWER = Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("agwp.forOneAnswer");
 
   private final OpenConnections connections;
+  private final Workers workers;
   private final Precedence precedence;
   private final Map<SelectorRunner, Queue<Newcomer>> lines = new ConcurrentHashMap<>();
   private final Queue<Newcomer> silent = new ConcurrentLinkedQueue<>();
@@ -63,10 +63,10 @@ public final class Entrance extends DefaultSelectorHandler implements AutoClosea
   private boolean oneCame;
   private long lookedNanos = System.nanoTime();
 
-  /** @param toldToRest when workers are to leave the processor to the thread that accepts, and with false when that is over */
-  public Entrance(OpenConnections connections, Consumer<Boolean> toldToRest) {
+  public Entrance(OpenConnections connections, Workers workers) {
     this.connections = connections;
-    this.precedence = new Precedence(toldToRest, System.nanoTime());
+    this.workers = workers;
+    this.precedence = new Precedence(workers::acceptorGoesFirst, System.nanoTime());
   }
 
   /** Before it starts. It speaks plain HTTP, and has {@link FirstBytes} among its filters. */
@@ -110,13 +110,13 @@ public final class Entrance extends DefaultSelectorHandler implements AutoClosea
   }
 
   private void direct(Newcomer newcomer) {
-    Seen seen = FirstBytes.look(newcomer.connection, newcomer.channel);
+    Seen seen = FirstBytes.look(newcomer.connection, newcomer.channel, workers::whose);
     if (seen == Seen.PROBE) {
       if (descriptorsOf(acceptor) > KEPT_MAX) {
         FOR_ONE_ANSWER.set(newcomer.connection, true);
       }
       letIn(newcomer, acceptor);
-    } else if (behind.isEmpty()) {
+    } else if (seen == Seen.HOLDER || behind.isEmpty()) {
       letIn(newcomer, newcomer.reader);
     } else if (seen == Seen.TOO_LITTLE && System.nanoTime() - newcomer.cameNanos < SILENT_NANOS_MAX) {
       silent.add(newcomer);
@@ -229,10 +229,10 @@ public final class Entrance extends DefaultSelectorHandler implements AutoClosea
   }
 
   private void set(SelectorRunner runner, boolean isBehind) {
-    if (isBehind) {
-      behind.add(runner);
-    } else {
-      behind.remove(runner);
+    if (isBehind ? behind.add(runner) : behind.remove(runner)) {
+      synchronized (behind) {
+        workers.readersAreBehind(!behind.isEmpty());
+      }
     }
   }
 

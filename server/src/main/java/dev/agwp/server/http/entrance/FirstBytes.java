@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
-import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.glassfish.grizzly.Buffer;
 import org.glassfish.grizzly.Connection;
 import org.glassfish.grizzly.Grizzly;
@@ -17,22 +19,27 @@ import org.glassfish.grizzly.memory.MemoryManager;
 
 /** A look at how a connection begins, before Grizzly has it. Java cannot look without taking, so this filter puts back what was taken. */
 public final class FirstBytes extends BaseFilter {
-  private static final int LENGTH = 7;
-  private static final Set<String> OF_PROBES = Set.of("GET /he", "GET /re", "HEAD /h", "HEAD /r");
+  /** Fewer tell nothing. The most have the method and the path of any call about one job or lease. */
+  private static final int LENGTH_MIN = "GET /healthz ".length();
+  private static final int LENGTH_MAX = 80;
+  private static final Pattern PATH = Pattern.compile("[A-Z]+ (/[^ ?]*)[ ?]");
   private static final Attribute<ByteBuffer> TAKEN = Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("agwp.firstBytes");
 
-  enum Seen { PROBE, OTHER, TOO_LITTLE }
+  /** Who calls, as the path tells. */
+  public enum Seen { PROBE, HOLDER, OTHER, TOO_LITTLE }
 
-  static Seen look(Connection<?> connection, SocketChannel channel) {
+  static Seen look(Connection<?> connection, SocketChannel channel, Function<String, Seen> byPath) {
     try {
       // A byte stays, or Grizzly would not learn that there is something to read.
-      if (channel.socket().getInputStream().available() <= LENGTH) {
+      int length = Math.min(LENGTH_MAX, channel.socket().getInputStream().available() - 1);
+      if (length < LENGTH_MIN) {
         return Seen.TOO_LITTLE;
       }
-      ByteBuffer first = ByteBuffer.allocate(LENGTH);
+      ByteBuffer first = ByteBuffer.allocate(length);
       channel.read(first);
       TAKEN.set(connection, first.flip());
-      return OF_PROBES.contains(new String(first.array(), StandardCharsets.ISO_8859_1)) ? Seen.PROBE : Seen.OTHER;
+      Matcher path = PATH.matcher(new String(first.array(), StandardCharsets.ISO_8859_1));
+      return path.lookingAt() ? byPath.apply(path.group(1)) : Seen.OTHER;
     } catch (IOException reset) {
       // Its reader will close it.
       return Seen.OTHER;

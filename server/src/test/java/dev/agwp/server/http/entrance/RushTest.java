@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -40,6 +41,8 @@ final class RushTest {
   private static final String OPEN = "agwp_connections_open ";
   private static final String ENQUEUE = "POST /v1/jobs HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nContent-Length: 13\r\n\r\n"
       + "{\"queue\":\"q\"}";
+  private static final String HEARTBEAT = "POST /v1/jobs/" + new UUID(0, 0) + "/heartbeat HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n"
+      + "Content-Length: 14\r\n\r\n{\"worker\":\"w\"}";
 
   private final List<Socket> sockets = new ArrayList<>();
   @TempDir
@@ -70,14 +73,32 @@ final class RushTest {
     goOn();
 
     assertThat(answer(probe)).startsWith("HTTP/1.1 200");
-    int read = 0;
-    for (Socket each : earlier) {
-      read += Integer.signum(each.getInputStream().available());
-    }
-    assertThat(read).isLessThan(MANY / 2);
+    assertThat(answered(earlier)).isLessThan(MANY / 2);
     for (Socket each : earlier) {
       assertThat(answer(each)).startsWith("HTTP/1.1 400");
     }
+  }
+
+  @Test
+  void a_heartbeat_that_connects_last_is_answered_before_the_others_are_read() throws IOException {
+    start();
+    assertThat(answer(send(HEARTBEAT))).startsWith("HTTP/1.1 404");
+    stop();
+    List<Socket> earlier = many(2 * MANY, NO_REQUEST);
+    Socket heartbeat = send(HEARTBEAT);
+
+    goOn();
+
+    assertThat(answer(heartbeat)).startsWith("HTTP/1.1 404");
+    assertThat(answered(earlier)).isLessThan(3 * MANY / 2);
+  }
+
+  private static int answered(List<Socket> sockets) throws IOException {
+    int count = 0;
+    for (Socket each : sockets) {
+      count += Integer.signum(each.getInputStream().available());
+    }
+    return count;
   }
 
   @Test
