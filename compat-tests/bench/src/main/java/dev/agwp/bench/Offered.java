@@ -140,7 +140,9 @@ final class Offered {
     return (status, answer) -> {
       Kind kind = status / 100 == 2 ? whenDone
           : whenDone == Kind.SERVED && status == UNAVAILABLE && answer.contains("\r\nRetry-After: ") ? Kind.REFUSED : Kind.FAILED;
-      if (kind == Kind.REFUSED) {
+      if (kind == Kind.FAILED) {
+        System.out.println("a call that was to be " + whenDone + " got " + (status == OpenCalls.NO_ANSWER ? "no answer" : answer));
+      } else if (kind == Kind.REFUSED) {
         lastRefusalNanos = System.nanoTime();
       }
       tally.ms.computeIfAbsent(kind, any -> new ArrayList<>()).add((System.nanoTime() - dueNanos) / MILLION);

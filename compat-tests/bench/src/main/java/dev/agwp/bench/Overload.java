@@ -34,7 +34,7 @@ final class Overload implements Callable<Integer> {
   @Option(names = "--seconds", paramLabel = "N", defaultValue = "8", description = "How long each load is measured (default: ${DEFAULT-VALUE}).")
   private int seconds;
 
-  @Option(names = "--warm-up-seconds", paramLabel = "N", defaultValue = "180",
+  @Option(names = "--warm-up-seconds", paramLabel = "N", defaultValue = "120",
       description = "How long the server is kept busy before (default: ${DEFAULT-VALUE}).")
   private int warmUpSeconds;
 
@@ -49,15 +49,16 @@ final class Overload implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws IOException, SQLException {
+  public Integer call() throws IOException, SQLException, InterruptedException {
     Files.createDirectories(Bench.SCRATCH);
     try (Postgres postgres = Postgres.start();
         Agwp server = new Agwp("agwp-overloaded", bench.server(), new OnPostgres(postgres));
         OpenCalls calls = new OpenCalls(server.uri())) {
+      Machine machine = Machine.here(postgres, bench.commit());
       Offered load = new Offered(calls, held(server));
       String found = measure(load, server, postgres);
       Files.writeString(Bench.TARGET.resolve("overload.svg"), plots());
-      Files.writeString(Bench.TARGET.resolve("overload.md"), heading(Machine.here(postgres, bench.commit())) + table() + "\n" + found);
+      Files.writeString(Bench.TARGET.resolve("overload.md"), heading(machine) + table() + "\n" + found);
       System.out.println(found);
       return failed + load.leasesLost() == 0 ? 0 : 1;
     }
@@ -71,8 +72,9 @@ final class Overload implements Callable<Integer> {
   }
 
   /** Answers what is to be said beside the steps. */
-  private String measure(Offered load, Agwp server, Postgres postgres) throws IOException, SQLException {
+  private String measure(Offered load, Agwp server, Postgres postgres) throws IOException, SQLException, InterruptedException {
     warmUp(load);
+    boolean apart = Cores.divide(List.of(ProcessHandle.of(server.pid()).orElseThrow(), postgres.postmaster()));
     double capacity = capacity(load);
     for (double times : TIMES) {
       counted(load.atRate(times * capacity, SETTLING_SECONDS));
@@ -90,10 +92,12 @@ final class Overload implements Callable<Integer> {
     long calmNanos = System.nanoTime();
     counted(load.atRate(TIMES.get(0) * capacity, SETTLING_SECONDS));
     return String.format(Locale.ROOT, """
+        %s
         What it can serve is the enqueues and claims a second of 64 callers that wait for their answers, and complete what they claim.
         Of %d leases of %d s, %d were lost. %d calls failed otherwise than by a refusal of an enqueue or a claim with Retry-After.
         Back at half of what it can serve, the last refusal came after %.1f s.
-        """, Offered.HOLDERS, Offered.LEASE_SECONDS, load.leasesLost(), failed, Math.max(0, load.lastRefusalNanos() - calmNanos) / 1e9);
+        """, apart ? "The load has one core, and server and PostgreSQL the rest." : "The load shares the cores with server and PostgreSQL.",
+        Offered.HOLDERS, Offered.LEASE_SECONDS, load.leasesLost(), failed, Math.max(0, load.lastRefusalNanos() - calmNanos) / 1e9);
   }
 
   /** With too much, too: else the JVM would compile how to refuse while that is measured. */

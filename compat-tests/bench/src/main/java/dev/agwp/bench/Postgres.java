@@ -49,10 +49,14 @@ final class Postgres implements AutoCloseable {
 
   /** Of all its processes, since each connection has one; also of those that have ended, as the ones that vacuum do. */
   Duration processorTime() throws SQLException, IOException {
-    String postmaster = ask("select split_part(pg_read_file('postmaster.pid'), e'\\n', 1)");
-    return ProcessHandle.of(Long.parseLong(postmaster)).orElseThrow().descendants()
+    ProcessHandle postmaster = postmaster();
+    return postmaster.descendants()
         .map(ProcessorTime::used)
-        .reduce(ProcessorTime.usedByEndedChildrenOf(postmaster), Duration::plus);
+        .reduce(ProcessorTime.usedByEndedChildrenOf(String.valueOf(postmaster.pid())), Duration::plus);
+  }
+
+  ProcessHandle postmaster() throws SQLException {
+    return ProcessHandle.of(Long.parseLong(ask("select split_part(pg_read_file('postmaster.pid'), e'\\n', 1)"))).orElseThrow();
   }
 
   /** Creates an empty database; what was written before is flushed first, so that no run pays for the one before. */
