@@ -45,8 +45,9 @@ final class Admission implements RequestExecutorProvider, Workers {
   private static final String METRICS = "/metrics";
   /** For so long after a refusal it counts as refusing. */
   private static final long REFUSING_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long BEHIND_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
   /** Before each request: in a flood that is never all read, some are served all the same. */
-  private static final long FOR_READERS_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(250);
+  private static final long FOR_READERS_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
 
   private final ExecutorService health = Executors.newFixedThreadPool(HEALTH_THREADS, named("agwp-health"));
   private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(named("agwp-admission"));
@@ -59,6 +60,7 @@ final class Admission implements RequestExecutorProvider, Workers {
   private int workersAsked;
   private boolean acceptorIsFirst;
   private boolean readersAreBehind;
+  private long behindSinceNanos;
   private volatile long refusedNanos = System.nanoTime() - REFUSING_NANOS;
 
   /** A request that waits to be worked on. */
@@ -148,15 +150,17 @@ final class Admission implements RequestExecutorProvider, Workers {
 
   @Override
   public synchronized void readersAreBehind(boolean are) {
+    behindSinceNanos = readersAreBehind ? behindSinceNanos : System.nanoTime();
     readersAreBehind = are;
     if (!are) {
       notifyAll();
     }
   }
 
-  /** Only while some are refused anyway: before that, what is read sooner would fill the queue. */
+  /** Not at once, or a crowd that could be served would fill the queue; but soon, since what is not read is neither served nor refused. */
   private boolean readersAreFirst() {
-    return readersAreBehind && System.nanoTime() - refusedNanos < REFUSING_NANOS;
+    long now = System.nanoTime();
+    return readersAreBehind && (now - refusedNanos < REFUSING_NANOS || now - behindSinceNanos > BEHIND_NANOS_MAX);
   }
 
   /** A worker begins nothing meanwhile but calls of holders. */
