@@ -21,8 +21,10 @@ import picocli.CommandLine.ParentCommand;
 final class Overload implements Callable<Integer> {
   private static final double MOST = 5;
   private static final List<Double> TIMES = List.of(0.5, 1.0, 1.5, 2.0, 3.0, MOST);
-  /** Not measured of each step: the server takes more than 5 s to tell a load that lasts from a crowd that ends. */
-  private static final int SETTLING_SECONDS = 7;
+  /** The server takes more than 5 s to tell a load that lasts from a crowd that ends. */
+  private static final int LASTING_SECONDS = 7;
+  /** Not measured of each step: then it has to refuse the thousands that wait. */
+  private static final int SETTLING_SECONDS = 12;
   /** For what still waits of the load before. */
   private static final int CALMING_SECONDS = 3;
   private static final int MIDDLE = 50;
@@ -90,7 +92,7 @@ final class Overload implements Callable<Integer> {
     }
     counted(load.atRate(MOST * capacity, SETTLING_SECONDS));
     long calmNanos = System.nanoTime();
-    counted(load.atRate(TIMES.get(0) * capacity, SETTLING_SECONDS));
+    counted(load.atRate(TIMES.get(0) * capacity, LASTING_SECONDS));
     return String.format(Locale.ROOT, """
         %s
         What it can serve is the enqueues and claims a second of 64 callers that wait for their answers, and complete what they claim.
@@ -102,8 +104,8 @@ final class Overload implements Callable<Integer> {
 
   /** With too much, too: else the JVM would compile how to refuse while that is measured. */
   private void warmUp(Offered load) throws IOException {
-    for (int left = warmUpSeconds; left > 0; left -= 3 * SETTLING_SECONDS) {
-      counted(load.atRate(MOST * counted(load.asFastAsServed(2 * SETTLING_SECONDS)).perSecond(Kind.SERVED), SETTLING_SECONDS));
+    for (int left = warmUpSeconds; left > 0; left -= 3 * LASTING_SECONDS) {
+      counted(load.atRate(MOST * counted(load.asFastAsServed(2 * LASTING_SECONDS)).perSecond(Kind.SERVED), LASTING_SECONDS));
     }
   }
 
