@@ -5,7 +5,7 @@ import static dev.agwp.server.problem.ErrorCode.UNAVAILABLE;
 
 import dev.agwp.server.http.connection.OpenConnection;
 import dev.agwp.server.http.connection.WholeRequests;
-import dev.agwp.server.http.entrance.FirstBytes.Seen;
+import dev.agwp.server.http.entrance.Seen;
 import dev.agwp.server.http.entrance.Workers;
 import dev.agwp.server.problem.ApiException;
 import io.micrometer.core.instrument.Counter;
@@ -15,7 +15,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -33,16 +32,11 @@ import org.glassfish.grizzly.http.server.RequestExecutorProvider;
 final class Admission implements RequestExecutorProvider, Workers {
   static final ApiException TOO_MANY =
       new ApiException(UNAVAILABLE, "more calls come than this server can answer; nothing was done, send it again");
-  /** The name of the transport on which nothing but {@link #HEALTH} is served. */
+  /** The name of the transport on which nothing but probes are served. */
   static final String PROBE_PORT = "agwp-probes";
 
   private static final ApiException NO_PROBE = new ApiException(NOT_FOUND, "this port has /healthz and /readyz alone; call the one of --port");
-  /** What a supervisor asks, which is answered though all workers are busy. */
-  private static final Set<String> HEALTH = Set.of("/healthz", "/readyz");
   private static final int HEALTH_THREADS = 2;
-  private static final Set<String> OF_HOLDERS = Set.of("heartbeat", "complete", "fail", "release", "renew");
-  /** It goes with those of holders, or nobody would see an overload. */
-  private static final String METRICS = "/metrics";
   /** For so long after a refusal it counts as refusing. */
   private static final long REFUSING_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long BEHIND_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
@@ -82,7 +76,7 @@ final class Admission implements RequestExecutorProvider, Workers {
     long now = System.nanoTime();
     request.setAttribute(Call.STARTED_NANOS, now);
     String uri = request.getRequest().getRequestURIRef().getOriginalRequestURIBC().toString();
-    Seen whose = whose(uri);
+    Seen whose = Seen.of(uri);
     if (whose == Seen.PROBE) {
       return health;
     }
@@ -130,14 +124,6 @@ final class Admission implements RequestExecutorProvider, Workers {
     if (next != null) {
       next.work().run();
     }
-  }
-
-  @Override
-  public Seen whose(String path) {
-    if (HEALTH.contains(path)) {
-      return Seen.PROBE;
-    }
-    return path.equals(METRICS) || OF_HOLDERS.contains(path.substring(path.lastIndexOf('/') + 1)) ? Seen.HOLDER : Seen.OTHER;
   }
 
   @Override

@@ -1,7 +1,6 @@
 package dev.agwp.server.http.entrance;
 
 import dev.agwp.server.http.connection.OpenConnections;
-import dev.agwp.server.http.entrance.FirstBytes.Seen;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.channels.ClosedSelectorException;
@@ -110,7 +109,7 @@ public final class Entrance extends DefaultSelectorHandler implements AutoClosea
   }
 
   private void direct(Newcomer newcomer) {
-    Seen seen = FirstBytes.look(newcomer.connection, newcomer.channel, workers::whose);
+    Seen seen = FirstBytes.look(newcomer.connection, newcomer.channel);
     if (seen == Seen.PROBE) {
       if (descriptorsOf(acceptor) > KEPT_MAX) {
         FOR_ONE_ANSWER.set(newcomer.connection, true);

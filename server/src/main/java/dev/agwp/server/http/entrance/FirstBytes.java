@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.glassfish.grizzly.Buffer;
@@ -25,10 +24,7 @@ public final class FirstBytes extends BaseFilter {
   private static final Pattern PATH = Pattern.compile("[A-Z]+ (/[^ ?]*)[ ?]");
   private static final Attribute<ByteBuffer> TAKEN = Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("agwp.firstBytes");
 
-  /** Who calls, as the path tells. */
-  public enum Seen { PROBE, HOLDER, OTHER, TOO_LITTLE }
-
-  static Seen look(Connection<?> connection, SocketChannel channel, Function<String, Seen> byPath) {
+  static Seen look(Connection<?> connection, SocketChannel channel) {
     try {
       // A byte stays, or Grizzly would not learn that there is something to read.
       int length = Math.min(LENGTH_MAX, channel.socket().getInputStream().available() - 1);
@@ -39,7 +35,7 @@ public final class FirstBytes extends BaseFilter {
       channel.read(first);
       TAKEN.set(connection, first.flip());
       Matcher path = PATH.matcher(new String(first.array(), StandardCharsets.ISO_8859_1));
-      return path.lookingAt() ? byPath.apply(path.group(1)) : Seen.OTHER;
+      return path.lookingAt() ? Seen.of(path.group(1)) : Seen.OTHER;
     } catch (IOException reset) {
       // Its reader will close it.
       return Seen.OTHER;

@@ -1,11 +1,7 @@
 package dev.agwp.server.http.entrance;
 
-import dev.agwp.server.http.entrance.FirstBytes.Seen;
-
 /** Those who work on what the {@link Entrance} lets in. They are dozens, and leave its few threads little of a processor unless they wait. */
 public interface Workers {
-  Seen whose(String path);
-
   /** Begins, and ends: the system has more connections to be accepted. */
   void acceptorGoesFirst(boolean does);
 

@@ -1,0 +1,26 @@
+package dev.agwp.server.http.entrance;
+
+import java.util.Set;
+
+/** Whose a request is, as far as its path tells before anybody knows who calls. */
+public enum Seen {
+  /** What a supervisor asks, which is answered though all workers are busy. */
+  PROBE,
+  /** About a claim or a lease that is held. */
+  HOLDER,
+  OTHER,
+  /** Its path has not come yet. */
+  TOO_LITTLE;
+
+  private static final Set<String> HEALTH = Set.of("/healthz", "/readyz");
+  private static final Set<String> OF_HOLDERS = Set.of("heartbeat", "complete", "fail", "release", "renew");
+  /** It goes with those of holders, or nobody would see an overload. */
+  private static final String METRICS = "/metrics";
+
+  public static Seen of(String path) {
+    if (HEALTH.contains(path)) {
+      return PROBE;
+    }
+    return path.equals(METRICS) || OF_HOLDERS.contains(path.substring(path.lastIndexOf('/') + 1)) ? HOLDER : OTHER;
+  }
+}
