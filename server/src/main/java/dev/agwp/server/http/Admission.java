@@ -5,6 +5,8 @@ import static dev.agwp.server.problem.ErrorCode.UNAVAILABLE;
 
 import dev.agwp.server.http.connection.OpenConnection;
 import dev.agwp.server.http.connection.WholeRequests;
+import dev.agwp.server.http.entrance.Crowd;
+import dev.agwp.server.http.entrance.Rest;
 import dev.agwp.server.http.entrance.Seen;
 import dev.agwp.server.http.entrance.Workers;
 import dev.agwp.server.problem.ApiException;
@@ -37,11 +39,6 @@ final class Admission implements RequestExecutorProvider, Workers {
 
   private static final ApiException NO_PROBE = new ApiException(NOT_FOUND, "this port has /healthz and /readyz alone; call the one of --port");
   private static final int HEALTH_THREADS = 2;
-  /** For so long after a refusal it counts as refusing. */
-  private static final long REFUSING_NANOS = TimeUnit.SECONDS.toNanos(1);
-  private static final long BEHIND_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
-  /** Before each request: in a flood that is never all read, some are served all the same. */
-  private static final long FOR_READERS_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
 
   private final ExecutorService health = Executors.newFixedThreadPool(HEALTH_THREADS, named("agwp-health"));
   private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(named("agwp-admission"));
@@ -49,19 +46,17 @@ final class Admission implements RequestExecutorProvider, Workers {
   private final Counter refused;
   private final Queue<Turn> urgent = new ArrayDeque<>();
   private final Queue<Turn> others = new ArrayDeque<>();
-  private final Crowd crowd = new Crowd(System.nanoTime());
+  private final Crowd crowd;
+  private final Rest rest = new Rest(System.nanoTime());
   /** How often workers were asked to take the next, and have yet to. A request that is refused while it waits leaves its own to a later one. */
   private int workersAsked;
-  private boolean acceptorIsFirst;
-  private boolean readersAreBehind;
-  private long behindSinceNanos;
-  private volatile long refusedNanos = System.nanoTime() - REFUSING_NANOS;
 
   /** A request that waits to be worked on. */
   private record Turn(Runnable work, Request request, long cameNanos) {}
 
   Admission(CallLimits limits, MeterRegistry metrics) {
     this.limits = limits;
+    crowd = new Crowd(limits.waitingMax(), System.nanoTime());
     Gauge.builder("agwp.requests.waiting", this::waiting)
         .description("Requests that wait for a thread to work on them")
         .register(metrics);
@@ -120,15 +115,15 @@ final class Admission implements RequestExecutorProvider, Workers {
   }
 
   private void workOnNext() {
-    Turn next = next();
+    Runnable next = next();
     if (next != null) {
-      next.work().run();
+      next.run();
     }
   }
 
   @Override
   public synchronized void acceptorGoesFirst(boolean does) {
-    acceptorIsFirst = does;
+    rest.acceptorGoesFirst(does);
     if (!does) {
       notifyAll();
     }
@@ -136,25 +131,18 @@ final class Admission implements RequestExecutorProvider, Workers {
 
   @Override
   public synchronized void readersAreBehind(boolean are) {
-    behindSinceNanos = readersAreBehind ? behindSinceNanos : System.nanoTime();
-    readersAreBehind = are;
+    rest.readersAreBehind(are, System.nanoTime());
+    crowd.readersAreBehind(are, System.nanoTime());
     if (!are) {
       notifyAll();
     }
   }
 
-  /** Not at once, or a crowd that could be served would fill the queue; but soon, since what is not read is neither served nor refused. */
-  private boolean readersAreFirst() {
-    long now = System.nanoTime();
-    return readersAreBehind && (now - refusedNanos < REFUSING_NANOS || now - behindSinceNanos > BEHIND_NANOS_MAX);
-  }
-
   /** A worker begins nothing meanwhile but calls of holders. */
   private synchronized void awaitEndOfRest() {
-    long untilNanos = System.nanoTime() + FOR_READERS_NANOS_MAX;
     try {
-      while (urgent.isEmpty() && (acceptorIsFirst || readersAreFirst() && System.nanoTime() - untilNanos < 0)) {
-        wait(acceptorIsFirst ? 0 : Math.max(1, TimeUnit.NANOSECONDS.toMillis(untilNanos - System.nanoTime())));
+      while (urgent.isEmpty() && !rest.letsBegin(System.nanoTime())) {
+        wait(Crowd.LOOKS_EVERY_MS);
       }
     } catch (InterruptedException stopping) {
       Thread.currentThread().interrupt();
@@ -162,14 +150,30 @@ final class Admission implements RequestExecutorProvider, Workers {
   }
 
   /** Null when nobody waits. */
-  private synchronized Turn next() {
+  private synchronized Runnable next() {
     awaitEndOfRest();
     workersAsked--;
-    if (!urgent.isEmpty() || others.isEmpty()) {
-      return urgent.poll();
+    if (!urgent.isEmpty()) {
+      return urgent.poll().work();
+    }
+    if (others.isEmpty()) {
+      return null;
     }
     crowd.oneBegins();
-    return others.poll();
+    rest.oneBegins();
+    Runnable work = others.poll().work();
+    return () -> {
+      try {
+        work.run();
+      } finally {
+        oneEnds();
+      }
+    };
+  }
+
+  private synchronized void oneEnds() {
+    rest.oneEnds();
+    notify();
   }
 
   /** Not left to the workers: they may all wait for the database, or be busy with holders for ever. */
@@ -199,7 +203,7 @@ final class Admission implements RequestExecutorProvider, Workers {
   /** One that is refused already keeps its reason: what is left of it has not been read. */
   private void refuse(Request request) {
     refused.increment();
-    refusedNanos = System.nanoTime();
+    rest.oneIsRefused(System.nanoTime());
     if (request.getRequest().getAttribute(WholeRequests.REFUSAL) == null) {
       request.getRequest().setAttribute(WholeRequests.REFUSAL, TOO_MANY);
     }

@@ -13,6 +13,7 @@ import dev.agwp.server.allowance.Deadlines;
 import dev.agwp.server.http.connection.ClientCertificate;
 import dev.agwp.server.http.connection.ClientConnection;
 import dev.agwp.server.http.connection.OpenConnection;
+import dev.agwp.server.http.connection.StrictHttpCodec;
 import dev.agwp.server.http.connection.WholeRequests;
 import dev.agwp.server.http.entrance.Entrance;
 import dev.agwp.server.http.message.BodyMemory;
@@ -225,7 +226,9 @@ final class FrontHandler extends HttpHandler {
     if (refusal.code() == METHOD_NOT_ALLOWED) {
       response.setHeader(Header.Allow, paths.allowed(request.getRequestURI()));
     }
-    if (refusal != Admission.TOO_MANY) {
+    if (refusal == Admission.TOO_MANY) {
+      StrictHttpCodec.keepConnectionOf(response.getResponse());
+    } else {
       // What is left of the request is not read, so the connection cannot be used again.
       response.setHeader(Header.Connection, "close");
     }

@@ -33,6 +33,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever others use up, holders and supervisors are answered. */
 @Timed
@@ -41,6 +43,7 @@ final class OverloadTest {
   private static final String JOB = "{\"queue\": \"other\"}";
   private static final String HOLDER = "{\"worker\": \"w\"}";
   private static final Duration LONG = ofSeconds(60);
+  private static final CallLimits NO_ROOM = new CallLimits(LONG, 0);
   /** What an enqueue costs the database. So it is that which limits the server, to one a second for each worker, and not this machine. */
   private static final long MICROS_PER_JOB = 1_000_000 / HttpListener.WORKERS;
   /** More than a server works on at once. */
@@ -113,6 +116,28 @@ final class OverloadTest {
     answer.refused(503, "unavailable");
     assertThat(answer.json().get("detail").asText()).contains("nothing was done");
     assertThat(answer.header("Retry-After")).isEqualTo("1");
+  }
+
+  @Test
+  void who_is_refused_as_one_too_many_keeps_its_connection() throws IOException {
+    try (TestDatabase database = TestDatabase.sqlite();
+        Socket client = send(database.serve(NO_ROOM), "POST /v1/jobs HTTP/1.1\r\nHost: a\r\nContent-Length: 2\r\n\r\n{}")) {
+      assertThat(RawHttp.answer(client.getInputStream())).startsWith("HTTP/1.1 503").doesNotContain("Connection:");
+
+      client.getOutputStream().write("GET /healthz HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+
+      assertThat(RawHttp.answer(client.getInputStream())).startsWith("HTTP/1.1 200");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"GET /v1/queues HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n", "GET /v1/queues HTTP/1.0\r\n\r\n",
+      "POST /v1/jobs HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n2\r\n{}\r\n0\r\n\r\n"})
+  void a_connection_that_any_other_answer_would_end_is_closed_after_a_refusal_too(String request) throws IOException {
+    try (TestDatabase database = TestDatabase.sqlite(); Socket client = send(database.serve(NO_ROOM), request)) {
+      assertThat(RawHttp.answer(client.getInputStream())).startsWith("HTTP/1.1 503").contains("Connection: close");
+      assertThat(client.getInputStream().read()).isEqualTo(-1);
+    }
   }
 
   @Test

@@ -14,10 +14,13 @@ import org.glassfish.grizzly.filterchain.FilterChainContext;
 import org.glassfish.grizzly.filterchain.NextAction;
 import org.glassfish.grizzly.http.ChunkedTransferEncoding;
 import org.glassfish.grizzly.http.HttpContent;
+import org.glassfish.grizzly.http.HttpHeader;
 import org.glassfish.grizzly.http.HttpPacket;
+import org.glassfish.grizzly.http.HttpRequestPacket;
 import org.glassfish.grizzly.http.HttpResponsePacket;
 import org.glassfish.grizzly.http.HttpServerFilter;
 import org.glassfish.grizzly.http.KeepAlive;
+import org.glassfish.grizzly.http.Protocol;
 import org.glassfish.grizzly.http.TransferEncoding;
 import org.glassfish.grizzly.http.util.FastHttpDateFormat;
 import org.glassfish.grizzly.http.util.Header;
@@ -28,6 +31,7 @@ import org.glassfish.grizzly.memory.Buffers;
 public final class StrictHttpCodec extends HttpServerFilter {
   /** Grizzly knows none, and calls it "CUSTOM". */
   private static final HttpStatus TOO_MANY_REQUESTS = HttpStatus.newHttpStatus(429, "Too Many Requests");
+  private static final String KEEPS_CONNECTION = "agwp.keepsConnection";
 
   private final Limits limits;
   private final Problems problems;
@@ -105,6 +109,24 @@ public final class StrictHttpCodec extends HttpServerFilter {
       client.giveUp();
     }
     return next;
+  }
+
+  /** Though it is a 503, after which Grizzly would close it: to connect again costs more than to be served, under TLS many times more. */
+  public static void keepConnectionOf(HttpResponsePacket response) {
+    HttpRequestPacket request = response.getRequest();
+    if (request.getProtocol() == Protocol.HTTP_1_1 && response.getProcessingState().isKeepAlive() && !response.containsHeader(Header.Connection)) {
+      request.setAttribute(KEEPS_CONNECTION, true);
+    }
+  }
+
+  /** Grizzly has decided by now, and has yet to write the headers. */
+  @Override
+  protected void onInitialLineEncoded(HttpHeader head, FilterChainContext context) {
+    if (head instanceof HttpResponsePacket response && response.getRequest().getAttribute(KEEPS_CONNECTION) != null) {
+      response.getProcessingState().setKeepAlive(true);
+      response.getHeaders().removeHeader(Header.Connection);
+    }
+    super.onInitialLineEncoded(head, context);
   }
 
   private static void withoutEmptyLines(FilterChainContext context, RequestHead head) {

@@ -1,4 +1,4 @@
-package dev.agwp.server.http;
+package dev.agwp.server.http.entrance;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 final class CrowdTest {
   private static final int MANY = 4_000;
 
-  private final Crowd crowd = new Crowd(0);
+  private final Crowd crowd = new Crowd(MANY, 0);
   private long now;
 
   @Test
@@ -56,6 +56,40 @@ final class CrowdTest {
     assertThat(crowd.lasts(now)).isFalse();
 
     pass(1_000, 2_000, 600);
+    assertThat(crowd.lasts(now)).isTrue();
+  }
+
+  @Test
+  void a_crowd_that_fits_the_queue_is_not_refused_however_long_it_takes_to_read() {
+    crowd.readersAreBehind(true, now);
+    pass(6_000, 2_000, 600);
+    crowd.readersAreBehind(false, now);
+    pass(100, 2_000, 3_000);
+    assertThat(crowd.lasts(now)).isFalse();
+
+    for (int look = 0; look < 30; look++) {
+      pass(100, 2_000, 0);
+      assertThat(crowd.lasts(now)).isFalse();
+    }
+  }
+
+  @Test
+  void a_crowd_that_is_still_read_lasts_when_more_have_come_than_fit() {
+    crowd.readersAreBehind(true, now);
+
+    pass(5_000, 2_000);
+
+    assertThat(crowd.lasts(now)).isTrue();
+  }
+
+  @Test
+  void a_crowd_that_keeps_coming_when_all_is_read_lasts() {
+    crowd.readersAreBehind(true, now);
+    pass(5_000, 2_000, 100);
+    crowd.readersAreBehind(false, now);
+
+    pass(1_300, 2_000);
+
     assertThat(crowd.lasts(now)).isTrue();
   }
 
