@@ -9,6 +9,7 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -21,6 +22,8 @@ final class OpenCalls implements AutoCloseable {
   private static final String LENGTH = "\r\nContent-Length: ";
   private static final int STATUS_AT = "HTTP/1.1 ".length();
   private static final int STATUS_DIGITS = 3;
+  /** The server closes one after 75 s, and a call that is sent just then has no answer. */
+  private static final long IDLE_NANOS_MAX = Duration.ofSeconds(60).toNanos();
 
   private final InetSocketAddress server;
   private final Selector selector = Selector.open();
@@ -38,6 +41,7 @@ final class OpenCalls implements AutoCloseable {
     private String read = "";
     /** Null while it is idle. */
     private Answered waits;
+    private long answeredNanos;
 
     private Line(SocketChannel channel) {
       this.channel = channel;
@@ -62,6 +66,9 @@ final class OpenCalls implements AutoCloseable {
   }
 
   private void send(String request, Answered answered) throws IOException {
+    while (!idle.isEmpty() && System.nanoTime() - idle.peekLast().answeredNanos > IDLE_NANOS_MAX) {
+      idle.removeLast().channel.close();
+    }
     Line line = idle.isEmpty() ? connect() : idle.pop();
     line.waits = answered;
     open++;
@@ -79,7 +86,9 @@ final class OpenCalls implements AutoCloseable {
   void listen() throws IOException {
     selector.select(1);
     for (SelectionKey key : selector.selectedKeys()) {
-      read((Line) key.attachment());
+      if (key.isValid()) {
+        read((Line) key.attachment());
+      }
     }
     selector.selectedKeys().clear();
   }
@@ -99,6 +108,7 @@ final class OpenCalls implements AutoCloseable {
     if (line.read.contains("\r\nConnection: close")) {
       line.channel.close();
     } else {
+      line.answeredNanos = System.nanoTime();
       idle.push(line);
     }
     tell(line, Integer.parseInt(line.read, STATUS_AT, STATUS_AT + STATUS_DIGITS, 10));
