@@ -27,8 +27,9 @@ final class WaitingClaims {
   private static final Duration TICK = Duration.ofMillis(10);
   /** Of the line of a thread in /proc: its time in user mode and in the kernel. */
   private static final Pattern OF_COMPILER = Pattern.compile("\\(C\\d CompilerThre\\)(?: \\S+){11} (\\d+) (\\d+)");
-  /** In the first ones the JVM's compiler takes as much of the processor as the server does. */
-  private static final int FIRST_ROUNDS = 4;
+  /** In the first ones the JVM's compiler takes as much of the processor as the server does; they end when it takes less than a tenth. */
+  private static final int FIRST_ROUNDS_MAX = 20;
+  private static final int WARM_AT_ONE_IN = 10;
   /** Of which the median counts: one alone is as the compiler happened to be busy. */
   private static final int COUNTED_ROUNDS = 3;
 
@@ -43,15 +44,13 @@ final class WaitingClaims {
   static List<Measured> measure(Duration length) throws IOException {
     // Who enqueues needs a connection, too.
     try (Alone alone = new Alone("--connections-max", String.valueOf(CLAIMS + 100))) {
-      List<Served> rounds = new ArrayList<>();
+      List<Served> rounds = warmUp(alone);
       List<Watched> watches = new ArrayList<>();
-      while (rounds.size() < FIRST_ROUNDS + COUNTED_ROUNDS) {
+      while (watches.size() < COUNTED_ROUNDS) {
         long watchedFromNanos = System.nanoTime() + OpenClaims.WAIT.minus(length).minus(TO_BE_SERVED).toNanos();
         try (OpenClaims claims = new OpenClaims(alone.uri(), QUEUE, CLAIMS)) {
-          if (rounds.size() >= FIRST_ROUNDS) {
-            settle(alone.process(), watchedFromNanos);
-            watches.add(watch(alone.process(), claims, length));
-          }
+          settle(alone.process(), watchedFromNanos);
+          watches.add(watch(alone.process(), claims, length));
           rounds.add(serve(alone, claims));
         }
       }
@@ -59,6 +58,20 @@ final class WaitingClaims {
       return List.of(Goal.WAITING_MEMORY.measured(mebibytes < MEBIBYTES_MAX, "%d MiB resident at most, with -Xmx512m", mebibytes),
           processor(watches, length), served(rounds));
     }
+  }
+
+  private static List<Served> warmUp(Alone alone) throws IOException {
+    List<Served> rounds = new ArrayList<>();
+    boolean warm = false;
+    while (!warm && rounds.size() < FIRST_ROUNDS_MAX) {
+      Duration compiledBefore = compiled(alone.process());
+      Duration before = used(alone.process());
+      try (OpenClaims claims = new OpenClaims(alone.uri(), QUEUE, CLAIMS)) {
+        rounds.add(serve(alone, claims));
+      }
+      warm = compiled(alone.process()).minus(compiledBefore).multipliedBy(WARM_AT_ONE_IN).compareTo(used(alone.process()).minus(before)) < 0;
+    }
+    return rounds;
   }
 
   /** For the JVM to compile what it took them in with: until its compiler, which works in bursts, has rested, or no time is left. */
@@ -99,7 +112,7 @@ final class WaitingClaims {
 
   /** The first rounds tell what it takes a server that has just started. */
   private static Measured served(List<Served> rounds) {
-    double seconds = median(rounds.subList(FIRST_ROUNDS, rounds.size()), Served::seconds);
+    double seconds = median(rounds.subList(rounds.size() - COUNTED_ROUNDS, rounds.size()), Served::seconds);
     long fewest = rounds.stream().mapToLong(Served::claims).min().orElseThrow();
     return Goal.WAITING_SERVED.measured(fewest == CLAIMS && seconds <= SERVED_SECONDS_MAX,
         "%,d in %.1f s from the first enqueue on, the median of the last %d; from its start on the server took %s s", fewest, seconds, COUNTED_ROUNDS,
