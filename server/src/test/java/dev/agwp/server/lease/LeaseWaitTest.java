@@ -166,9 +166,12 @@ final class LeaseWaitTest {
   void what_is_waited_for_has_a_limit(TestDatabase database) {
     Leases leases = Leases.of(database.serve());
     ObjectNode held = leases.given("alice", "d/");
-    List<CompletableFuture<Api.Answer>> waiting = IntStream.range(0, 4)
-        .mapToObj(i -> leases.acquireLater("bob" + i, deepPaths(i), WAIT)).toList();
-    awaitTickets(database, 4);
+    List<CompletableFuture<Api.Answer>> waiting = new ArrayList<>();
+    // One by one: each holds the repo's lock for long, and on a slow machine the last of four at once is told to try again.
+    for (int i = 0; i < 4; i++) {
+      waiting.add(leases.acquireLater("bob" + i, deepPaths(i), WAIT));
+      awaitTickets(database, i + 1);
+    }
 
     // Who is refused takes up nothing.
     for (int i = 0; i < 2; i++) {
