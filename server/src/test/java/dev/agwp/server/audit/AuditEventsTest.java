@@ -347,11 +347,13 @@ final class AuditEventsTest {
     Api api = database.serve();
     api.aQueuedJob();
     api.patch("/v1/queues/q", "{\"require_fencing\": true}").ok();
+    api.patch("/v1/queues/q", "{\"concurrency_limit\": 3, \"retain_dead_seconds\": 86400}").ok();
 
     Event updated = AuditRows.events(database).get(1);
 
     assertThat(updated.text(Field.QUEUE)).isEqualTo("q");
     assertThat(updated.text(Field.DETAIL)).isEqualTo("paused=false require_fencing=true attestation=none");
+    assertThat(AuditRows.events(database).get(2).text(Field.DETAIL)).endsWith("attestation=none retain_dead_seconds=86400 concurrency_limit=3");
   }
 
   @EveryDatabase

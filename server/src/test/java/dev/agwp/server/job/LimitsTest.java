@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -210,6 +211,28 @@ final class LimitsTest {
   private static String waitingFor(Api api, String jobId) {
     JsonNode reason = api.job(jobId).get("waiting_for");
     return reason == null ? null : reason.asText();
+  }
+
+  @EveryDatabase
+  void a_server_that_has_just_started_gives_jobs_of_a_limited_queue(TestDatabase database) {
+    Api before = database.serve();
+    limit(before, "\"concurrency_limit\": 1");
+    String jobId = before.aQueuedJob();
+    before.server().close();
+
+    assertThat(ClaimTest.ids(database.serve().claim("w"))).containsExactly(jobId);
+  }
+
+  @Test
+  void a_replica_soon_gives_jobs_of_a_queue_that_another_has_limited() {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      Api here = database.serve();
+      Api there = database.serve();
+      limit(here, "\"concurrency_limit\": 1");
+      String jobId = here.aQueuedJob();
+
+      assertThat(ClaimTest.ids(await().until(() -> there.claim("w"), jobs -> !jobs.isEmpty()))).containsExactly(jobId);
+    }
   }
 
   private static void limit(Api api, String limits) {

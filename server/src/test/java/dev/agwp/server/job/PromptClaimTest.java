@@ -115,6 +115,19 @@ final class PromptClaimTest {
   }
 
   @EveryDatabase
+  void a_waiting_claim_gets_a_job_the_moment_its_queue_goes_on(TestDatabase database) {
+    Api api = database.serve();
+    IntStream.range(0, 4).forEach(i -> api.aQueuedJob());
+    api.patch("/v1/queues/q", "{\"paused\": true}").ok();
+
+    assertWakes(api, "q", () -> {
+      api.patch("/v1/queues/q", "{\"paused\": false}").ok();
+      awaitWaiting(api, 0);
+      api.patch("/v1/queues/q", "{\"paused\": true}").ok();
+    });
+  }
+
+  @EveryDatabase
   void who_waits_for_a_job_is_answered_the_moment_it_ends(TestDatabase database) {
     Api api = database.serve();
 

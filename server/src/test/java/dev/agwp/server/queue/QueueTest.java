@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.server.caller.Scope;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.parallel.Execution;
@@ -41,7 +43,8 @@ final class QueueTest {
     database.change("update job set run_at = run_at - 4102444800000 + 1000, due_at = 1 where job_id = '" + jobId + "'");
 
     // Since one second after the beginning of 1970.
-    assertThat(api.get("/v1/queues/q").ok().get("oldest_claimable_age_seconds").asLong()).isGreaterThan(1_700_000_000L);
+    assertThat(api.get("/v1/queues/q").ok().get("oldest_claimable_age_seconds").asLong())
+        .isBetween(1_700_000_000L, Instant.now().getEpochSecond() + 60);
   }
 
   @EveryDatabase
@@ -104,6 +107,7 @@ final class QueueTest {
     }
 
     assertThat(names).containsExactly("B", "a", "b", "c", "d");
+    assertThat(api.get("/v1/queues?page_size=5").ok().has("next_page_token")).as("after a last page that is full").isFalse();
     // AAA is base64 for two NULs, which PostgreSQL could not even compare.
     api.get("/v1/queues?page_token=AAA").refused(400, "invalid_argument");
     api.get("/v1/queues?page_token=nonsense!").refused(400, "invalid_argument");
@@ -116,5 +120,14 @@ final class QueueTest {
     assertThat(api.get("/v1/queues/q").ok().has("oldest_claimable_age_seconds")).isFalse();
     database.expireLease(jobId);
     await().until(() -> api.get("/v1/queues/q").ok().has("oldest_claimable_age_seconds"));
+  }
+
+  @EveryDatabase
+  void who_may_not_enqueue_names_no_dead_letter_queue(TestDatabase database) {
+    Api operator = database.serve().as(database.aToken("operator", Scope.OPERATE));
+
+    operator.patch("/v1/queues/q", "{\"dead_letter_queue\": \"triage\"}").refused(403, "permission_denied");
+
+    assertThat(operator.patch("/v1/queues/q", "{\"max_attempts\": 2}").ok().has("dead_letter_queue")).isFalse();
   }
 }
