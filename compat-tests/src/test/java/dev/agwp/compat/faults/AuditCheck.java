@@ -34,12 +34,18 @@ final class AuditCheck {
   private static final Pattern REPO = Pattern.compile("\\brepo=(\\S+)");
 
   private final Session caller;
+  private final List<String> workers;
   private final long startSeq;
   private final byte[] startHash;
 
-  /** From the events on that are sealed now. */
-  AuditCheck(Session caller) {
+  /**
+   * From the events on that are sealed now.
+   *
+   * @param workers names of those whose heartbeats the history has only when they are refused, so that their events cannot be counted
+   */
+  AuditCheck(Session caller, List<String> workers) {
     this.caller = caller;
+    this.workers = workers;
     JsonNode head = caller.answered("/v1/audit/head").told();
     startSeq = head.path("seq").asLong();
     startHash = hash(head.path("chain_hash").asText());
@@ -53,6 +59,7 @@ final class AuditCheck {
   List<String> faults(History history, String lastJobId) throws IOException {
     List<String> faults = new ArrayList<>();
     Map<String, Long> events = new HashMap<>();
+    Map<String, String> lastClaims = new HashMap<>();
     byte[] chain = startHash;
     long seq = startSeq;
     for (boolean last = false; !last;) {
@@ -73,6 +80,12 @@ final class AuditCheck {
         events.merge(subject(event) + " " + kind, 1L, Long::sum);
         if (kind.equals("job_claimed") && events.merge(jobId + " claim " + event.get("attempts"), 1L, Long::sum) > 1) {
           faults.add("two claims are on record: " + event);
+        }
+        String claim = event.path("worker").asText() + " " + event.get("attempts");
+        if (kind.equals("job_claimed")) {
+          lastClaims.put(jobId, claim);
+        } else if (kind.equals("job_heartbeat") && !claim.equals(lastClaims.getOrDefault(jobId, claim))) {
+          faults.add("a heartbeat is on record that is not of the last claim, " + lastClaims.get(jobId) + ": " + event);
         }
         last |= jobId.equals(lastJobId);
       }
@@ -97,8 +110,9 @@ final class AuditCheck {
     return repo.find() ? repo.group(1) : event.path("job_id").asText();
   }
 
-  private static void check(History history, Map<String, Long> events, List<String> faults) {
+  private void check(History history, Map<String, Long> events, List<String> faults) {
     history.calls().stream().filter(call -> call.subject() != null && KINDS.containsKey(call.action()) && !call.saysNothingWasDone())
+        .filter(call -> call.action() != Action.HEARTBEAT || !workers.contains(call.by()))
         .collect(groupingBy(call -> call.subject() + " " + KINDS.get(call.action()))).forEach((key, calls) -> {
           long there = events.getOrDefault(key, 0L);
           if (there < fewest(calls) || there > most(calls)) {

@@ -28,7 +28,7 @@ final class Deaths {
     try (Cluster cluster = Cluster.onPostgres(Collections.nCopies(2, Figure.DEPLOYED), 0);
         Session operator = Session.patient(cluster.uris().get(0));
         KeptDrivers drivers = new KeptDrivers();
-        DrivenWorkers workers = new DrivenWorkers(cluster, new History(), QUEUE, languages, drivers)) {
+        DrivenWorkers workers = new DrivenWorkers(cluster, new History(), QUEUE, languages, drivers, DrivenWorkers.JOBS_AT_ONCE)) {
       long endNanos = System.nanoTime() + length.toNanos();
       while (times.size() < languages.size() || System.nanoTime() < endNanos) {
         times.add(kill(workers, times.size(), operator));

@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 /** The workers of all SDKs, one of each language, as people run them: what they tell of their jobs becomes part of the history. */
 final class DrivenWorkers implements AutoCloseable {
   static final int LEASE_SECONDS = 2;
+  static final int JOBS_AT_ONCE = 4;
   /** Why a worker gives up a claim though no server has refused it. */
   private static final String UNREFUSED = "its lease ran out while the server could not be reached";
 
@@ -25,16 +26,18 @@ final class DrivenWorkers implements AutoCloseable {
   private final History history;
   private final String queue;
   private final KeptDrivers drivers;
+  private final int jobsAtOnce;
   private final List<One> workers;
   private final Map<String, Long> orphanedNanos = new ConcurrentHashMap<>();
   private final Map<String, Duration> claimedAgain = new ConcurrentHashMap<>();
 
   /** @param queue that they work on */
-  DrivenWorkers(Cluster cluster, History history, String queue, List<String> languages, KeptDrivers drivers) {
+  DrivenWorkers(Cluster cluster, History history, String queue, List<String> languages, KeptDrivers drivers, int jobsAtOnce) {
     this.cluster = cluster;
     this.history = history;
     this.queue = queue;
     this.drivers = drivers;
+    this.jobsAtOnce = jobsAtOnce;
     this.workers = IntStream.range(0, languages.size()).parallel().mapToObj(i -> new One(languages.get(i), i)).toList();
   }
 
@@ -46,6 +49,11 @@ final class DrivenWorkers implements AutoCloseable {
   /** The job that a worker keeps until it is killed; null before it has had one. */
   String held(int whom) {
     return worker(whom).held;
+  }
+
+  /** Whether a worker has said that it no longer has a claim of this job, refused or not. */
+  boolean hasLost(int whom, String jobId) {
+    return worker(whom).lost.contains(jobId);
   }
 
   /** The next life of a worker goes by the same name. */
@@ -94,6 +102,7 @@ final class DrivenWorkers implements AutoCloseable {
     private final Map<String, Call> finishing = new ConcurrentHashMap<>();
     /** Jobs of which it has two claims, and does not say which it has lost. */
     private final Set<String> twice = ConcurrentHashMap.newKeySet();
+    private final Set<String> lost = ConcurrentHashMap.newKeySet();
     private volatile Driver driver;
     /** The first job of each life, which it keeps until it is killed or was frozen. */
     private volatile String held;
@@ -110,7 +119,7 @@ final class DrivenWorkers implements AutoCloseable {
       Driver started = drivers.take(language);
       started.listen(event -> told(started, event));
       driver = started;
-      started.send(Driver.start(server, language, queue, LEASE_SECONDS).put("concurrency", 4));
+      started.send(Driver.start(server, language, queue, LEASE_SECONDS).put("concurrency", jobsAtOnce));
     }
 
     private void restart() {
@@ -144,8 +153,11 @@ final class DrivenWorkers implements AutoCloseable {
         claimed(from, jobId, event.get("fencing_token").asLong());
       } else if (what.equals("reported") && finishing.containsKey(jobId)) {
         keep(finishing.remove(jobId), Answer.OK);
-      } else if (what.equals("lost") && finishing.containsKey(jobId) && !twice.contains(jobId) && !event.get("why").asText().equals(UNREFUSED)) {
-        refused(finishing.get(jobId));
+      } else if (what.equals("lost")) {
+        if (finishing.containsKey(jobId) && !twice.contains(jobId) && !event.get("why").asText().equals(UNREFUSED)) {
+          refused(finishing.get(jobId));
+        }
+        lost.add(jobId);
       }
     }
 

@@ -66,13 +66,17 @@ final class FaultRun {
   /** What happens in a run. */
   interface Scene {
     List<Trouble> play(DrivenWorkers workers, Session operator) throws InterruptedException;
+
+    default int jobsOfAWorker() {
+      return DrivenWorkers.JOBS_AT_ONCE;
+    }
   }
 
   /** @param scene in which the workers are left in the end */
   Result judge(List<String> languages, KeptDrivers drivers, Scene scene) throws InterruptedException, IOException {
     try (Session operator = new Session(cluster.uris(), history, seed)) {
-      AuditCheck audit = new AuditCheck(operator);
-      try (DrivenWorkers workers = new DrivenWorkers(cluster, history, workersQueue, languages, drivers)) {
+      AuditCheck audit = new AuditCheck(operator, languages);
+      try (DrivenWorkers workers = new DrivenWorkers(cluster, history, workersQueue, languages, drivers, scene.jobsOfAWorker())) {
         List<Trouble> made = scene.play(workers, operator);
         List<String> faults = new ArrayList<>(new LastLook(operator, history, cluster.archive()).faults());
         faults.addAll(new HistoryCheck(history).faults());

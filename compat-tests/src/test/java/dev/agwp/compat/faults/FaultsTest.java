@@ -11,6 +11,7 @@ import dev.agwp.sdk.testing.ServerProcess;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Thorough;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -98,6 +100,43 @@ final class FaultsTest {
         }
       }
     }
+  }
+
+  @Test
+  void a_worker_that_wakes_when_a_rival_has_its_job_is_refused_and_its_earlier_heartbeats_are_no_fault() throws IOException, InterruptedException {
+    FaultRun.Result run = overtake(SERVER);
+
+    assertThat(run.faults()).isEmpty();
+    assertThat(run.history().calls()).anyMatch(FaultsTest::isRefusedHeartbeat);
+  }
+
+  @Test
+  void a_server_that_takes_the_heartbeat_of_a_worker_whose_job_a_rival_has_is_told(@TempDir Path folder)
+      throws IOException, InterruptedException {
+    PatchedServer.Patch anybodyHolds = new PatchedServer.Patch("dev/agwp/server/job/store/JobMapper.xml",
+        "and claimed_by = value->>'holder'\n        and attempts = coalesce(cast(value->>'attempts' as bigint), attempts)", "");
+
+    FaultRun.Result run = overtake(ServerProcess.program(PatchedServer.jar(List.of(anybodyHolds), folder)));
+
+    assertThat(run.faults()).anyMatch(fault -> fault.startsWith("a heartbeat is on record that is not of the last claim"));
+  }
+
+  private static FaultRun.Result overtake(List<String> server) throws IOException, InterruptedException {
+    try (Cluster cluster = Cluster.onSqlite(server, SEED); KeptDrivers drivers = new KeptDrivers()) {
+      // One that is stopped in the middle of a heartbeat may give its claim up without asking again.
+      for (long seed = SEED;; seed++) {
+        assertThat(seed).as("runs until a worker that woke has sent a heartbeat").isLessThan(SEED + 5);
+        FaultRun run = new FaultRun(cluster, seed);
+        FaultRun.Result result = run.judge(List.of("java"), drivers, new OvertakenWorker(run));
+        if (!result.faults().isEmpty() || result.history().calls().stream().anyMatch(FaultsTest::isRefusedHeartbeat)) {
+          return result;
+        }
+      }
+    }
+  }
+
+  private static boolean isRefusedHeartbeat(Call call) {
+    return call.action() == Call.Action.HEARTBEAT && call.isRefused();
   }
 
   @Thorough
