@@ -141,6 +141,28 @@ final class OverloadTest {
   }
 
   @Test
+  void requests_that_came_behind_a_refused_one_are_read_as_they_were_sent() throws IOException {
+    String request = "POST /v1/jobs HTTP/1.1\r\nHost: a\r\nX-Request-Id: r%d\r\nContent-Length: " + JOB.length() + "\r\n\r\n" + JOB;
+    String requests = String.join("", IntStream.range(0, 10).mapToObj(request::formatted).toList());
+    try (TestDatabase database = TestDatabase.sqlite(); Socket client = send(database.serve(NO_ROOM), requests)) {
+      for (int i = 0; i < 10; i++) {
+        assertThat(RawHttp.answer(client.getInputStream())).startsWith("HTTP/1.1 503").contains("X-Request-Id: r" + i);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS", "TRACE", "CONNECT", "PRI", "OTHER"})
+  void the_body_of_a_refused_request_is_never_read_as_a_request(String method) throws IOException {
+    String probe = "GET /healthz HTTP/1.1\r\nHost: a\r\nX-Request-Id: %s\r\nConnection: close\r\n\r\n";
+    String body = probe.formatted("smuggled");
+    String request = method + " /v1/jobs HTTP/1.1\r\nHost: a\r\nContent-Length: " + body.length() + "\r\n\r\n" + body;
+    try (TestDatabase database = TestDatabase.sqlite(); Socket client = send(database.serve(NO_ROOM), request + probe.formatted("last"))) {
+      assertThat(new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8)).startsWith("HTTP/1.1 ").doesNotContain("smuggled");
+    }
+  }
+
+  @Test
   void a_request_that_holders_keep_from_its_turn_is_refused_in_its_time() throws SQLException {
     try (TestDatabase database = TestDatabase.postgresql(); Connection holds = database.connect(); Statement statement = holds.createStatement()) {
       String jobId = database.serve().aClaimedJob("w");

@@ -20,6 +20,7 @@ import org.glassfish.grizzly.http.HttpRequestPacket;
 import org.glassfish.grizzly.http.HttpResponsePacket;
 import org.glassfish.grizzly.http.HttpServerFilter;
 import org.glassfish.grizzly.http.KeepAlive;
+import org.glassfish.grizzly.http.Method.PayloadExpectation;
 import org.glassfish.grizzly.http.Protocol;
 import org.glassfish.grizzly.http.TransferEncoding;
 import org.glassfish.grizzly.http.util.FastHttpDateFormat;
@@ -114,7 +115,10 @@ public final class StrictHttpCodec extends HttpServerFilter {
   /** Though it is a 503, after which Grizzly would close it: to connect again costs more than to be served, under TLS many times more. */
   public static void keepConnectionOf(HttpResponsePacket response) {
     HttpRequestPacket request = response.getRequest();
-    if (request.getProtocol() == Protocol.HTTP_1_1 && response.getProcessingState().isKeepAlive() && !response.containsHeader(Header.Connection)) {
+    // Grizzly would take the body of a TRACE for the next request.
+    boolean isAllRead = request.getMethod().getPayloadExpectation() != PayloadExpectation.NOT_ALLOWED;
+    boolean wouldStay = request.getProtocol() == Protocol.HTTP_1_1 && response.getProcessingState().isKeepAlive();
+    if (isAllRead && wouldStay && !response.containsHeader(Header.Connection)) {
       request.setAttribute(KEEPS_CONNECTION, true);
     }
   }

@@ -4,10 +4,12 @@ import dev.agwp.server.http.connection.OpenConnection.What;
 import dev.agwp.server.http.message.BodyLimit;
 import dev.agwp.server.http.message.Problems;
 import dev.agwp.server.problem.ApiException;
+import org.glassfish.grizzly.Buffer;
 import org.glassfish.grizzly.filterchain.BaseFilter;
 import org.glassfish.grizzly.filterchain.FilterChainContext;
 import org.glassfish.grizzly.filterchain.NextAction;
 import org.glassfish.grizzly.http.HttpContent;
+import org.glassfish.grizzly.http.HttpHeader;
 import org.glassfish.grizzly.http.HttpRequestPacket;
 import org.glassfish.grizzly.http.HttpResponsePacket;
 import org.glassfish.grizzly.http.util.HttpStatus;
@@ -46,9 +48,16 @@ public final class WholeRequests extends BaseFilter {
       client.hasReadAll();
     }
     if (content.isLast() && client.owes(What.NOTHING)) {
-      return pass(context, client);
+      return content.getContent().hasRemaining() ? pass(context, client, content.getHttpHeader(), copy(content.getContent())) : pass(context, client);
     }
     return gather(context, client, content);
+  }
+
+  /** Grizzly's buffer of a body reaches over the requests that came behind it, and would be used for other connections before those are read. */
+  private static byte[] copy(Buffer body) {
+    byte[] bytes = new byte[body.remaining()];
+    body.get(bytes);
+    return bytes;
   }
 
   private NextAction gather(FilterChainContext context, OpenConnection client, HttpContent content) {
@@ -80,6 +89,10 @@ public final class WholeRequests extends BaseFilter {
       client.letGo();
       return context.getStopAction();
     }
+    return pass(context, client, request, body);
+  }
+
+  private static NextAction pass(FilterChainContext context, OpenConnection client, HttpHeader request, byte[] body) {
     context.setMessage(HttpContent.builder(request).content(Buffers.wrap(context.getMemoryManager(), body)).last(true).build());
     return pass(context, client);
   }
