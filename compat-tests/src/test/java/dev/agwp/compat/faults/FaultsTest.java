@@ -107,7 +107,7 @@ final class FaultsTest {
     FaultRun.Result run = overtake(SERVER);
 
     assertThat(run.faults()).isEmpty();
-    assertThat(run.history().calls()).anyMatch(FaultsTest::isRefusedHeartbeat);
+    assertThat(OvertakenWorker.wasRefused(run.history())).isTrue();
   }
 
   @Test
@@ -128,15 +128,11 @@ final class FaultsTest {
         assertThat(seed).as("runs until a worker that woke has sent a heartbeat").isLessThan(SEED + 5);
         FaultRun run = new FaultRun(cluster, seed);
         FaultRun.Result result = run.judge(List.of("java"), drivers, new OvertakenWorker(run));
-        if (!result.faults().isEmpty() || result.history().calls().stream().anyMatch(FaultsTest::isRefusedHeartbeat)) {
+        if (!result.faults().isEmpty() || OvertakenWorker.wasRefused(result.history())) {
           return result;
         }
       }
     }
-  }
-
-  private static boolean isRefusedHeartbeat(Call call) {
-    return call.action() == Call.Action.HEARTBEAT && call.isRefused();
   }
 
   @Thorough
