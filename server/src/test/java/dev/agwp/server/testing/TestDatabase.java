@@ -40,7 +40,7 @@ public final class TestDatabase implements AutoCloseable {
   private final String name;
   private final String url;
   private final List<AgwpServer> servers = new ArrayList<>();
-  /** Of SQLite alone, which reads the whole schema for each connection that it opens. */
+  /** Kept, since tests ask again and again: for each new one SQLite reads the whole schema, and PostgreSQL starts a process. */
   private Connection reader;
 
   private TestDatabase(String name, String url) {
@@ -80,6 +80,7 @@ public final class TestDatabase implements AutoCloseable {
   /** What this database holds now, in another one: a backup that was restored. No server may have it open. */
   public TestDatabase restoredBackup() {
     if (isPostgresql()) {
+      closeReader();
       return postgresql(name(this));
     }
     TestDatabase copy = emptySqlite();
@@ -231,11 +232,6 @@ public final class TestDatabase implements AutoCloseable {
   /** Every row as the text of its columns joined by a bar, for comparing before and after. */
   public synchronized List<String> rows(String sql) {
     try {
-      if (isPostgresql()) {
-        try (Connection connection = connect()) {
-          return rows(connection, sql);
-        }
-      }
       if (reader == null) {
         reader = connect();
       }
@@ -333,6 +329,7 @@ public final class TestDatabase implements AutoCloseable {
 
   /** Cuts every connection and takes no more, as a PostgreSQL that is down. */
   public void goAway() {
+    closeReader();
     TestPostgresql.execute("alter database " + name(this) + " allow_connections false");
     TestPostgresql.execute("select pg_terminate_backend(pid) from pg_stat_activity where datname = '" + name(this) + "'");
   }
@@ -346,10 +343,10 @@ public final class TestDatabase implements AutoCloseable {
   @Override
   public void close() {
     servers.forEach(AgwpServer::close);
+    closeReader();
     if (isPostgresql()) {
       TestPostgresql.execute("drop database if exists " + name(this) + " with (force)");
     } else {
-      closeReader();
       Scratch.delete(file(this).getParent());
     }
   }
@@ -358,6 +355,7 @@ public final class TestDatabase implements AutoCloseable {
     try {
       if (reader != null) {
         reader.close();
+        reader = null;
       }
     } catch (SQLException failed) {
       throw new IllegalStateException(failed);
