@@ -150,10 +150,13 @@ final class LeaseWaitTest {
     ObjectNode held = leases.given("alice", "a/");
     // More than the server has threads for requests.
     List<CompletableFuture<Api.Answer>> waiting = new ArrayList<>();
-    for (int i = 0; i < 300; i++) {
+    for (int i = 1; i <= 300; i++) {
       waiting.add(leases.acquireLater("w" + i, List.of("a/f" + i), WAIT));
+      // Few at a time: they take the repo's lock in turn, and on a slow machine the last of hundreds is told to try again.
+      if (i % 10 == 0) {
+        awaitTickets(database, i);
+      }
     }
-    awaitTickets(database, 300);
     // The last ticket is in the database a moment before its call waits.
     await().until(() -> leases.api().get("/metrics").text().contains("agwp_leases_waiting 300.0"));
 
