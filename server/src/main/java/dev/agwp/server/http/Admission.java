@@ -100,6 +100,7 @@ final class Admission implements RequestExecutorProvider, Workers {
   /** Lets it wait. */
   private synchronized boolean needsWorker(Queue<Turn> queue, Turn turn) {
     queue.add(turn);
+    tellCrowd();
     if (queue == urgent) {
       notify();
     }
@@ -173,6 +174,7 @@ final class Admission implements RequestExecutorProvider, Workers {
 
   private synchronized void oneEnds() {
     rest.oneEnds();
+    tellCrowd();
     notify();
   }
 
@@ -188,7 +190,12 @@ final class Admission implements RequestExecutorProvider, Workers {
     crowd.look(nowNanos, others.isEmpty() ? 0 : nowNanos - others.peek().cameNanos());
     List<Turn> late = cameBefore(urgent, nowNanos - limits.time().toNanos());
     late.addAll(cameBefore(others, nowNanos - (crowd.lasts(nowNanos) ? Crowd.LATE_NANOS : limits.time().toNanos())));
+    tellCrowd();
     return late;
+  }
+
+  private void tellCrowd() {
+    crowd.workersAreBusy(!others.isEmpty() || rest.isAnyAtWork(), System.nanoTime());
   }
 
   /** Takes them out. */

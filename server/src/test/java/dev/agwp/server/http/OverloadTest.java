@@ -100,9 +100,14 @@ final class OverloadTest {
       assertThat(claims.stream().map(Asked::status)).containsOnly(200, 503);
       long stored = enqueues.stream().filter(call -> call.status() == 201).count();
       assertThat(database.number("select count(*) from job where queue = 'other'")).isEqualTo(stored);
-      await("back to normal").atMost(ofSeconds(10)).until(() -> IntStream.range(0, MANY).mapToObj(i -> api.getLater("/v1/jobs/" + held.get(0)))
-          .toList().stream().allMatch(call -> call.join().status() == 200));
+      await("back to normal, though calls come in bursts").atMost(ofSeconds(10)).pollInterval(ofMillis(500)).until(() -> servesABurst(api));
     }
+  }
+
+  /** More than may wait in a crowd that lasts. */
+  private static boolean servesABurst(Api api) {
+    return IntStream.range(0, 5 * HttpListener.WORKERS).mapToObj(i -> Asked.of(api, "/v1/jobs/claim", "{\"queues\": [\"none\"], \"worker\": \"w\"}"))
+        .toList().stream().allMatch(call -> call.status() == 200);
   }
 
   private static void assertServedOrRefusedAtOnce(List<Asked> calls) {

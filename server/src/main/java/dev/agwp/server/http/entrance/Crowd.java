@@ -22,6 +22,7 @@ public final class Crowd {
   private static final double WEIGHT_OF_LAST_LOOK = 0.2;
 
   private final int waitingMax;
+  private final Capacity capacity;
   private long inTimeNanos;
   private long cameSinceInTime;
   private boolean readersAreBehind;
@@ -35,6 +36,7 @@ public final class Crowd {
   /** @param waitingMax how many fit the queue */
   public Crowd(int waitingMax, long nowNanos) {
     this.waitingMax = waitingMax;
+    capacity = new Capacity(nowNanos);
     caughtUpNanos = nowNanos - CALM_NANOS;
     inTimeNanos = nowNanos;
     lastsUntilNanos = nowNanos;
@@ -54,6 +56,15 @@ public final class Crowd {
     } else if (lasts(nowNanos) || nowNanos - inTimeNanos >= PATIENCE_NANOS && !atOnce && !ebbs()) {
       lastsUntilNanos = nowNanos + CALM_NANOS;
     }
+    // Else bursts that find no room would keep it lasting for ever, with the workers idle between them.
+    if (capacity.hasSufficed(nowNanos)) {
+      lastsUntilNanos = nowNanos;
+    }
+  }
+
+  /** Whether any request waits or is worked on; to be told whenever that may have changed. */
+  public void workersAreBusy(boolean are, long nowNanos) {
+    capacity.workersAreBusy(are, nowNanos);
   }
 
   public void readersAreBehind(boolean are, long nowNanos) {
@@ -78,11 +89,13 @@ public final class Crowd {
   /** A worker has taken one of those that wait. */
   public void oneBegins() {
     begunSinceLook++;
+    capacity.oneBegins();
   }
 
   /** Whether one more may wait behind so many. */
   public boolean letsIn(long nowNanos, int waiting) {
     cameSinceLook++;
+    capacity.oneComes();
     if (!lasts(nowNanos) || waiting < Math.max(ROOM_MIN, begunPerLook * ROOM_MS / LOOKS_EVERY_MS)) {
       return true;
     }

@@ -45,6 +45,10 @@ public final class Rest {
     atWork--;
   }
 
+  public boolean isAnyAtWork() {
+    return atWork > 0;
+  }
+
   /** Whether one more worker may begin a call. */
   public boolean letsBegin(long nowNanos) {
     return !acceptorIsFirst && (atWork < GO_ON || !readersAreFirst(nowNanos));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class CrowdTest {
@@ -12,6 +13,11 @@ final class CrowdTest {
 
   private final Crowd crowd = new Crowd(MANY, 0);
   private long now;
+
+  @BeforeEach
+  void workersAreBusyUnlessATestSaysOtherwise() {
+    crowd.workersAreBusy(true, now);
+  }
 
   @Test
   void a_crowd_that_ends_within_five_seconds_may_wait_however_large() {
@@ -48,6 +54,34 @@ final class CrowdTest {
     pass(1_000, 0);
 
     assertThat(crowd.letsIn(now, MANY)).isTrue();
+  }
+
+  @Test
+  void it_is_over_when_those_who_come_in_bursts_could_all_be_served() {
+    pass(6_000, 501);
+    for (int i = 0; i < 4; i++) {
+      assertThat(refusedOfABurst(450)).isPositive();
+    }
+
+    assertThat(refusedOfABurst(450)).isZero();
+  }
+
+  @Test
+  void it_lasts_while_bursts_bring_more_than_can_be_served_though_nobody_waits_between_them() {
+    pass(6_000, 501);
+
+    for (int i = 0; i < 20; i++) {
+      assertThat(refusedOfABurst(550)).isPositive();
+    }
+  }
+
+  @Test
+  void it_lasts_while_workers_catch_up_and_some_still_wait() {
+    pass(6_000, 501);
+
+    pass(2_000, 501, 300);
+
+    assertThat(crowd.lasts(now)).isTrue();
   }
 
   @Test
@@ -91,6 +125,27 @@ final class CrowdTest {
     pass(1_300, 2_000);
 
     assertThat(crowd.lasts(now)).isTrue();
+  }
+
+  /** So many come at once, and none for the rest of half a second, in which 500 can be begun. */
+  private int refusedOfABurst(int size) {
+    int waiting = 0;
+    for (int i = 0; i < size; i++) {
+      waiting += crowd.letsIn(now, waiting) ? 1 : 0;
+    }
+    int refused = size - waiting;
+    for (int ms = 1; ms <= 500; ms++) {
+      crowd.workersAreBusy(waiting > 0, now);
+      now += MILLISECONDS.toNanos(1);
+      if (waiting > 0) {
+        waiting--;
+        crowd.oneBegins();
+      }
+      if (ms % Crowd.LOOKS_EVERY_MS == 0) {
+        crowd.look(now, waiting > 0 ? MILLISECONDS.toNanos(ms) : 0);
+      }
+    }
+    return refused;
   }
 
   private void pass(int ms, int longestWaitMs) {
