@@ -49,7 +49,9 @@ import dev.agwp.server.schedule.ScheduledRuns;
 import dev.agwp.server.storage.CannotOpenDatabase;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.ReplicaSignals;
+import dev.agwp.server.storage.StalledTransactions;
 import dev.agwp.server.telemetry.Telemetry;
+import dev.agwp.server.waiting.RepeatedWork;
 import dev.agwp.server.webhook.Deliveries;
 import dev.agwp.server.webhook.WebhookResource;
 import dev.agwp.spec.Contract;
@@ -80,6 +82,7 @@ public final class AgwpServer implements RunningServer {
   private final Sequencer sequencer;
   private final CheckpointFiles checkpoints;
   private final ReplicaSignals replicas;
+  private final RepeatedWork stalls;
   private final HealthResource health;
   private final HttpListener http;
   private final EndedJobs endedJobs;
@@ -106,6 +109,7 @@ public final class AgwpServer implements RunningServer {
     eventWaiters = new EventWaiters(database);
     Counter expiredLeases = counter(metrics, "agwp.leases.expired", "Leases this server found to have run out");
     replicas = database.hasReplicas() ? replicaSignals() : null;
+    stalls = database.hasReplicas() ? endingStalls() : null;
     QueueSignals signals = new QueueSignals(waiters::wake, queue -> tellReplicas(QueueSignals.CHANNEL, queue));
     limitedQueues = new LimitedQueues(database, signals);
     queueHeads = new QueueHeads(database);
@@ -170,6 +174,7 @@ public final class AgwpServer implements RunningServer {
   private void startWork(OneCaller only, boolean relaxedOrder) {
     if (replicas != null) {
       replicas.start();
+      stalls.start();
     }
     limitedQueues.start();
     sequencer.start();
@@ -233,6 +238,15 @@ public final class AgwpServer implements RunningServer {
 
   private static void gauge(PrometheusMeterRegistry metrics, String name, String description, Supplier<Number> value) {
     Gauge.builder(name, value).description(description).register(metrics);
+  }
+
+  private RepeatedWork endingStalls() {
+    StalledTransactions stalled = new StalledTransactions(database);
+    return new RepeatedWork("agwp-stalled-transactions", StalledTransactions.LOOK_EVERY_MS, last -> {
+      if (!last) {
+        stalled.end();
+      }
+    });
   }
 
   private ReplicaSignals replicaSignals() {
@@ -304,6 +318,7 @@ public final class AgwpServer implements RunningServer {
       checkpoints.close();
     }
     if (replicas != null) {
+      stalls.close();
       replicas.close();
     }
     database.close();

@@ -10,4 +10,9 @@ interface ReplicaMapper {
 
   /** What {@link org.postgresql.PGNotification#getPID} says of these, once for each. */
   List<Integer> notify(@Param("rows") List<Signal> signals);
+
+  /** @param ended false when it has ended by itself in the last moment */
+  record Stalled(String client, long seconds, boolean ended) {}
+
+  List<Stalled> endStalled();
 }

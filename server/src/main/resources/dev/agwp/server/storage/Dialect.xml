@@ -18,10 +18,12 @@
   <sql id="skip_locked" databaseId="sqlite"/>
 
   <!--
-    A column that has the database break this transaction off, and free its locks, once its server sends nothing for 2 seconds. On SQLite there
-    is no other server to take over.
+    Columns that have this transaction broken off, and its locks freed, once its server stands still for 2 seconds: by the database between two
+    statements, by another replica within one (StalledTransactions). On SQLite there is no other server to take over.
   -->
-  <sql id="idle_for_2s_at_most" databaseId="postgresql">set_config('idle_in_transaction_session_timeout', '2s', true)</sql>
+  <sql id="idle_for_2s_at_most" databaseId="postgresql">
+    set_config('idle_in_transaction_session_timeout', '2s', true), pg_try_advisory_xact_lock_shared(1634170736, 2)
+  </sql>
   <sql id="idle_for_2s_at_most" databaseId="sqlite">null</sql>
 
   <!--

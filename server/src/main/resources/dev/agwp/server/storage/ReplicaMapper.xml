@@ -11,4 +11,23 @@
       from <include refid="dialect.rows"/>
   </select>
 
+  <!--
+    PostgreSQL waits for a server in the middle of a statement, or of its answer, for longer than a lock of that server says (ADR-0061). Between two
+    statements it keeps the time itself. The locks are read only when there is such a wait: that stops all who take one.
+  -->
+  <select id="endStalled" resultType="dev.agwp.server.storage.ReplicaMapper$Stalled" databaseId="postgresql">
+    with waiting as materialized (
+      select pid, client_addr, extract(epoch from clock_timestamp() - state_change) as seconds
+        from pg_stat_activity
+       where datname = current_database()
+         and (wait_event = 'ClientRead' and state = 'active' or wait_event = 'ClientWrite' and state &lt;&gt; 'idle')
+         and state_change &lt; clock_timestamp() - interval '1 s'
+    )
+    select coalesce(host(client_addr), 'a local socket') as client, cast(seconds as bigint) as seconds, pg_terminate_backend(pid) as ended
+      from waiting
+     where exists (select from pg_locks
+                    where pid = waiting.pid and locktype = 'advisory' and classid = 1634170736 and objsubid = 2
+                      and cast(objid as bigint) &lt; waiting.seconds)
+  </select>
+
 </mapper>

@@ -34,6 +34,7 @@ public final class DatabaseLine implements AutoCloseable {
   private volatile CompletableFuture<Void> thawed = CompletableFuture.completedFuture(null);
   private volatile boolean swallows;
   private volatile String freezesAt;
+  private volatile String freezesWithin;
   private volatile String cutsCommitOf;
 
   public DatabaseLine(TestDatabase database) throws IOException {
@@ -45,12 +46,25 @@ public final class DatabaseLine implements AutoCloseable {
 
   /** That of the database, by way of this line. */
   public String url() {
-    return database.url().replace(":" + postgresql.getPort() + "/", ":" + listener.getLocalPort() + "/").replace("user=postgres", "user=" + role);
+    return urlBeside().replace(":" + postgresql.getPort() + "/", ":" + listener.getLocalPort() + "/");
+  }
+
+  private String urlBeside() {
+    return database.url().replace("user=postgres", "user=" + role);
   }
 
   /** Starts a server at its near end. */
   public Api serve(CallLimits calls) throws IOException {
-    AgwpServer server = AgwpServer.start(new ServerOptions("127.0.0.1", 0, url(), false, AccessOptions.DEFAULTS, Limits.of(1_000, 1_000), calls, null,
+    return serve(url(), calls);
+  }
+
+  /** Starts a server that logs in as those at the near end do, and does not need the line. */
+  public Api serveBeside(CallLimits calls) throws IOException {
+    return serve(urlBeside(), calls);
+  }
+
+  private Api serve(String url, CallLimits calls) throws IOException {
+    AgwpServer server = AgwpServer.start(new ServerOptions("127.0.0.1", 0, url, false, AccessOptions.DEFAULTS, Limits.of(1_000, 1_000), calls, null,
         AuditOptions.NONE, Retention.FOR_EVER, Destinations.NONE, false, null, AllowedOrigins.NONE, false));
     servers.add(server);
     return new Api(server.uri(), server);
@@ -66,6 +80,11 @@ public final class DatabaseLine implements AutoCloseable {
   /** Freezes when a server sends this text. */
   public void freezeAt(String text) {
     freezesAt = text;
+  }
+
+  /** Freezes when this text comes by, either way, and all but the last byte that came with it have been passed on. */
+  public void freezeWithin(String text) {
+    freezesWithin = text;
   }
 
   /** As a network that drops all packets: nothing is closed, and connections of before {@link #mend} stay deaf for ever. */
@@ -94,6 +113,7 @@ public final class DatabaseLine implements AutoCloseable {
   public synchronized void mend() {
     database.change("alter role " + role + " connection limit -1");
     freezesAt = null;
+    freezesWithin = null;
     swallows = false;
     thawed.complete(null);
   }
@@ -130,8 +150,14 @@ public final class DatabaseLine implements AutoCloseable {
           } else if (cutsCommit && text.contains("COMMIT")) {
             return;
           }
+          int passed = 0;
+          if (has(text, freezesWithin) && thawed.isDone()) {
+            freeze();
+            passed = count - 1;
+            to.getOutputStream().write(bytes, 0, passed);
+          }
           thawed.join();
-          to.getOutputStream().write(bytes, 0, deaf ? 0 : count);
+          to.getOutputStream().write(bytes, passed, deaf ? 0 : count - passed);
         }
       }
     }
