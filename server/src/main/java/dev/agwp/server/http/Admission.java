@@ -5,18 +5,15 @@ import static dev.agwp.server.problem.ErrorCode.UNAVAILABLE;
 
 import dev.agwp.server.http.connection.OpenConnection;
 import dev.agwp.server.http.connection.WholeRequests;
-import dev.agwp.server.http.entrance.Crowd;
-import dev.agwp.server.http.entrance.Rest;
 import dev.agwp.server.http.entrance.Seen;
+import dev.agwp.server.http.entrance.Turns;
+import dev.agwp.server.http.entrance.Turns.Turn;
 import dev.agwp.server.http.entrance.Workers;
 import dev.agwp.server.problem.ApiException;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -28,8 +25,8 @@ import org.glassfish.grizzly.http.server.Request;
 import org.glassfish.grizzly.http.server.RequestExecutorProvider;
 
 /**
- * Which request is worked on next, and which is refused since there are too many (ADR-0037, ADR-0058). What holders say of their claims and leases
- * has a queue of its own, and goes before all else: nobody loses one because others ask for work.
+ * Hands requests to workers in their {@link Turns}, and refuses those that get none (ADR-0037, ADR-0058). What holders say of their claims and
+ * leases goes before all else: nobody loses one because others ask for work.
  */
 final class Admission implements RequestExecutorProvider, Workers {
   static final ApiException TOO_MANY =
@@ -42,28 +39,23 @@ final class Admission implements RequestExecutorProvider, Workers {
 
   private final ExecutorService health = Executors.newFixedThreadPool(HEALTH_THREADS, named("agwp-health"));
   private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(named("agwp-admission"));
-  private final CallLimits limits;
   private final Counter refused;
-  private final Queue<Turn> urgent = new ArrayDeque<>();
-  private final Queue<Turn> others = new ArrayDeque<>();
-  private final Crowd crowd;
-  private final Rest rest = new Rest(System.nanoTime());
+  private final Turns<Waiting> turns;
   /** How often workers were asked to take the next, and have yet to. A request that is refused while it waits leaves its own to a later one. */
   private int workersAsked;
 
   /** A request that waits to be worked on. */
-  private record Turn(Runnable work, Request request, long cameNanos) {}
+  private record Waiting(Runnable work, Request request) {}
 
   Admission(CallLimits limits, MeterRegistry metrics) {
-    this.limits = limits;
-    crowd = new Crowd(limits.waitingMax(), System.nanoTime());
+    turns = new Turns<>(limits.waitingMax(), limits.time(), System.nanoTime());
     Gauge.builder("agwp.requests.waiting", this::waiting)
         .description("Requests that wait for a thread to work on them")
         .register(metrics);
     refused = Counter.builder("agwp.requests.refused")
         .description("Requests that were refused because too many came")
         .register(metrics);
-    clock.scheduleWithFixedDelay(this::refuseTheLate, Crowd.LOOKS_EVERY_MS, Crowd.LOOKS_EVERY_MS, TimeUnit.MILLISECONDS);
+    clock.scheduleWithFixedDelay(this::refuseTheLate, Turns.LOOKS_EVERY_MS, Turns.LOOKS_EVERY_MS, TimeUnit.MILLISECONDS);
   }
 
   @Override
@@ -80,28 +72,27 @@ final class Admission implements RequestExecutorProvider, Workers {
       request.getRequest().setAttribute(WholeRequests.REFUSAL, NO_PROBE);
       return null;
     }
-    Queue<Turn> queue = whose == Seen.HOLDER ? urgent : others;
-    if (queue == others && OpenConnection.of(request.getRequest().getConnection()).isSpare() || !hasRoom(queue, now)) {
+    boolean ofHolder = whose == Seen.HOLDER;
+    if (!ofHolder && OpenConnection.of(request.getRequest().getConnection()).isSpare() || !hasRoom(ofHolder, now)) {
       refuse(request);
       // Answered by the thread that has read it, which takes less than to hand it over.
       return null;
     }
     return work -> {
-      if (needsWorker(queue, new Turn(work, request, now))) {
+      if (needsWorker(new Turn<>(new Waiting(work, request), ofHolder, now))) {
         transport.getWorkerThreadPool().execute(this::workOnNext);
       }
     };
   }
 
-  private synchronized boolean hasRoom(Queue<Turn> queue, long nowNanos) {
-    return (queue == urgent || crowd.letsIn(nowNanos, queue.size())) && queue.size() < limits.waitingMax();
+  private synchronized boolean hasRoom(boolean forHolder, long nowNanos) {
+    return turns.hasRoom(forHolder, nowNanos);
   }
 
   /** Lets it wait. */
-  private synchronized boolean needsWorker(Queue<Turn> queue, Turn turn) {
-    queue.add(turn);
-    tellCrowd();
-    if (queue == urgent) {
+  private synchronized boolean needsWorker(Turn<Waiting> turn) {
+    turns.add(turn, System.nanoTime());
+    if (turn.ofHolder()) {
       notify();
     }
     if (workersAsked >= waiting()) {
@@ -112,19 +103,26 @@ final class Admission implements RequestExecutorProvider, Workers {
   }
 
   private synchronized int waiting() {
-    return urgent.size() + others.size();
+    return turns.waiting();
   }
 
   private void workOnNext() {
-    Runnable next = next();
-    if (next != null) {
-      next.run();
+    Turn<Waiting> next = next();
+    if (next == null) {
+      return;
+    }
+    try {
+      next.request().work().run();
+    } finally {
+      if (!next.ofHolder()) {
+        oneEnds();
+      }
     }
   }
 
   @Override
   public synchronized void acceptorGoesFirst(boolean does) {
-    rest.acceptorGoesFirst(does);
+    turns.acceptorGoesFirst(does);
     if (!does) {
       notifyAll();
     }
@@ -132,8 +130,7 @@ final class Admission implements RequestExecutorProvider, Workers {
 
   @Override
   public synchronized void readersAreBehind(boolean are) {
-    rest.readersAreBehind(are, System.nanoTime());
-    crowd.readersAreBehind(are, System.nanoTime());
+    turns.readersAreBehind(are, System.nanoTime());
     if (!are) {
       notifyAll();
     }
@@ -142,8 +139,8 @@ final class Admission implements RequestExecutorProvider, Workers {
   /** A worker begins nothing meanwhile but calls of holders. */
   private synchronized void awaitEndOfRest() {
     try {
-      while (urgent.isEmpty() && !rest.letsBegin(System.nanoTime())) {
-        wait(Crowd.LOOKS_EVERY_MS);
+      while (!turns.letsBegin(System.nanoTime())) {
+        wait(Turns.LOOKS_EVERY_MS);
       }
     } catch (InterruptedException stopping) {
       Thread.currentThread().interrupt();
@@ -151,66 +148,33 @@ final class Admission implements RequestExecutorProvider, Workers {
   }
 
   /** Null when nobody waits. */
-  private synchronized Runnable next() {
+  private synchronized Turn<Waiting> next() {
     awaitEndOfRest();
     workersAsked--;
-    if (!urgent.isEmpty()) {
-      return urgent.poll().work();
-    }
-    if (others.isEmpty()) {
-      return null;
-    }
-    crowd.oneBegins();
-    rest.oneBegins();
-    Runnable work = others.poll().work();
-    return () -> {
-      try {
-        work.run();
-      } finally {
-        oneEnds();
-      }
-    };
+    return turns.next();
   }
 
   private synchronized void oneEnds() {
-    rest.oneEnds();
-    tellCrowd();
+    turns.ends(System.nanoTime());
     notify();
   }
 
   /** Not left to the workers: they may all wait for the database, or be busy with holders for ever. */
   private void refuseTheLate() {
-    for (Turn turn : late(System.nanoTime())) {
-      refuse(turn.request());
-      turn.work().run();
+    for (Waiting late : late()) {
+      refuse(late.request());
+      late.work().run();
     }
   }
 
-  private synchronized List<Turn> late(long nowNanos) {
-    crowd.look(nowNanos, others.isEmpty() ? 0 : nowNanos - others.peek().cameNanos());
-    List<Turn> late = cameBefore(urgent, nowNanos - limits.time().toNanos());
-    late.addAll(cameBefore(others, nowNanos - (crowd.lasts(nowNanos) ? Crowd.LATE_NANOS : limits.time().toNanos())));
-    tellCrowd();
-    return late;
-  }
-
-  private void tellCrowd() {
-    crowd.workersAreBusy(!others.isEmpty() || rest.isAnyAtWork(), System.nanoTime());
-  }
-
-  /** Takes them out. */
-  private static List<Turn> cameBefore(Queue<Turn> queue, long nanos) {
-    List<Turn> turns = new ArrayList<>();
-    while (!queue.isEmpty() && queue.peek().cameNanos() - nanos < 0) {
-      turns.add(queue.poll());
-    }
-    return turns;
+  private synchronized List<Waiting> late() {
+    return turns.takeTheLate(System.nanoTime());
   }
 
   /** One that is refused already keeps its reason: what is left of it has not been read. */
   private void refuse(Request request) {
     refused.increment();
-    rest.oneIsRefused(System.nanoTime());
+    turns.oneIsRefused(System.nanoTime());
     if (request.getRequest().getAttribute(WholeRequests.REFUSAL) == null) {
       request.getRequest().setAttribute(WholeRequests.REFUSAL, TOO_MANY);
     }

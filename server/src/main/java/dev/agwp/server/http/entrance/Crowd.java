@@ -6,10 +6,10 @@ import java.util.concurrent.TimeUnit;
  * Tells a crowd that comes at once, which is served, from one that does not end, of which only so many may wait as are answered soon (ADR-0058).
  * For one thread at a time.
  */
-public final class Crowd {
-  public static final long LOOKS_EVERY_MS = 100;
+final class Crowd {
+  static final long LOOKS_EVERY_MS = 100;
   /** A request that has waited for longer is late. */
-  public static final long LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+  static final long LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   /** Once requests have been late for so long, and more keep coming, the crowd lasts. */
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -34,7 +34,7 @@ public final class Crowd {
   private double camePerLook;
 
   /** @param waitingMax how many fit the queue */
-  public Crowd(int waitingMax, long nowNanos) {
+  Crowd(int waitingMax, long nowNanos) {
     this.waitingMax = waitingMax;
     capacity = new Capacity(nowNanos);
     caughtUpNanos = nowNanos - CALM_NANOS;
@@ -43,7 +43,7 @@ public final class Crowd {
   }
 
   /** @param waitedNanos by the request that waits longest; 0 when none does */
-  public void look(long nowNanos, long waitedNanos) {
+  void look(long nowNanos, long waitedNanos) {
     begunPerLook += WEIGHT_OF_LAST_LOOK * (begunSinceLook - begunPerLook);
     begunSinceLook = 0;
     cameSinceInTime += cameSinceLook;
@@ -63,11 +63,11 @@ public final class Crowd {
   }
 
   /** Whether any request waits or is worked on; to be told whenever that may have changed. */
-  public void workersAreBusy(boolean are, long nowNanos) {
+  void workersAreBusy(boolean are, long nowNanos) {
     capacity.workersAreBusy(are, nowNanos);
   }
 
-  public void readersAreBehind(boolean are, long nowNanos) {
+  void readersAreBehind(boolean are, long nowNanos) {
     caughtUpNanos = readersAreBehind ? nowNanos : caughtUpNanos;
     readersAreBehind = are;
   }
@@ -82,18 +82,18 @@ public final class Crowd {
     return camePerLook < begunPerLook / 2;
   }
 
-  public boolean lasts(long nowNanos) {
+  boolean lasts(long nowNanos) {
     return nowNanos - lastsUntilNanos < 0;
   }
 
   /** A worker has taken one of those that wait. */
-  public void oneBegins() {
+  void oneBegins() {
     begunSinceLook++;
     capacity.oneBegins();
   }
 
   /** Whether one more may wait behind so many. */
-  public boolean letsIn(long nowNanos, int waiting) {
+  boolean letsIn(long nowNanos, int waiting) {
     cameSinceLook++;
     capacity.oneComes();
     if (!lasts(nowNanos) || waiting < Math.max(ROOM_MIN, begunPerLook * ROOM_MS / LOOKS_EVERY_MS)) {

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
  * When workers rest, so that the few threads of the {@link Entrance} get a processor. Calls of holders are none of its business. For one thread at
  * a time.
  */
-public final class Rest {
+final class Rest {
   /** For so long after a refusal it counts as refusing. */
   private static final long REFUSING_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long BEHIND_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
@@ -19,38 +19,38 @@ public final class Rest {
   private volatile long refusedNanos;
   private int atWork;
 
-  public Rest(long nowNanos) {
+  Rest(long nowNanos) {
     refusedNanos = nowNanos - REFUSING_NANOS;
   }
 
-  public void acceptorGoesFirst(boolean does) {
+  void acceptorGoesFirst(boolean does) {
     acceptorIsFirst = does;
   }
 
-  public void readersAreBehind(boolean are, long nowNanos) {
+  void readersAreBehind(boolean are, long nowNanos) {
     behindSinceNanos = readersAreBehind ? behindSinceNanos : nowNanos;
     readersAreBehind = are;
   }
 
   /** This alone may be told by any thread. */
-  public void oneIsRefused(long nowNanos) {
+  void oneIsRefused(long nowNanos) {
     refusedNanos = nowNanos;
   }
 
-  public void oneBegins() {
+  void oneBegins() {
     atWork++;
   }
 
-  public void oneEnds() {
+  void oneEnds() {
     atWork--;
   }
 
-  public boolean isAnyAtWork() {
+  boolean isAnyAtWork() {
     return atWork > 0;
   }
 
   /** Whether one more worker may begin a call. */
-  public boolean letsBegin(long nowNanos) {
+  boolean letsBegin(long nowNanos) {
     return !acceptorIsFirst && (atWork < GO_ON || !readersAreFirst(nowNanos));
   }
 
