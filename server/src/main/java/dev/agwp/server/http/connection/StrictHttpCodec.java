@@ -9,6 +9,7 @@ import dev.agwp.server.http.message.RequestId;
 import dev.agwp.server.problem.ApiException;
 import java.io.IOException;
 import java.util.Properties;
+import java.util.regex.Pattern;
 import org.glassfish.grizzly.Buffer;
 import org.glassfish.grizzly.filterchain.FilterChainContext;
 import org.glassfish.grizzly.filterchain.NextAction;
@@ -33,6 +34,7 @@ public final class StrictHttpCodec extends HttpServerFilter {
   /** Grizzly knows none, and calls it "CUSTOM". */
   private static final HttpStatus TOO_MANY_REQUESTS = HttpStatus.newHttpStatus(429, "Too Many Requests");
   private static final String KEEPS_CONNECTION = "agwp.keepsConnection";
+  private static final Pattern CLOSE = Pattern.compile("(?:^|,)[ \t]*+close[ \t]*+(?:,|$)", Pattern.CASE_INSENSITIVE);
 
   private final Limits limits;
   private final Problems problems;
@@ -93,6 +95,16 @@ public final class StrictHttpCodec extends HttpServerFilter {
         return client.pays() ? super.handleRead(context) : context.getStopAction();
       }
     }
+  }
+
+  /** Grizzly sees a wish to close only where it is all of the first such header, and not in a list (RFC 9110, 7.6.1). */
+  @Override
+  protected boolean onHttpHeaderParsed(HttpHeader head, Buffer rest, FilterChainContext context) {
+    if (head.containsHeader(Header.Connection) && CLOSE.matcher(String.join(",", head.getHeaders().values(Header.Connection))).find()) {
+      head.getHeaders().removeHeader(Header.Connection);
+      head.setHeader(Header.Connection, "close");
+    }
+    return super.onHttpHeaderParsed(head, rest, context);
   }
 
   @Override

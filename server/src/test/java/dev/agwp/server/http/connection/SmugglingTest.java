@@ -99,6 +99,8 @@ final class SmugglingTest {
         Arguments.of("chunks", HEALTH + "Transfer-Encoding: chunked\r\n\r\n" + NO_CHUNKS, 200),
         Arguments.of("chunks in HTTP/1.0, which has none", ofOld + "Transfer-Encoding: chunked\r\n\r\n", 200),
         Arguments.of("a wish to close", HEALTH + "Connection: close\r\n\r\n", 200),
+        Arguments.of("a wish to close among others", HEALTH + "Connection: TE,\tClose , x\r\nTE: trailers\r\n\r\n", 200),
+        Arguments.of("a wish to close in a second header", HEALTH + "Connection: keep-alive\r\nConnection: close\r\n\r\n", 200),
         Arguments.of("a refusal", POST + "\r\n", 400));
   }
 
@@ -117,6 +119,7 @@ final class SmugglingTest {
   @Test
   void the_same_request_is_served_where_it_is_not_hidden() throws IOException {
     assertThat(statuses(HEALTH + "\r\n" + HIDDEN)).containsExactly(200, 201, 200);
+    assertThat(statuses(HEALTH + "Connection: TE, not-close, closer\r\n\r\n" + HIDDEN)).containsExactly(200, 201, 200);
   }
 
   /** Of all answers, until the server has closed the connection. */
