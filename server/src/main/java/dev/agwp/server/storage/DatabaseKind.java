@@ -84,7 +84,7 @@ enum DatabaseKind {
       // A little more than a statement may take: nothing comes any more from a database that has frozen.
       pool.addDataSourceProperty("socketTimeout", "17");
       pool.addDataSourceProperty("options", POSTGRESQL_OPTIONS);
-      pool.setConnectionInitSql(StalledTransactions.MARK_CONNECTION);
+      pool.setDataSource(StalledTransactions.markedConnections(url, pool.getDataSourceProperties()));
       return pool;
     }
 

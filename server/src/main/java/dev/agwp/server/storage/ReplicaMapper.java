@@ -15,4 +15,6 @@ interface ReplicaMapper {
   record Stalled(String client, long seconds, boolean ended) {}
 
   List<Stalled> endStalled();
+
+  boolean seesAll();
 }

@@ -1,51 +1,82 @@
 package dev.agwp.server.storage;
 
 import dev.agwp.server.problem.ApiException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Properties;
+import javax.sql.DataSource;
+import org.apache.ibatis.datasource.unpooled.UnpooledDataSource;
 import org.apache.ibatis.exceptions.PersistenceException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Frees what a replica holds that froze, or was cut off, while it sent a statement or read an answer. No time-out of PostgreSQL ends such a
- * transaction, so the other replicas do (ADR-0061).
+ * transaction, so the other replicas do (ADR-0061). For one thread.
  */
 public final class StalledTransactions {
-  /** How long a stalled transaction may outlast its time. */
+  /** How often {@link #end} is to be called. */
   public static final long LOOK_EVERY_MS = 500;
-  /**
-   * Run on each connection of a server. The lock keeps nobody out: its first number, "agwp" in ASCII, tells whose connection this is, and its
-   * second after how many seconds a statement of it is stalled, here when it would have timed out. Dialect.xml has one for a transaction.
-   */
-  static final String MARK_CONNECTION = "select pg_try_advisory_lock_shared(1634170736, 15)";
 
   private static final Logger LOG = LoggerFactory.getLogger(StalledTransactions.class);
+  /**
+   * The lock keeps nobody out: its first number, "agwp" in ASCII, tells whose connection this is, and its second after how many seconds it
+   * has stalled, here when a statement would have timed out. Dialect.xml has one for a transaction.
+   */
+  private static final String MARK = "select pg_try_advisory_lock_shared(1634170736, 15)";
+  /** Once a minute. */
+  private static final int CHECK_SIGHT_EVERY = 120;
 
   private final Database database;
-  private boolean toldFailure;
+  private long looks;
+  private boolean warned;
 
   /** @param database one that {@link Database#hasReplicas} */
   public StalledTransactions(Database database) {
     this.database = database;
   }
 
-  /** Has PostgreSQL close their connections, and so undo them. For one thread. */
+  /** Connections that may be ended. Not marked by the pool, which would allow a slow database half a second for it. */
+  static DataSource markedConnections(String url, Properties options) {
+    return new UnpooledDataSource(org.postgresql.Driver.class.getName(), url, options) {
+      @Override
+      public Connection getConnection() throws SQLException {
+        Connection connection = super.getConnection();
+        try (Statement statement = connection.createStatement()) {
+          statement.execute(MARK);
+          return connection;
+        } catch (SQLException failed) {
+          connection.close();
+          throw failed;
+        }
+      }
+    };
+  }
+
+  /** Has PostgreSQL close their connections, and so undo them. */
   public void end() {
     try {
       for (ReplicaMapper.Stalled stalled : database.read(tx -> tx.mapper(ReplicaMapper.class).endStalled())) {
         if (stalled.ended()) {
-          LOG.warn("ended a transaction of the server at {}, which stood still in the middle of a statement for {} s: is it frozen, or cut off?",
+          LOG.warn("ended a transaction of the server or command at {}, which stood still for {} s: is it frozen, or cut off?",
               stalled.client(), stalled.seconds());
         }
       }
-      toldFailure = false;
+      if (looks++ % CHECK_SIGHT_EVERY == 0 && !database.read(tx -> tx.mapper(ReplicaMapper.class).seesAll())) {
+        warn("this one cannot see what all of them do");
+      }
     } catch (ApiException away) {
       LOG.debug("could not look for stalled transactions: {}", away.getMessage());
     } catch (PersistenceException refused) {
-      if (!toldFailure) {
-        LOG.warn("a frozen server may keep its locks: let all servers log in as one role, which may read pg_stat_activity and pg_locks and call "
-            + "pg_terminate_backend: {}", refused.getCause() == null ? refused.getMessage() : refused.getCause().getMessage());
-      }
-      toldFailure = true;
+      warn((refused.getCause() == null ? refused : refused.getCause()).getMessage());
     }
+  }
+
+  private void warn(String why) {
+    if (!warned) {
+      LOG.warn("a server that freezes may keep its locks: {}. Let all log in as one role and keep it, with track_activities on", why);
+    }
+    warned = true;
   }
 }

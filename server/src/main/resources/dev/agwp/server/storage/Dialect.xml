@@ -19,7 +19,7 @@
 
   <!--
     Columns that have this transaction broken off, and its locks freed, once its server stands still for 2 seconds: by the database between two
-    statements, by another replica within one (StalledTransactions). On SQLite there is no other server to take over.
+    statements, else by another replica (StalledTransactions). On SQLite there is no other server to take over.
   -->
   <sql id="idle_for_2s_at_most" databaseId="postgresql">
     set_config('idle_in_transaction_session_timeout', '2s', true), pg_try_advisory_xact_lock_shared(1634170736, 2)

@@ -12,15 +12,16 @@
   </select>
 
   <!--
-    PostgreSQL waits for a server in the middle of a statement, or of its answer, for longer than a lock of that server says (ADR-0061). Between two
-    statements it keeps the time itself. The locks are read only when there is such a wait: that stops all who take one.
+    PostgreSQL waits for a server in a transaction, for longer than a lock of that server says (ADR-0061). Whatever its state: any message
+    stops the clock of an idle one. The locks are read only when there is such a wait: that stops all who take one.
   -->
   <select id="endStalled" resultType="dev.agwp.server.storage.ReplicaMapper$Stalled" databaseId="postgresql">
     with waiting as materialized (
       select pid, client_addr, extract(epoch from clock_timestamp() - state_change) as seconds
         from pg_stat_activity
        where datname = current_database()
-         and (wait_event = 'ClientRead' and state = 'active' or wait_event = 'ClientWrite' and state &lt;&gt; 'idle')
+         and wait_event in ('ClientRead', 'ClientWrite')
+         and state &lt;&gt; 'idle'
          and state_change &lt; clock_timestamp() - interval '1 s'
     )
     select coalesce(host(client_addr), 'a local socket') as client, cast(seconds as bigint) as seconds, pg_terminate_backend(pid) as ended
@@ -28,6 +29,13 @@
      where exists (select from pg_locks
                     where pid = waiting.pid and locktype = 'advisory' and classid = 1634170736 and objsubid = 2
                       and cast(objid as bigint) &lt; waiting.seconds)
+  </select>
+
+  <!-- Whether the statement above can tell of each server in this database what it does. -->
+  <select id="seesAll" resultType="_boolean" databaseId="postgresql">
+    select not exists (select from pg_stat_activity join pg_locks using (pid)
+                        where datname = current_database() and locktype = 'advisory' and classid = 1634170736 and objsubid = 2
+                          and (state = 'disabled' or query = '&lt;insufficient privilege>'))
   </select>
 
 </mapper>

@@ -2,6 +2,7 @@ package dev.agwp.server.storage;
 
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -18,6 +19,8 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ibatis.session.SqlSession;
 import org.junit.jupiter.api.Test;
@@ -116,6 +119,51 @@ final class StalledTransactionsTest {
 
       holds.createStatement().execute("commit");
       assertThat(updated.join()).isOne();
+    }
+  }
+
+  @Test
+  void a_transaction_is_ended_whose_time_as_an_idle_one_is_not_counted() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Database looks = AgwpDatabase.open(database.url());
+        Connection stalls = database.connect(); Statement statement = stalls.createStatement()) {
+      // So it is once the driver has closed an old statement, and sent a part of the next.
+      statement.execute("select pg_advisory_lock_shared(1634170736, 1); begin");
+      statement.execute("update audit_head set seq = seq");
+      awaitAStatementOlderThan(database, "update audit_head", ofSeconds(2));
+
+      new StalledTransactions(looks).end();
+
+      assertThatThrownBy(() -> statement.execute("commit")).isInstanceOf(SQLException.class);
+    }
+  }
+
+  @Test
+  void a_server_knows_when_it_cannot_see_what_another_does() throws IOException {
+    try (TestDatabase database = TestDatabase.postgresql(); DatabaseLine line = new DatabaseLine(database);
+        DatabaseLine ofAnotherRole = new DatabaseLine(database); Database looks = AgwpDatabase.open(line.url())) {
+      Callable<Boolean> seesAll = () -> looks.read(tx -> tx.mapper(ReplicaMapper.class).seesAll());
+      for (String unseen : List.of(ofAnotherRole.url(), database.url() + "&options=-c%20track_activities=off")) {
+        await().until(seesAll);
+        Database other = AgwpDatabase.open(unseen);
+        try (other) {
+          await().until(seesAll, sees -> !sees);
+        }
+      }
+    }
+  }
+
+  @Test
+  void a_database_that_takes_a_second_to_mark_a_connection_is_opened() {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      database.change("create function pg_try_advisory_lock_shared(integer, integer) returns boolean language sql as "
+          + "'select pg_catalog.pg_try_advisory_lock_shared(1, 1) from pg_sleep(1)'");
+
+      Database slow = AgwpDatabase.open(database.url() + "&currentSchema=public,pg_catalog");
+
+      try (slow) {
+        assertThat(database.number("select count(*) from pg_locks join pg_stat_activity using (pid) where datname = current_database() "
+            + "and locktype = 'advisory' and classid = 1")).isPositive();
+      }
     }
   }
 
