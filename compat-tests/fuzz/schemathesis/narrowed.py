@@ -2,6 +2,7 @@
 
 import json
 import re
+from urllib.parse import parse_qs, urlsplit
 
 # positive_data_acceptance wants all taken that fits the schema, but a schema cannot say every rule, and that of a released operation may not be
 # tightened (ADR-0025). Each row is a refusal of the server, and the words with which the contract announces it.
@@ -36,6 +37,12 @@ RULES_IN_WORDS = [
 # list of numbers, it does not; but releases have taken it, and a minor release tightens nothing (ADR-0025).
 TOKEN_AS_TEXT = "A decimal string of the number is read as the number"
 TAKEN = re.compile(rb'"fencing_tokens?": (\[[^\]]*)?"\d+"|"body": \[')
+# Releases have also taken a number in a query that is empty, as one that is left out; and 1.0, which later drafts of JSON Schema call an integer too.
+WRONG_IN_QUERY = re.compile(r"parameter `(\w+)` in query - violates `type`")
+WHOLE_WITH_POINT = re.compile(rb": -?\d+\.0[,}]")
+
+# ensure_resource_availability takes an attestation for a part of its job, which is there from the start.
+MAY_HAVE_NONE = "or it has no attestation"
 
 # allow_header_conformance does not see that GET /v1/jobs/claim is getJob, of a job that there is not. AllowTest holds each path to its Allow.
 ALSO_A_JOB = re.compile(r"/v1/jobs/\w+")
@@ -44,7 +51,7 @@ ALSO_A_JOB = re.compile(r"/v1/jobs/\w+")
 def check_against(contract):
     """A rule that the contract no longer says excuses nothing."""
     text = " ".join(json.dumps(contract, default=str).replace("\\n", " ").split())
-    unsaid = [words for words in [TOKEN_AS_TEXT, *(words for _, words in RULES_IN_WORDS)] if words not in text]
+    unsaid = [words for words in [TOKEN_AS_TEXT, MAY_HAVE_NONE, *(words for _, words in RULES_IN_WORDS)] if words not in text]
     if unsaid:
         raise ValueError(f"the contract does not say {unsaid}: say it there, or take its row out of narrowed.py")
 
@@ -54,7 +61,17 @@ def excuses(failure, case, response):
     if kind == "RejectedPositiveData":
         return response.status_code == 400 and any(re.search(refusal, response.json()["detail"], re.DOTALL) for refusal, _ in RULES_IN_WORDS)
     if kind == "AcceptedNegativeData":
-        return TAKEN.search(response.request.body or b"") is not None
+        body = response.request.body or b""
+        is_whole = "became number" in failure.message and WHOLE_WITH_POINT.search(body) is not None
+        return TAKEN.search(body) is not None or is_whole or only_empty_ones_are_wrong(failure, response)
+    if kind == "EnsureResourceAvailability":
+        return response.json()["detail"].endswith("has no attestation")
     if kind == "AllowHeaderMismatch":
         return ALSO_A_JOB.fullmatch(case.path) is not None and failure.undocumented_methods == ["GET"] and not failure.missing_methods
     return False
+
+
+def only_empty_ones_are_wrong(failure, response):
+    query = parse_qs(urlsplit(response.request.url).query, keep_blank_values=True)
+    wrong = WRONG_IN_QUERY.findall(failure.message)
+    return len(wrong) == failure.message.count("violates") > 0 and all(query.get(name) == [""] for name in wrong)

@@ -24,6 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** contract-diff on the traffic of our own SDKs, recorded by a proxy and counted by the server. */
 final class ConsumerTrafficTest {
+  /** A line of the report counts the consumers beyond these. */
+  private static final int NAMED_MAX = 5;
+
   private final ObjectNode har = JsonNodeFactory.instance.objectNode();
 
   @TempDir
@@ -42,9 +45,10 @@ final class ConsumerTrafficTest {
     }
     Files.writeString(folder.resolve("traffic.har"), har.toString());
     String ofAll = " of " + (languages.size() + 1) + " consumers";
+    String named = languages.stream().limit(NAMED_MAX).map(language -> language + " (completeJob, summary)").collect(Collectors.joining(", "));
+    String more = languages.size() > NAMED_MAX ? " and " + (languages.size() - NAMED_MAX) + " more" : "";
 
-    assertThat(without("CompleteJobRequest", "summary", "traffic.har")).contains("breaks " + languages.size() + ofAll + ": "
-        + languages.stream().map(language -> language + " (completeJob, summary)").collect(Collectors.joining(", ")) + ";");
+    assertThat(without("CompleteJobRequest", "summary", "traffic.har")).contains("breaks " + languages.size() + ofAll + ": " + named + more + ";");
     assertThat(without("EnqueueJobRequest", "queue", "traffic.har")).contains("breaks 1" + ofAll + ": producer (enqueueJob, queue);");
     assertThat(without("EnqueueJobRequest", "run_at", "traffic.har")).contains("breaks 0" + ofAll + ";");
     assertThat(without("CompleteJobRequest", "summary", "metrics.txt")).contains("breaks 1 of 1 consumer: local (completeJob, summary);");
