@@ -127,7 +127,8 @@ final class RequestHead {
     String[] parts = line.split(" ", -1);
     headersOnly = parts[0].equals("HEAD");
     needsHost = line.endsWith(" HTTP/1.1");
-    boolean wellFormed = parts.length == 3 && isToken(parts[0]) && !parts[1].isEmpty() && isAsciiWithout(" ", parts[1])
+    // Grizzly passes over a tab at either end of the path, and ends the path at one within it.
+    boolean wellFormed = parts.length == 3 && isToken(parts[0]) && !parts[1].isEmpty() && isAsciiWithout("\t", parts[1].strip())
         && (needsHost || parts[2].equals("HTTP/1.0"));
     return wellFormed ? null : "its first line must be METHOD PATH HTTP/1.1";
   }

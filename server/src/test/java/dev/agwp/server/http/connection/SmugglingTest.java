@@ -48,6 +48,8 @@ final class SmugglingTest {
         "Transfer-Encoding: chunked\r\nTransfer-Encoding: identity")
         .map(header -> Arguments.of("TE.TE " + header, POST + header + "\r\n" + inAChunk));
     return Stream.concat(disguised, Stream.of(
+        Arguments.of("a tab in the path", POST.replace("jobs", "j\tobs") + AS_BODY),
+        Arguments.of("a version behind a tab in the query", POST.replace("jobs", "jobs?a\tHTTP/1.0") + AS_BODY),
         Arguments.of("CL.TE", POST + "Transfer-Encoding: chunked\r\n" + behindChunks),
         Arguments.of("TE.CL", POST + "Transfer-Encoding: chunked\r\n" + inAChunk),
         Arguments.of("CL.CL, the short one first", POST + "Content-Length: 0\r\n" + AS_BODY),
