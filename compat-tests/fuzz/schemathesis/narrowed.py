@@ -31,6 +31,7 @@ RULES_IN_WORDS = [
     (r"^secret must be", "`whsec_` and 24 to 64 random bytes in base64"),
     (r"^paths\[\d+\] .* (must|is too much)", "a path is none or comes twice, the paths are too much together"),
     (r"^request_id was used for other paths", "was used for other paths whose lease is held"),
+    (r"^request_id was used for another change", "the `request_id` was used for another change"),
 ]
 
 # negative_data_rejection wants all refused that does not fit the schema. The contract allows the first of these in words. The second, bytes as a

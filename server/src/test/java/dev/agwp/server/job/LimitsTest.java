@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -40,6 +41,32 @@ final class LimitsTest {
     assertThat(next).containsExactly(jobs.get(2));
     limit(api, "\"concurrency_limit\": 0");
     assertThat(ids(api.claim("w2", TEN))).as("once there is no limit").containsExactly(jobs.get(3));
+  }
+
+  @EveryDatabase
+  void a_claim_may_name_as_many_queues_as_any_though_one_is_limited(TestDatabase database) {
+    Api api = database.serve();
+    limit(api, "\"concurrency_limit\": 2");
+    List<String> jobs = jobs(api, 3);
+    String others = IntStream.range(1, 32).mapToObj(i -> "\"other" + i + "\", ").collect(Collectors.joining());
+
+    Api.Answer claimed = api.post("/v1/jobs/claim", "{\"queues\": [" + others + "\"q\"], \"worker\": \"w\", " + TEN + "}");
+
+    assertThat(ids(claimed.ok().get("jobs"))).isEqualTo(jobs.subList(0, 2));
+  }
+
+  @EveryDatabase
+  void in_a_claim_from_several_queues_each_has_its_own_limits_and_keys(TestDatabase database) {
+    Api api = database.serve();
+    limit(api, "\"concurrency_limit\": 2");
+    api.patch("/v1/queues/r", "{\"concurrency_limit\": 3, \"concurrency_limit_per_key\": 2}").ok();
+    List<String> keys = List.of("a", "a", "a", "b", "c");
+    List<String> ofQ = keys.stream().map(each -> api.aQueuedJob(key(each))).toList();
+    List<String> ofR = keys.stream().map(each -> api.post("/v1/jobs", "{\"queue\": \"r\", " + key(each) + "}").ok().get("job_id").asText()).toList();
+
+    Api.Answer claimed = api.post("/v1/jobs/claim", "{\"queues\": [\"q\", \"r\"], \"worker\": \"w\", " + TEN + "}");
+
+    assertThat(ids(claimed.ok().get("jobs"))).containsExactly(ofQ.get(0), ofQ.get(3), ofR.get(0), ofR.get(1), ofR.get(3));
   }
 
   @EveryDatabase

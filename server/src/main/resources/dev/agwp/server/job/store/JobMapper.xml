@@ -316,9 +316,10 @@
          and concurrency_key is not null
        group by queue, concurrency_key
     ),
-    candidate as materialized (
+    first_ones as materialized (
       <foreach collection="queues" item="queue" separator=" union all "><include refid="first_of_limited_queue"/></foreach>
     ),
+    candidate as materialized (<include refid="within_limits"/>),
     <include refid="given_to_requests"/>
   </select>
 
@@ -329,40 +330,43 @@
         and claimed_at &gt; (select now_ms from clock) - rate_limit_period_seconds * 1000)
   </sql>
 
+  <!-- As little as may be for each queue: SQLite lets a statement read 1,000 tables, and counts those of room and busy wherever they are named. -->
   <sql id="first_of_limited_queue">
-      select candidate_seq, priority, run_at, bytes
-        from (
-          select candidate_seq, priority, run_at, bytes, is_new,
-                 row_number() over claim_order as place,
-                 sum(is_new) over claim_order as place_of_new
-            from (
-              select of_queue.*,
-                     row_number() over (partition by concurrency_key, is_new order by priority desc, run_at, candidate_seq)
-                       + coalesce((select claims from busy where busy_queue = #{queue} and busy_key = concurrency_key), 0) as place_of_key
-                from (
-                  select seq as candidate_seq, priority, run_at, octet_length(payload) as bytes, concurrency_key,
-                         case when state = 'queued' then 1 else 0 end as is_new
-                    from job
-                   where queue = #{queue}
-                     and claimable
-                     and <include refid="may_be_claimed"/>
-                     and (select rate_left from room where name = #{queue}) &gt; 0
-                     and (state = 'claimed'
-                          or (select claims_left from room where name = #{queue}) &gt; 0
-                             and (concurrency_key is null
-                                  or concurrency_key not in (select busy_key from busy where busy_queue = #{queue} and is_full)))
-                   order by priority desc, run_at, seq
-                   limit #{jobsMax}
-                  <include refid="dialect.skip_locked"/>
-                ) as of_queue
-            ) as of_keys
-           where is_new = 0
-              or concurrency_key is null
-              or place_of_key &lt;= (select of_key_max from room where name = #{queue})
-          window claim_order as (order by priority desc, run_at, candidate_seq)
-        ) as of_one_queue
-       where place &lt;= (select rate_left from room where name = #{queue})
-         and (is_new = 0 or place_of_new &lt;= (select claims_left from room where name = #{queue}))
+    select candidate_seq, queue, priority, run_at, bytes, concurrency_key, is_new
+      from (
+        select seq as candidate_seq, queue, priority, run_at, octet_length(payload) as bytes, concurrency_key,
+               case when state = 'queued' then 1 else 0 end as is_new
+          from job
+         where queue = #{queue}
+           and claimable
+           and <include refid="may_be_claimed"/>
+           and (select rate_left from room where name = #{queue}) &gt; 0
+           and (state = 'claimed'
+                or (select claims_left from room where name = #{queue}) &gt; 0
+                   and (concurrency_key is null or concurrency_key not in (select busy_key from busy where busy_queue = #{queue} and is_full)))
+         order by priority desc, run_at, seq
+         limit #{jobsMax}
+        <include refid="dialect.skip_locked"/>
+      ) as of_queue
+  </sql>
+
+  <sql id="within_limits">
+    select candidate_seq, priority, run_at, bytes
+      from (
+        select of_keys.*, row_number() over claim_order as place, sum(is_new) over claim_order as place_of_new
+          from (
+            select first_ones.*,
+                   row_number() over (partition by queue, concurrency_key, is_new order by priority desc, run_at, candidate_seq)
+                     + coalesce((select claims from busy where busy_queue = queue and busy_key = concurrency_key), 0) as place_of_key
+              from first_ones
+          ) as of_keys
+         where is_new = 0
+            or concurrency_key is null
+            or place_of_key &lt;= (select of_key_max from room where name = queue)
+        window claim_order as (partition by queue order by priority desc, run_at, candidate_seq)
+      ) as of_queues
+     where place &lt;= (select rate_left from room where name = queue)
+       and (is_new = 0 or place_of_new &lt;= (select claims_left from room where name = queue))
   </sql>
 
   <!-- Why no claim takes a job though it is queued; null where one may. -->
