@@ -40,7 +40,7 @@ TOKEN_AS_TEXT = "A decimal string of the number is read as the number"
 TAKEN = re.compile(rb'"fencing_tokens?": (\[[^\]]*)?"\d+"|"body": \[')
 # Releases have also taken a number in a query that is empty, as one that is left out; and 1.0, which later drafts of JSON Schema call an integer too.
 WRONG_IN_QUERY = re.compile(r"parameter `(\w+)` in query - violates `type`")
-WHOLE_WITH_POINT = re.compile(rb": -?\d+\.0[,}]")
+NUMBER_WITH_POINT = re.compile(rb": (-?\d+[.e][-+e\d]+)[,}]")
 
 # ensure_resource_availability takes an attestation for a part of its job, which is there from the start.
 MAY_HAVE_NONE = "or it has no attestation"
@@ -63,7 +63,8 @@ def excuses(failure, case, response):
         return response.status_code == 400 and any(re.search(refusal, response.json()["detail"], re.DOTALL) for refusal, _ in RULES_IN_WORDS)
     if kind == "AcceptedNegativeData":
         body = response.request.body or b""
-        is_whole = "became number" in failure.message and WHOLE_WITH_POINT.search(body) is not None
+        numbers = NUMBER_WITH_POINT.findall(body)
+        is_whole = "became number" in failure.message and bool(numbers) and all(float(each).is_integer() for each in numbers)
         return TAKEN.search(body) is not None or is_whole or only_empty_ones_are_wrong(failure, response)
     if kind == "EnsureResourceAvailability":
         return response.json()["detail"].endswith("has no attestation")
