@@ -14,7 +14,7 @@ _ANY_LABEL = "-"
 
 
 def text_chars(text: str) -> int:
-    """How long the server finds a text: it counts UTF-16 units, so a character outside the basic plane is two."""
+    """How long a server before 1.8.0 finds a text: it counts UTF-16 units, so a character outside the basic plane is two."""
     return len(text.encode("utf-16-le", "replace")) // 2
 
 

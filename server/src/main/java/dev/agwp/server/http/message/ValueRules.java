@@ -73,7 +73,7 @@ public record ValueRules(JsonNode schema, boolean required, long least, long mos
       return isWithin(number.longValue());
     }
     if (value instanceof String text) {
-      return isWithin(text.length()) && (pattern == null || pattern.matcher(text).matches());
+      return isWithin(TextLength.of(text)) && (pattern == null || pattern.matcher(text).matches());
     }
     if (value instanceof List<?> list) {
       return isWithin(list.size()) && list.stream().allMatch(items::allow);

@@ -229,6 +229,17 @@ final class ValidationTableTest {
         .refused(400, "invalid_argument");
   }
 
+  @Test
+  void an_emoji_is_one_character() {
+    String jobId = api.aClaimedJob("w");
+    String most = "\ud83d\ude80".repeat(4096);
+
+    assertThat(api.call("heartbeat", jobId, "w", "\"status_message\": \"" + most + "\"").ok().get("status_message").asText()).isEqualTo(most);
+    api.call("heartbeat", jobId, "w", "\"status_message\": \"" + most + "s\"").refused(400, "invalid_argument");
+    Api.Answer forAnotherField = api.call("heartbeat", jobId, "w", "\"status_message\": \"" + most + "\"", "\"progress\": 101");
+    assertThat(forAnotherField.json().get("errors").findValuesAsText("field")).containsExactly("progress");
+  }
+
   @ParameterizedTest(name = "{0}")
   @CsvSource({"/v1/jobs?page_size=0, page_size", "/v1/jobs?page_size=1001, page_size", "/v1/jobs?page_size=x, page_size",
       "/v1/jobs?page_size=99999999999, page_size", "/v1/jobs?queue=a%20b, queue", "/v1/queues?page_size=0, page_size"})

@@ -53,7 +53,7 @@ final class ValueRulesTest {
       } else if (type == Long.class) {
         values.add(limit);
       } else if (type == String.class && limit >= 0 && limit < BodyLimit.BYTES_MAX) {
-        Stream.of("a", " ", "|", "\n").forEach(text -> values.add(text.repeat((int) limit)));
+        Stream.of("a", " ", "|", "\n", "\ud83d\ude80").forEach(text -> values.add(text.repeat((int) limit)));
       } else if (type == List.class && limit >= 0 && limit < BodyLimit.BYTES_MAX) {
         values.add(Collections.nCopies((int) limit, null));
         values.add(Collections.nCopies((int) limit, rules.items().pattern() == null ? null : "|"));
