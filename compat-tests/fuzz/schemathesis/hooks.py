@@ -35,6 +35,8 @@ def before_load_schema(context, contract):
     for message in bodies + answers:
         # It can neither write nor read Protobuf. Jazzer and MutatedRequestsTest send that.
         message.get("content", {}).pop(PROTOBUF, None)
+        # Any bytes of any type: an attestation. Where that type is JSON, it would parse them and ask for a string.
+        message.get("content", {}).get("*/*", {}).pop("schema", None)
     for body in bodies:
         json = body["content"]["application/json"]
         json["schema"] = as_sent(json["schema"], contract)
