@@ -10,31 +10,39 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Until when the call that a thread works on is to be answered (ADR-0037). Once that is over the thread is interrupted, and the connection to the
- * database on which it waits is ended; the database undoes what was not committed.
+ * database on which it waits is ended; the database undoes what was not committed. A thread that does not come back even so, as from
+ * a disk that hangs, has its call refused for it.
  */
 public final class Deadline {
   private static final Logger LOG = LoggerFactory.getLogger(Deadline.class);
   private static final ThreadLocal<Deadline> OF_THREAD = new ThreadLocal<>();
+  /** Longer than the pool takes to check a connection, which no interrupt ends either. */
+  private static final long STUCK_AFTER_NANOS = TimeUnit.MILLISECONDS.toNanos(700);
 
   private final Thread thread = Thread.currentThread();
   private final long endNanos;
   private final ScheduledExecutorService clock;
+  private final Consumer<ApiException> answerInstead;
   private Connection waitsFor;
   private boolean passed;
+  private long interruptedNanos;
   private boolean answered;
 
-  private Deadline(long endNanos, ScheduledExecutorService clock) {
+  private Deadline(long endNanos, ScheduledExecutorService clock, Consumer<ApiException> answerInstead) {
     this.endNanos = endNanos;
     this.clock = clock;
+    this.answerInstead = answerInstead;
   }
 
-  static Deadline ofThread(long endNanos, ScheduledExecutorService clock) {
-    Deadline deadline = new Deadline(endNanos, clock);
+  static Deadline ofThread(long endNanos, ScheduledExecutorService clock, Consumer<ApiException> answerInstead) {
+    Deadline deadline = new Deadline(endNanos, clock, answerInstead);
     OF_THREAD.set(deadline);
     return deadline;
   }
@@ -47,11 +55,29 @@ public final class Deadline {
     }
   }
 
-  synchronized void look(long nowNanos) {
+  /** Now and then, by another thread. */
+  void watch() {
+    if (turnsOutStuck(System.nanoTime())) {
+      LOG.warn("a call is past its time and cannot be ended; it is at {}", Stream.of(thread.getStackTrace()).findFirst().orElse(null));
+      // A task of its own: one that failed here would end the watch over all.
+      clock.execute(() -> answerInstead.accept(tooLate()));
+    }
+  }
+
+  /** True once. Counted from the interrupt: a process that stood still as a whole has had no time to answer. */
+  private synchronized boolean turnsOutStuck(long nowNanos) {
+    look(nowNanos);
+    boolean stuck = passed && !answered && nowNanos - interruptedNanos >= STUCK_AFTER_NANOS;
+    answered |= stuck;
+    return stuck;
+  }
+
+  private synchronized void look(long nowNanos) {
     if (passed || answered || nowNanos - endNanos < 0) {
       return;
     }
     passed = true;
+    interruptedNanos = nowNanos;
     thread.interrupt();
     if (waitsFor != null) {
       try {

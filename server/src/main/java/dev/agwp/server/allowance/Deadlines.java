@@ -1,11 +1,13 @@
 package dev.agwp.server.allowance;
 
+import dev.agwp.server.problem.ApiException;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** Sees to it that no call is worked on for longer than its caller can be expected to wait, whatever the database does. */
 public final class Deadlines implements AutoCloseable {
@@ -23,12 +25,16 @@ public final class Deadlines implements AutoCloseable {
   public Deadlines(Duration time) {
     nanos = time.toNanos();
     clock.setRemoveOnCancelPolicy(true);
-    clock.scheduleWithFixedDelay(() -> inWork.forEach(each -> each.look(System.nanoTime())), LOOKS_EVERY_MS, LOOKS_EVERY_MS, TimeUnit.MILLISECONDS);
+    clock.scheduleWithFixedDelay(() -> inWork.forEach(Deadline::watch), LOOKS_EVERY_MS, LOOKS_EVERY_MS, TimeUnit.MILLISECONDS);
   }
 
-  /** What this thread does from now on is for a call that came then, until {@link #end}. */
-  public Deadline begin(long cameNanos) {
-    Deadline deadline = Deadline.ofThread(cameNanos + nanos, clock);
+  /**
+   * What this thread does from now on is for a call that came then, until {@link #end}.
+   *
+   * @param answerInstead refuses the call from another thread, where this one cannot be made to
+   */
+  public Deadline begin(long cameNanos, Consumer<ApiException> answerInstead) {
+    Deadline deadline = Deadline.ofThread(cameNanos + nanos, clock, answerInstead);
     inWork.add(deadline);
     return deadline;
   }

@@ -5,6 +5,7 @@ import static dev.agwp.server.problem.ErrorCode.PERMISSION_DENIED;
 import dev.agwp.server.problem.ApiException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -51,15 +52,17 @@ public final class AllowedOrigins {
 
   /** Before anything else is done with the request: whatever becomes of it, a page that may call can read the answer. */
   void tell(Request request, Response response) {
+    headers(request).forEach(response::setHeader);
+  }
+
+  /** What {@link #tell} says. */
+  Map<String, String> headers(Request request) {
     if (!applyTo(request)) {
-      return;
+      return Map.of();
     }
-    // Also where there is none, or a cache would give that answer to a page.
-    response.setHeader("Vary", "Origin");
-    if (isListed(request)) {
-      response.setHeader("Access-Control-Allow-Origin", request.getHeader("Origin"));
-      response.setHeader("Access-Control-Expose-Headers", "*");
-    }
+    // Vary also where there is no origin, or a cache would give that answer to a page.
+    return !isListed(request) ? Map.of("Vary", "Origin")
+        : Map.of("Vary", "Origin", "Access-Control-Allow-Origin", request.getHeader("Origin"), "Access-Control-Expose-Headers", "*");
   }
 
   /** Whether a browser asks if a page of a listed origin may make a call. It sends no credential with that. */

@@ -13,6 +13,7 @@ import dev.agwp.server.allowance.Deadlines;
 import dev.agwp.server.http.connection.ClientCertificate;
 import dev.agwp.server.http.connection.ClientConnection;
 import dev.agwp.server.http.connection.OpenConnection;
+import dev.agwp.server.http.connection.RawRefusal;
 import dev.agwp.server.http.connection.StrictHttpCodec;
 import dev.agwp.server.http.connection.WholeRequests;
 import dev.agwp.server.http.entrance.Entrance;
@@ -22,6 +23,10 @@ import dev.agwp.server.http.message.Problems;
 import dev.agwp.server.http.message.RequestId;
 import dev.agwp.server.problem.ApiException;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.glassfish.grizzly.http.Method;
 import org.glassfish.grizzly.http.server.ErrorPageGenerator;
 import org.glassfish.grizzly.http.server.HttpHandler;
 import org.glassfish.grizzly.http.server.Request;
@@ -117,7 +122,7 @@ final class FrontHandler extends HttpHandler {
   private void handOn(Request request, Response response, OpenConnection client) throws Exception {
     // Nothing from here on asks under which name it was called, and Jersey fails at names that Java's URI has not, such as a_b.
     request.getRequest().getHeaders().setValue(Header.Host).setString(HOST);
-    Deadline deadline = deadlines.begin((long) request.getAttribute(Call.STARTED_NANOS));
+    Deadline deadline = deadlines.begin((long) request.getAttribute(Call.STARTED_NANOS), answerInstead(request, response, client));
     AnswerShare answer = answers.begin(request.getRequest().getConnection()::isOpen, client::unreadBytes);
     request.addAfterServiceListener(answered -> answer.isWritten());
     try {
@@ -128,6 +133,20 @@ final class FrontHandler extends HttpHandler {
       CurrentRequest.end();
       memory.release();
     }
+  }
+
+  /** For another thread, where this one is stuck. It touches neither request nor response, which may be those of the next call by then. */
+  private Consumer<ApiException> answerInstead(Request request, Response response, OpenConnection client) {
+    long number = client.requests();
+    boolean headersOnly = request.getMethod() == Method.HEAD;
+    String id = response.getHeader(RequestId.HEADER);
+    Map<String, String> forPages = origins.headers(request);
+    return refusal -> {
+      Map<String, String> headers = new HashMap<>(forPages);
+      headers.put(RequestId.HEADER, id);
+      headers.put(Header.RetryAfter.toString(), String.valueOf(refusal.retryAfterSeconds()));
+      client.answerInstead(number, RawRefusal.of(refusal, problems, headers, headersOnly));
+    };
   }
 
   /** What Grizzly calls where it would write an HTML page. */

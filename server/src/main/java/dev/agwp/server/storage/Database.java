@@ -29,6 +29,8 @@ public final class Database implements AutoCloseable {
   /** How often a transaction is begun again after the database broke it off to resolve a deadlock. */
   private static final int TRIES_MAX = 3;
   private static final long AWAY_NANOS = TimeUnit.SECONDS.toNanos(10);
+  /** As long as others wait for the one writer of SQLite. */
+  private static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(5);
   private static final int SHRUNK_PAGES = 1_000;
   private static final long WARN_EVERY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -44,6 +46,8 @@ public final class Database implements AutoCloseable {
   private final String url;
   /** Until when nobody waits for a connection where none is free: somebody has just waited in vain, and nobody was given one since. */
   private volatile long awayUntilNanos = System.nanoTime();
+  /** Since when the one writer of SQLite is in a transaction; null while it is in none. */
+  private volatile Long writesSinceNanos;
 
   private Database(DatabaseKind kind, String url, Tables tables, HikariDataSource writePool, HikariDataSource readPool,
       SqlSessionFactory sessions) {
@@ -185,6 +189,12 @@ public final class Database implements AutoCloseable {
     return readPool.getHikariPoolMXBean().getTotalConnections() > 0;
   }
 
+  /** Whether nothing can be changed, though all can be read: as where the disk of an SQLite file hangs. */
+  boolean isWriterStuck() {
+    Long since = writesSinceNanos;
+    return since != null && System.nanoTime() - since > STUCK_NANOS;
+  }
+
   /** Tells whether the database answers this question. */
   public Probe probe(Function<Transaction, ?> question) {
     return new Probe(this, question);
@@ -267,6 +277,7 @@ public final class Database implements AutoCloseable {
     try (SqlSession session = sessions.openSession(connection)) {
       // SQLite has no connection that could be ended by another thread, and waits for nobody but its one writer.
       Deadline.waitFor(hasReplicas() ? connection : null);
+      writes(pool, System.nanoTime());
       try {
         Transaction transaction = new Transaction(session, tables);
         T answer = work.apply(transaction);
@@ -278,7 +289,14 @@ public final class Database implements AutoCloseable {
         throw failed;
       } finally {
         Deadline.waitFor(null);
+        writes(pool, null);
       }
+    }
+  }
+
+  private void writes(HikariDataSource pool, Long sinceNanos) {
+    if (pool != readPool) {
+      writesSinceNanos = sinceNanos;
     }
   }
 

@@ -60,7 +60,7 @@ public final class Probe implements AutoCloseable {
   private String ask() {
     try {
       database.askApart(question);
-      return null;
+      return database.isWriterStuck() ? "a write to the database does not end" : null;
     } catch (SQLException notConnected) {
       if (DatabaseKind.hasNoConnectionLeft(notConnected)) {
         // It has answered, and calls go on with those that there are. Else all replicas would be taken out at once, for the probe's own sake.

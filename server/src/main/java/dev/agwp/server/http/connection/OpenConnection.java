@@ -38,6 +38,8 @@ public final class OpenConnection {
   private volatile String principal;
   private volatile boolean answering;
   private volatile boolean spare;
+  private long requests;
+  private long answersBegun;
 
   private OpenConnection(Connection<?> connection, AtomicLong heldBytes) {
     this.connection = connection;
@@ -159,8 +161,31 @@ public final class OpenConnection {
   }
 
   /** It has sent a request that is to be answered. */
-  void asks() {
+  synchronized void asks() {
     answering = true;
+    requests++;
+  }
+
+  /** How many it has sent, the one that is being answered among them. */
+  public synchronized long requests() {
+    return requests;
+  }
+
+  /** Before bytes of an answer are written. */
+  synchronized void answerBegins() {
+    answersBegun = requests;
+  }
+
+  /**
+   * Answers the request with this number in place of the thread that has it, unless that has begun to. The connection is closed then, so what that
+   * thread writes later goes nowhere.
+   */
+  public synchronized void answerInstead(long request, Buffer answer) {
+    if (answersBegun < request) {
+      giveUp();
+      connection.write(answer);
+      connection.closeSilently();
+    }
   }
 
   /** Its request has been answered, as far as that is in our hands. */

@@ -1,7 +1,6 @@
 package dev.agwp.server.http.connection;
 
 import dev.agwp.server.http.message.BodyLimit;
-import dev.agwp.server.http.message.Format;
 import dev.agwp.server.http.message.Problems;
 import dev.agwp.server.http.message.RequestId;
 import dev.agwp.server.problem.ApiException;
@@ -9,9 +8,7 @@ import dev.agwp.server.problem.ErrorCode;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.io.ByteArrayOutputStream;
 import java.net.InetAddress;
-import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
@@ -26,8 +23,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.glassfish.grizzly.filterchain.BaseFilter;
 import org.glassfish.grizzly.filterchain.FilterChainContext;
 import org.glassfish.grizzly.filterchain.NextAction;
-import org.glassfish.grizzly.http.util.FastHttpDateFormat;
-import org.glassfish.grizzly.memory.Buffers;
 
 /** All clients' connections: how many there may be, and an end to those whose client does not send or read in time. */
 public final class OpenConnections extends BaseFilter implements AutoCloseable {
@@ -175,18 +170,10 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
   /** Refuses a request before it is one, and closes the connection. As bytes: there is no request yet that Grizzly could answer. */
   void refuse(OpenConnection client, ApiException refusal) {
     client.giveUp();
-    byte[] body = problems.body(refusal, Format.JSON);
     // What is refused for its method here is CONNECT, which asks for no path.
-    String allow = refusal.code() == ErrorCode.METHOD_NOT_ALLOWED ? "\r\nAllow: " : "";
-    String head = "HTTP/1.1 " + refusal.code().status() + " " + refusal.code().title() + "\r\nContent-Type: " + Format.JSON.problemType()
-        + "\r\nContent-Length: " + body.length + "\r\n" + RequestId.HEADER + ": " + RequestId.fresh()
-        + "\r\nDate: " + FastHttpDateFormat.getCurrentDate() + allow + "\r\nConnection: close\r\n\r\n";
-    ByteArrayOutputStream answer = new ByteArrayOutputStream();
-    answer.writeBytes(head.getBytes(StandardCharsets.US_ASCII));
-    if (!client.asksForHeadersOnly()) {
-      answer.writeBytes(body);
-    }
-    client.connection().write(Buffers.wrap(null, answer.toByteArray()));
+    Map<String, String> headers = refusal.code() == ErrorCode.METHOD_NOT_ALLOWED ? Map.of(RequestId.HEADER, RequestId.fresh(), "Allow", "")
+        : Map.of(RequestId.HEADER, RequestId.fresh());
+    client.connection().write(RawRefusal.of(refusal, problems, headers, client.asksForHeadersOnly()));
     // Closed at once it would be reset while the client sends, and the refusal be lost. What comes meanwhile is thrown away.
     clock.schedule(client.connection()::closeSilently, LEFT_OPEN_MS, TimeUnit.MILLISECONDS);
   }

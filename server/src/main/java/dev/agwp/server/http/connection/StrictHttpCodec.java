@@ -115,9 +115,12 @@ public final class StrictHttpCodec extends HttpServerFilter {
     if (response.getStatus() == TOO_MANY_REQUESTS.getStatusCode() && !response.isCommitted()) {
       response.setStatus(TOO_MANY_REQUESTS);
     }
+    OpenConnection client = OpenConnection.of(context.getConnection());
+    if (!response.isAcknowledgement()) {
+      client.answerBegins();
+    }
     NextAction next = super.handleWrite(context);
     // Grizzly would serve the next request while it closes the connection (RFC 9112, 9.6).
-    OpenConnection client = OpenConnection.of(context.getConnection());
     if (response.isCommitted() && !response.getProcessingState().isStayAlive() && client.owes(What.NOTHING)) {
       client.giveUp();
     }
