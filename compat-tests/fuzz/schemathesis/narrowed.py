@@ -42,8 +42,10 @@ TAKEN = re.compile(rb'"fencing_tokens?": (\[[^\]]*)?"\d+"|"body": \[')
 WRONG_IN_QUERY = re.compile(r"parameter `(\w+)` in query - violates `type`")
 NUMBER_WITH_POINT = re.compile(rb": (-?\d+[.e][-+e\d]+)[,}]")
 
-# ensure_resource_availability takes an attestation for a part of its job, which is there from the start.
+# ensure_resource_availability takes an attestation for a part of its job, which is there from the start; and wants a new job found by
+# a call that only its holder may make.
 MAY_HAVE_NONE = "or it has no attestation"
+MAY_NOT_HOLD = "No job has this id, or the caller does not hold it"
 
 # allow_header_conformance does not see that GET /v1/jobs/claim is getJob, of a job that there is not. AllowTest holds each path to its Allow.
 ALSO_A_JOB = re.compile(r"/v1/jobs/\w+")
@@ -52,7 +54,8 @@ ALSO_A_JOB = re.compile(r"/v1/jobs/\w+")
 def check_against(contract):
     """A rule that the contract no longer says excuses nothing."""
     text = " ".join(json.dumps(contract, default=str).replace("\\n", " ").split())
-    unsaid = [words for words in [TOKEN_AS_TEXT, MAY_HAVE_NONE, *(words for _, words in RULES_IN_WORDS)] if words not in text]
+    said = [TOKEN_AS_TEXT, MAY_HAVE_NONE, MAY_NOT_HOLD, *(words for _, words in RULES_IN_WORDS)]
+    unsaid = [words for words in said if words not in text]
     if unsaid:
         raise ValueError(f"the contract does not say {unsaid}: say it there, or take its row out of narrowed.py")
 
@@ -67,7 +70,7 @@ def excuses(failure, case, response):
         is_whole = "became number" in failure.message and bool(numbers) and all(float(each).is_integer() for each in numbers)
         return TAKEN.search(body) is not None or is_whole or only_empty_ones_are_wrong(failure, response)
     if kind == "EnsureResourceAvailability":
-        return response.json()["detail"].endswith("has no attestation")
+        return response.json()["detail"].endswith("has no attestation") or response.json().get("reason") == "not_holder"
     if kind == "AllowHeaderMismatch":
         return ALSO_A_JOB.fullmatch(case.path) is not None and failure.undocumented_methods == ["GET"] and not failure.missing_methods
     return False
