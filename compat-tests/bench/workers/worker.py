@@ -26,6 +26,7 @@ class Stopwatch(agwp.WorkerListener):
             self._reported += 1
             if self._reported == self._start_after:
                 self._start = time.perf_counter()
+                print("BEGUN", flush=True)
             elif self._reported == self._start_after + self._count:
                 seconds = time.perf_counter() - self._start
                 print(f"RESULT Python {platform.python_version()}: {self._count} {seconds}", flush=True)

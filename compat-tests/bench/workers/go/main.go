@@ -36,6 +36,7 @@ func stopwatch(startAfter, count int64) func(agwp.Job, agwp.Outcome) {
 		switch reported.Add(1) {
 		case startAfter:
 			start.Store(time.Now().UnixNano())
+			fmt.Println("BEGUN")
 		case startAfter + count:
 			seconds := float64(time.Now().UnixNano()-start.Load()) / 1e9
 			fmt.Printf("RESULT %s: %d %f\n", runtime.Version(), count, seconds)

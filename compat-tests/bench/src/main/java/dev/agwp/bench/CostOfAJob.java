@@ -50,9 +50,9 @@ record CostOfAJob(Agwp server, Postgres postgres, Load load) implements Probe {
   /** Looking closely costs, too, so it is done apart. */
   private void addDetails(int jobs, Map<String, Double> figures) throws IOException, SQLException, InterruptedException {
     URI uri = server.uri();
-    Profiler profiler = Profiler.of(server);
+    Profiler profiler = Profiler.of(server.pid());
     Path stacks = Bench.TARGET.resolve("logs").resolve(name().replaceAll("\\W+", "-") + ".collapsed");
-    Libraries libraries = new Libraries();
+    Libraries libraries = Libraries.ofServer();
     Statements statements;
     int ended = 0;
     postgres.run("forget-statements.sql");

@@ -43,6 +43,7 @@ final class JavaWorker {
       int number = reported.incrementAndGet();
       if (number == startAfter) {
         start = System.nanoTime();
+        System.out.println("BEGUN");
       } else if (number == startAfter + count) {
         System.out.println("RESULT Java " + System.getProperty("java.version") + ": " + count + " " + (System.nanoTime() - start) / 1e9);
       }

@@ -4,30 +4,38 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** In whose code the server was, by the stacks of a {@link Profiler}: that of the deepest library, so a frame of the JDK counts for who called it. */
+/** In whose code a JVM was, by the stacks of a {@link Profiler}: that of the deepest library, so a frame of the JDK counts for who called it. */
 final class Libraries {
   private static final String JVM = "the JVM: garbage, compiler";
   private static final String ELSEWHERE = "the JDK alone";
+  private static final Map.Entry<String, List<String>> JSON = Map.entry("JSON", List.of("com/fasterxml/jackson/"));
+  private static final Map.Entry<String, List<String>> OURS = Map.entry("AGWP itself", List.of("dev/agwp/"));
+
   /** By the beginnings of the names of their classes. */
-  private static final Map<String, List<String>> PREFIXES = new LinkedHashMap<>();
-
-  static {
-    PREFIXES.put("validation", List.of("org/hibernate/validator/", "jakarta/validation/"));
-    PREFIXES.put("JSON", List.of("com/fasterxml/jackson/"));
-    PREFIXES.put("the database's driver and pool", List.of("org/postgresql/", "org/sqlite/", "com/zaxxer/hikari/"));
-    PREFIXES.put("MyBatis", List.of("org/apache/ibatis/"));
-    PREFIXES.put("Jersey", List.of("org/glassfish/jersey/", "org/glassfish/hk2/", "org/jvnet/hk2/"));
-    PREFIXES.put("Grizzly", List.of("org/glassfish/grizzly/"));
-    PREFIXES.put("AGWP itself", List.of("dev/agwp/"));
-  }
-
+  private final List<Map.Entry<String, List<String>>> prefixes;
   private final Map<String, Integer> samples = new LinkedHashMap<>();
   private int all;
 
-  Libraries() {
-    PREFIXES.keySet().forEach(library -> samples.put(library, 0));
+  private Libraries(List<Map.Entry<String, List<String>>> prefixes) {
+    this.prefixes = prefixes;
+    prefixes.forEach(library -> samples.put(library.getKey(), 0));
     samples.put(ELSEWHERE, 0);
     samples.put(JVM, 0);
+  }
+
+  static Libraries ofServer() {
+    return new Libraries(List.of(
+        Map.entry("validation", List.of("org/hibernate/validator/", "jakarta/validation/")),
+        JSON,
+        Map.entry("the database's driver and pool", List.of("org/postgresql/", "org/sqlite/", "com/zaxxer/hikari/")),
+        Map.entry("MyBatis", List.of("org/apache/ibatis/")),
+        Map.entry("Jersey", List.of("org/glassfish/jersey/", "org/glassfish/hk2/", "org/jvnet/hk2/")),
+        Map.entry("Grizzly", List.of("org/glassfish/grizzly/")),
+        OURS));
+  }
+
+  static Libraries ofWorker() {
+    return new Libraries(List.of(JSON, Map.entry("java.net.http", List.of("jdk/internal/net/http/")), OURS));
   }
 
   /** @param stack frames with semicolons between them, the outermost first; a space and how often it was seen */
@@ -49,11 +57,11 @@ final class Libraries {
     return shares;
   }
 
-  private static String libraryOf(String[] frames) {
+  private String libraryOf(String[] frames) {
     boolean java = false;
     for (int i = frames.length - 1; i >= 0; i--) {
       String frame = frames[i];
-      for (Map.Entry<String, List<String>> library : PREFIXES.entrySet()) {
+      for (Map.Entry<String, List<String>> library : prefixes) {
         if (library.getValue().stream().anyMatch(frame::startsWith)) {
           return library.getKey();
         }

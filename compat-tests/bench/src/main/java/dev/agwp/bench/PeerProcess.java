@@ -43,7 +43,7 @@ final class PeerProcess implements Contender {
   public Result run(int jobs, int callers) throws IOException, SQLException, InterruptedException {
     program.checkBuilt();
     try (Postgres.Database database = postgres.create()) {
-      return program.run(List.of(database.url()), callers, jobs, Agwp.PAYLOAD);
+      return program.run(List.of(database.url()), callers, jobs, Agwp.PAYLOAD, null);
     }
   }
 }

@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-/** async-profiler in the JVM of a server: looks each millisecond of processor time where that goes, the JVM's own threads and the kernel included. */
+/** async-profiler in the JVM of a server or worker: looks each millisecond of processor time where that goes, the JVM's own threads and the kernel included. */
 final class Profiler {
   private static final String START = "start,event=cpu,interval=1ms";
 
@@ -22,7 +22,7 @@ final class Profiler {
     this.pid = pid;
   }
 
-  static Profiler of(Agwp server) throws IOException {
+  static Profiler of(long pid) throws IOException {
     Path library = Bench.TARGET.resolve("libasyncProfiler.so");
     try (InputStream packed = Profiler.class.getResourceAsStream("/" + platform() + "/" + library.getFileName())) {
       if (packed == null) {
@@ -30,7 +30,7 @@ final class Profiler {
       }
       Files.copy(packed, library, StandardCopyOption.REPLACE_EXISTING);
     }
-    return new Profiler(library, server.pid());
+    return new Profiler(library, pid);
   }
 
   private static String platform() {
@@ -51,11 +51,11 @@ final class Profiler {
 
   private void tell(String command) throws IOException {
     try {
-      VirtualMachine server = VirtualMachine.attach(Long.toString(pid));
+      VirtualMachine jvm = VirtualMachine.attach(Long.toString(pid));
       try {
-        server.loadAgentPath(library.toString(), command);
+        jvm.loadAgentPath(library.toString(), command);
       } finally {
-        server.detach();
+        jvm.detach();
       }
     } catch (AttachNotSupportedException | AgentLoadException | AgentInitializationException refused) {
       throw new IOException("async-profiler did not " + command, refused);

@@ -28,9 +28,9 @@ final class Roster implements AutoCloseable {
     keep(agwpSqlite);
     addOurs(agwp, agwpSqlite);
     rows.add(new Row("cold-64", true, MANY, new Cold(agwp, () -> new Agwp("agwp-cold", serverJar, new BesideAnother(agwp)))));
-    rows.add(new Row("worker-java-64", true, MANY, SdkWorker.java(agwp, sdkJar)));
-    rows.add(new Row("worker-python-16", true, FEW, SdkWorker.python(agwp)));
-    rows.add(new Row("worker-go-64", true, MANY, SdkWorker.go(agwp)));
+    addWorker("worker-java-64", SdkWorker.java(agwp, sdkJar), MANY, agwp, postgres);
+    addWorker("worker-python-16", SdkWorker.python(agwp), FEW, agwp, postgres);
+    addWorker("worker-go-64", SdkWorker.go(agwp), MANY, agwp, postgres);
     if (earlier != null) {
       JobServer server = keep(new Agwp("agwp-1.2.0", earlier, new OnPostgres(postgres)));
       Contender oneAtATime = over(server, "AGWP of 1.2.0, a commit a call", Way.ONE_AT_A_TIME);
@@ -68,6 +68,11 @@ final class Roster implements AutoCloseable {
 
   List<Probe> probes() {
     return probes;
+  }
+
+  private void addWorker(String id, SdkWorker worker, int handlers, Agwp agwp, Postgres postgres) {
+    rows.add(new Row(id, true, handlers, worker));
+    probes.add(new CostOfAWorker(id, worker, handlers, agwp, postgres));
   }
 
   private void addSizes(Postgres postgres, Path jar) {

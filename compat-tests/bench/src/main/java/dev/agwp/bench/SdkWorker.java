@@ -11,6 +11,7 @@ import java.util.List;
 final class SdkWorker implements Contender {
   private static final Path PYTHON = Path.of("../../sdk-generated/target/python/.venv/bin/python");
   private static final Path GO = Path.of("target/worker-go");
+  private static final String JDK = "JDK";
 
   private final JobServer server;
   private final QueueProgram program;
@@ -22,7 +23,7 @@ final class SdkWorker implements Contender {
 
   static SdkWorker java(JobServer server, Path sdkJar) {
     String classPath = Bench.TARGET.resolve("classes") + File.pathSeparator + sdkJar;
-    return new SdkWorker(server, new QueueProgram("AGWP, the SDK's worker for Java", sdkJar, "JDK",
+    return new SdkWorker(server, new QueueProgram("AGWP, the SDK's worker for Java", sdkJar, JDK,
         List.of(Agwp.java().get(0), "-cp", classPath, JavaWorker.class.getName())));
   }
 
@@ -34,6 +35,10 @@ final class SdkWorker implements Contender {
 
   static SdkWorker go(JobServer server) {
     return new SdkWorker(server, new QueueProgram("AGWP, the SDK's worker for Go", GO, "Go", List.of(GO.toString())));
+  }
+
+  boolean isJava() {
+    return program.toolchain().equals(JDK);
   }
 
   @Override
@@ -53,10 +58,15 @@ final class SdkWorker implements Contender {
 
   @Override
   public Result run(int jobs, int callers) throws IOException, SQLException, InterruptedException {
+    return run(jobs, callers, null);
+  }
+
+  /** @param watch null for none */
+  Result run(int jobs, int callers, QueueProgram.Watch watch) throws IOException, SQLException {
     program.checkBuilt();
     URI uri = server.uri();
     String queue = HttpClaims.nextQueue();
     server.fill(queue, QueueProgram.warmUpJobs(jobs) + jobs);
-    return program.run(List.of(uri.toString(), queue), callers, jobs, Agwp.STATEMENT);
+    return program.run(List.of(uri.toString(), queue), callers, jobs, Agwp.STATEMENT, watch);
   }
 }

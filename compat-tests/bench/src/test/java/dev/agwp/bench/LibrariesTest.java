@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 final class LibrariesTest {
-  private final Libraries libraries = new Libraries();
+  private final Libraries libraries = Libraries.ofServer();
 
   @Test
   void a_sample_is_the_deepest_librarys_whatever_the_jdk_does_for_it() {
