@@ -72,7 +72,7 @@ record CostOfAJob(Agwp server, Postgres postgres, Load load) implements Probe {
     figures.put("samples of the server", (double) libraries.samples());
   }
 
-  private static void addStatements(Statements statements, int jobs, Map<String, Double> figures) {
+  static void addStatements(Statements statements, int jobs, Map<String, Double> figures) {
     double all = statements.micros().values().stream().mapToDouble(Double::doubleValue).sum();
     double others = 0;
     for (Map.Entry<String, Double> statement : statements.micros().entrySet()) {

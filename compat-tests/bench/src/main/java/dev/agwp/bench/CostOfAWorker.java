@@ -34,10 +34,8 @@ record CostOfAWorker(String id, SdkWorker worker, int handlers, Agwp server, Pos
   public Map<String, Double> run(int samples) throws IOException, SQLException, InterruptedException {
     Map<String, Double> figures = new LinkedHashMap<>();
     int jobs = pace.lasting(samples * SECONDS_PER_SAMPLE, tried -> worker.run(tried, handlers, pid -> costs(pid, tried, figures))).jobs();
-    if (worker.isJava()) {
-      // Looking closely costs, too, so it is done apart.
-      worker.run(jobs, handlers, pid -> profile(pid, figures));
-    }
+    // Looking closely costs, too, so it is done apart.
+    worker.run(jobs, handlers, pid -> details(pid, figures));
     return figures;
   }
 
@@ -53,6 +51,17 @@ record CostOfAWorker(String id, SdkWorker worker, int handlers, Agwp server, Pos
       figures.put("processor of the worker, µs a job", ended.worker().minus(begun.worker()).toNanos() / eachMicro);
       figures.put("jobs a request", jobs / (sum(REQUESTS, ended.metrics()) - sum(REQUESTS, begun.metrics())));
       figures.put("jobs a transaction", jobs / (sum(TRANSACTIONS, ended.metrics()) - sum(TRANSACTIONS, begun.metrics())));
+    };
+  }
+
+  private QueueProgram.Span details(long pid, Map<String, Double> figures) throws IOException, SQLException {
+    postgres.run("forget-statements.sql");
+    postgres.run("count-statements.sql");
+    QueueProgram.Span profile = worker.isJava() ? profile(pid, figures) : result -> {};
+    return result -> {
+      postgres.run("count-no-statements.sql");
+      CostOfAJob.addStatements(Statements.counted(postgres), result.jobs(), figures);
+      profile.ends(result);
     };
   }
 

@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-/** async-profiler in the JVM of a server or worker: looks each millisecond of processor time where that goes, the JVM's own threads and the kernel included. */
+/** async-profiler in a server or worker: looks each millisecond of processor time where that goes, the JVM's own threads and the kernel included. */
 final class Profiler {
   private static final String START = "start,event=cpu,interval=1ms";
 
