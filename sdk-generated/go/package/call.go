@@ -99,7 +99,7 @@ func (op operation) written() (target string, body []byte, err error) {
 	}
 	parameters, err := fieldsOf(op.query)
 	if err == nil && op.body != nil {
-		body, err = json.Marshal(op.body)
+		body, err = marshal(op.body)
 	}
 	if err != nil {
 		return "", nil, fmt.Errorf("agwp: the request cannot be written as JSON: %w", err)
@@ -135,7 +135,7 @@ func fieldsOf(message any) (map[string]any, error) {
 		return nil, nil
 	}
 	var fields Object
-	data, err := json.Marshal(message)
+	data, err := marshal(message)
 	if err == nil {
 		err = fields.UnmarshalJSON(data)
 	}

@@ -52,7 +52,34 @@ func (o Object) Decode(into any) error {
 }
 
 func marshal(message any) ([]byte, error) {
-	return json.Marshal(message)
+	return json.Marshal(plain(message))
+}
+
+// plain gives a message as structs that have no MarshalJSON, and anything else as it is. What such a method gives is read again, byte by
+// byte, by encoding/json: an attestation in a batch would be, once for each message around it.
+func plain(value any) any {
+	if message, is := value.(interface{ plain() any }); is {
+		return message.plain()
+	}
+	return value
+}
+
+func optionalPlain[T any](value *T) any {
+	if value == nil {
+		return nil
+	}
+	return plain(*value)
+}
+
+func eachPlain[T any](items []T) []any {
+	if items == nil {
+		return nil
+	}
+	plainItems := make([]any, len(items))
+	for i, item := range items {
+		plainItems[i] = plain(item)
+	}
+	return plainItems
 }
 
 // given tells an empty object from none, which omitempty does not.
