@@ -40,6 +40,7 @@ TOKEN_AS_TEXT = "A decimal string of the number is read as the number"
 TAKEN = re.compile(rb'"fencing_tokens?": (\[[^\]]*)?"\d+"|"body": \[')
 # Releases have also taken a number in a query that is empty, as one that is left out; and 1.0, which later drafts of JSON Schema call an integer too.
 WRONG_IN_QUERY = re.compile(r"parameter `(\w+)` in query - violates `type`")
+SEVERAL_WRONG_IN_QUERY = re.compile(r"parameters [`\w, ]+ in query((?:\s+- violates `type` at /properties/\w+ .*)+)")
 NUMBER_WITH_POINT = re.compile(rb": (-?\d+[.e][-+e\d]+)[,}]")
 
 # ensure_resource_availability takes an attestation for a part of its job, which is there from the start; and wants a new job found by
@@ -79,4 +80,6 @@ def excuses(failure, case, response):
 def only_empty_ones_are_wrong(failure, response):
     query = parse_qs(urlsplit(response.request.url).query, keep_blank_values=True)
     wrong = WRONG_IN_QUERY.findall(failure.message)
+    for several in SEVERAL_WRONG_IN_QUERY.findall(failure.message):
+        wrong += re.findall(r"/properties/(\w+)", several)
     return len(wrong) == failure.message.count("violates") > 0 and all(query.get(name) == [""] for name in wrong)
