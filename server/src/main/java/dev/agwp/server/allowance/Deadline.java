@@ -58,10 +58,18 @@ public final class Deadline {
   /** Now and then, by another thread. */
   void watch() {
     if (turnsOutStuck(System.nanoTime())) {
-      LOG.warn("a call is past its time and cannot be ended; it is at {}", Stream.of(thread.getStackTrace()).findFirst().orElse(null));
+      tellWhereStuck();
       // A task of its own: one that failed here would end the watch over all.
       clock.execute(() -> answerInstead.accept(tooLate()));
     }
+  }
+
+  /** By a thread of its own: the log may be on the disk that hangs, and this thread watches over all calls. */
+  private void tellWhereStuck() {
+    StackTraceElement at = Stream.of(thread.getStackTrace()).findFirst().orElse(null);
+    Thread tells = new Thread(() -> LOG.warn("a call is past its time and cannot be ended; it is at {}", at), "agwp-stuck-call");
+    tells.setDaemon(true);
+    tells.start();
   }
 
   /** True once. Counted from the interrupt: a process that stood still as a whole has had no time to answer. */

@@ -4,6 +4,9 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import dev.agwp.server.http.AllowedOrigins;
 import dev.agwp.server.http.CallLimits;
 import dev.agwp.server.testing.Api;
@@ -20,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** A thread that waits for a disk is deaf to interrupts, and SQLite has no connection that could be ended. */
 @Timed
@@ -50,6 +54,31 @@ final class HangingDiskTest {
       assertThat(Stream.of("Retry-After", "X-Request-Id", "Access-Control-Allow-Origin").map(answer::header)).containsExactly("1", "mine", ORIGIN);
     }
     await().until(() -> database.number("select count(*) from job") == 1);
+  }
+
+  @Test
+  void it_is_told_so_though_the_log_hangs_too() {
+    CompletableFuture<String> told = new CompletableFuture<>();
+    CompletableFuture<Void> written = new CompletableFuture<>();
+    AppenderBase<ILoggingEvent> hangingLog = new AppenderBase<>() {
+      @Override
+      protected void append(ILoggingEvent event) {
+        told.complete(event.getFormattedMessage());
+        written.join();
+      }
+    };
+    Logger log = (Logger) LoggerFactory.getLogger(Deadline.class);
+    hangingLog.start();
+    log.addAppender(hangingLog);
+    try (HangingDisk disk = HangingDisk.under(api, "hangs")) {
+      assertThat(api.postLater("/v1/jobs", JOB)).succeedsWithin(AT_THE_LATEST).extracting(Api.Answer::code).isEqualTo("unavailable");
+
+      assertThat(disk.hangs()).isCompleted();
+      assertThat(told).succeedsWithin(AT_THE_LATEST).asString().contains("cannot be ended");
+    } finally {
+      written.complete(null);
+      log.detachAppender(hangingLog);
+    }
   }
 
   @Test
