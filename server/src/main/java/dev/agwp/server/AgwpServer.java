@@ -50,12 +50,14 @@ import dev.agwp.server.storage.CannotOpenDatabase;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.ReplicaSignals;
 import dev.agwp.server.storage.StalledTransactions;
+import dev.agwp.server.telemetry.LogBuffer;
 import dev.agwp.server.telemetry.Telemetry;
 import dev.agwp.server.waiting.RepeatedWork;
 import dev.agwp.server.webhook.Deliveries;
 import dev.agwp.server.webhook.WebhookResource;
 import dev.agwp.spec.Contract;
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -168,6 +170,9 @@ public final class AgwpServer implements RunningServer {
     Gauge.builder("agwp.audit.unsealed.age", readAudit, ReadAudit::unsealedAgeSeconds)
         .description("How long the oldest event that is not sealed yet has waited")
         .baseUnit("seconds")
+        .register(metrics);
+    FunctionCounter.builder("agwp.log.lines.dropped", LogBuffer.class, ofProcess -> LogBuffer.dropped())
+        .description("Lines of the log that were dropped, since standard error did not take them")
         .register(metrics);
   }
 

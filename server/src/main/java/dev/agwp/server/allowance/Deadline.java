@@ -10,7 +10,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,26 +29,27 @@ public final class Deadline {
   private final Thread thread = Thread.currentThread();
   private final long endNanos;
   private final ScheduledExecutorService clock;
-  private final Consumer<ApiException> answerInstead;
+  private final BiConsumer<ApiException, StackTraceElement> answerInstead;
   private Connection waitsFor;
   private boolean passed;
   private long interruptedNanos;
-  private boolean answered;
+  private boolean ended;
+  private volatile boolean stuck;
 
-  private Deadline(long endNanos, ScheduledExecutorService clock, Consumer<ApiException> answerInstead) {
+  private Deadline(long endNanos, ScheduledExecutorService clock, BiConsumer<ApiException, StackTraceElement> answerInstead) {
     this.endNanos = endNanos;
     this.clock = clock;
     this.answerInstead = answerInstead;
   }
 
-  static Deadline ofThread(long endNanos, ScheduledExecutorService clock, Consumer<ApiException> answerInstead) {
+  static Deadline ofThread(long endNanos, ScheduledExecutorService clock, BiConsumer<ApiException, StackTraceElement> answerInstead) {
     Deadline deadline = new Deadline(endNanos, clock, answerInstead);
     OF_THREAD.set(deadline);
     return deadline;
   }
 
   synchronized void end() {
-    answered = true;
+    ended = true;
     OF_THREAD.remove();
     if (passed) {
       Thread.interrupted();
@@ -58,30 +59,23 @@ public final class Deadline {
   /** Now and then, by another thread. */
   void watch() {
     if (turnsOutStuck(System.nanoTime())) {
-      tellWhereStuck();
       // A task of its own: one that failed here would end the watch over all.
-      clock.execute(() -> answerInstead.accept(tooLate()));
+      clock.execute(() -> answerInstead.accept(tooLate(), Stream.of(thread.getStackTrace()).findFirst().orElse(null)));
     }
-  }
-
-  /** By a thread of its own: the log may be on the disk that hangs, and this thread watches over all calls. */
-  private void tellWhereStuck() {
-    StackTraceElement at = Stream.of(thread.getStackTrace()).findFirst().orElse(null);
-    Thread tells = new Thread(() -> LOG.warn("a call is past its time and cannot be ended; it is at {}", at), "agwp-stuck-call");
-    tells.setDaemon(true);
-    tells.start();
   }
 
   /** True once. Counted from the interrupt: a process that stood still as a whole has had no time to answer. */
   private synchronized boolean turnsOutStuck(long nowNanos) {
     look(nowNanos);
-    boolean stuck = passed && !answered && nowNanos - interruptedNanos >= STUCK_AFTER_NANOS;
-    answered |= stuck;
+    if (stuck || ended || !passed) {
+      return false;
+    }
+    stuck = nowNanos - interruptedNanos >= STUCK_AFTER_NANOS;
     return stuck;
   }
 
   private synchronized void look(long nowNanos) {
-    if (passed || answered || nowNanos - endNanos < 0) {
+    if (passed || ended || nowNanos - endNanos < 0) {
       return;
     }
     passed = true;
@@ -100,6 +94,12 @@ public final class Deadline {
   public static boolean hasPassed() {
     Deadline deadline = OF_THREAD.get();
     return deadline != null && deadline.isPassed();
+  }
+
+  /** Whether the call of this thread was refused for it, so that nobody hears what it answers. */
+  public static boolean wasAnsweredInstead() {
+    Deadline deadline = OF_THREAD.get();
+    return deadline != null && deadline.stuck;
   }
 
   private synchronized boolean isPassed() {

@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 /** Sees to it that no call is worked on for longer than its caller can be expected to wait, whatever the database does. */
 public final class Deadlines implements AutoCloseable {
@@ -31,9 +31,9 @@ public final class Deadlines implements AutoCloseable {
   /**
    * What this thread does from now on is for a call that came then, until {@link #end}.
    *
-   * @param answerInstead refuses the call from another thread, where this one cannot be made to
+   * @param answerInstead refuses the call from another thread, where this one cannot be made to; it is told where this one stands
    */
-  public Deadline begin(long cameNanos, Consumer<ApiException> answerInstead) {
+  public Deadline begin(long cameNanos, BiConsumer<ApiException, StackTraceElement> answerInstead) {
     Deadline deadline = Deadline.ofThread(cameNanos + nanos, clock, answerInstead);
     inWork.add(deadline);
     return deadline;

@@ -11,6 +11,7 @@ import dev.agwp.server.http.connection.Limits;
 import dev.agwp.server.http.tls.TlsFiles;
 import dev.agwp.server.retention.Retention;
 import dev.agwp.server.storage.CannotOpenDatabase;
+import dev.agwp.server.telemetry.LogBuffer;
 import dev.agwp.server.webhook.Destinations;
 import dev.agwp.server.webhook.Network;
 import dev.agwp.spec.audit.CheckpointKey;
@@ -54,6 +55,7 @@ public final class ServeCommand implements Callable<Integer> {
   private static final int CONNECTIONS_MAX_MAX = 1_000_000;
   private static final Duration CALL_TIMEOUT_MAX = Duration.ofMinutes(5);
   private static final Duration TLS_FILES_LOOKED_AT_EVERY = Duration.ofSeconds(5);
+  private static final Duration LOG_AWAITED_AT_THE_END = Duration.ofSeconds(3);
 
   @Option(names = "--host", paramLabel = "ADDRESS", defaultValue = "127.0.0.1",
       description = "Address to listen on (default: ${DEFAULT-VALUE}). Other than a loopback address only with --tls-cert or "
@@ -245,10 +247,12 @@ public final class ServeCommand implements Callable<Integer> {
       command.commandLine().getErr().println("Could not start: a variable OTEL_* cannot be used: " + refused.getMessage());
       return COULD_NOT_START;
     }
+    LogBuffer log = TelemetryOptions.bufferLog();
     CountDownLatch stopped = new CountDownLatch(1);
     Runtime.getRuntime().addShutdownHook(new Thread(() -> {
       drain(server, stopped);
       server.close();
+      log.awaitWritten(LOG_AWAITED_AT_THE_END);
       stopped.countDown();
       // A signal that was obeyed is no failure: without this the JVM would exit with 128 + signal.
       Runtime.getRuntime().halt(0);

@@ -4,6 +4,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.OutputStreamAppender;
+import dev.agwp.server.telemetry.LogBuffer;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
@@ -67,7 +68,19 @@ final class TelemetryOptions {
       // It would look for modules of Jackson, and a line has nothing but text and numbers.
       json.setFindAndRegisterJacksonModules(false);
       json.start();
-      ((OutputStreamAppender<ILoggingEvent>) log.getLogger(Logger.ROOT_LOGGER_NAME).getAppender("stderr")).setEncoder(json);
+      standardError().setEncoder(json);
     }
+  }
+
+  /** From now on nobody waits for the log. */
+  static LogBuffer bufferLog() {
+    LogBuffer buffer = LogBuffer.before(System.err);
+    standardError().setOutputStream(buffer);
+    return buffer;
+  }
+
+  private static OutputStreamAppender<ILoggingEvent> standardError() {
+    LoggerContext log = (LoggerContext) LoggerFactory.getILoggerFactory();
+    return (OutputStreamAppender<ILoggingEvent>) log.getLogger(Logger.ROOT_LOGGER_NAME).getAppender("stderr");
   }
 }

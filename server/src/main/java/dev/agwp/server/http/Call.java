@@ -1,5 +1,6 @@
 package dev.agwp.server.http;
 
+import dev.agwp.server.allowance.Deadline;
 import dev.agwp.server.http.message.RequestId;
 import dev.agwp.server.problem.ErrorCode;
 import jakarta.ws.rs.container.ContainerRequestContext;
@@ -33,6 +34,9 @@ public record Call(ContainerRequestContext request) {
 
   /** {@code ok}, or the error code that it is answered with. */
   public String outcome() {
+    if (Deadline.wasAnsweredInstead()) {
+      return ErrorCode.UNAVAILABLE.word();
+    }
     return request.getProperty(REFUSAL) instanceof String code ? code : "ok";
   }
 

@@ -13,7 +13,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.glassfish.grizzly.http.server.Request;
-import org.glassfish.grizzly.http.server.Response;
 
 /**
  * Tells the callers of what the contract marks as deprecated since when it is and until when it works, on every answer (RFC 9745, RFC 8594).
@@ -73,15 +72,15 @@ final class DeprecatedOperations {
     }
   }
 
-  /** Before anything else is done with the request: whatever becomes of it, the answer says so. */
-  void tell(Request request, Response response) {
+  /** For the answer, whatever becomes of the request. */
+  Map<String, String> headers(Request request) {
     if (routes.isEmpty()) {
-      return;
+      return Map.of();
     }
     // Parameters of a segment, as in /v1/jobs;a=b, are no part of the path to Jersey either.
     String path = request.getRequestURI().replaceAll(";[^/]*", "");
     String method = request.getMethod().getMethodString();
-    routes.stream().filter(route -> route.leads(method.equals("HEAD") ? "GET" : method, path)).findFirst()
-        .ifPresent(route -> route.headers().forEach(response::setHeader));
+    return routes.stream().filter(route -> route.leads(method.equals("HEAD") ? "GET" : method, path)).findFirst()
+        .map(Route::headers).orElse(Map.of());
   }
 }

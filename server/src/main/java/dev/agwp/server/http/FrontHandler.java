@@ -23,9 +23,9 @@ import dev.agwp.server.http.message.Problems;
 import dev.agwp.server.http.message.RequestId;
 import dev.agwp.server.problem.ApiException;
 import java.io.IOException;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import org.glassfish.grizzly.http.Method;
 import org.glassfish.grizzly.http.server.ErrorPageGenerator;
 import org.glassfish.grizzly.http.server.HttpHandler;
@@ -34,11 +34,14 @@ import org.glassfish.grizzly.http.server.RequestExecutorProvider;
 import org.glassfish.grizzly.http.server.Response;
 import org.glassfish.grizzly.http.util.FastHttpDateFormat;
 import org.glassfish.grizzly.http.util.Header;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Stands before Jersey: names each request, and refuses what Grizzly or Jersey would answer with a page of their own.
  */
 final class FrontHandler extends HttpHandler {
+  private static final Logger LOG = LoggerFactory.getLogger("agwp.requests");
   private static final String HOST = "agwp";
   // RFC 3986: what a path and a query may hold beside letters and digits; everything else must come percent-encoded.
   private static final String URI_MARKS = "._~!$&'()*+,;=:@/?-";
@@ -93,10 +96,8 @@ final class FrontHandler extends HttpHandler {
     String id = RequestId.of(request.getHeader(RequestId.HEADER));
     request.getRequest().getHeaders().setValue(RequestId.HEADER).setString(id);
     request.setAttribute(ClientConnection.PROPERTY, request.getRequest().getConnection());
-    response.setHeader(RequestId.HEADER, id);
-    response.setHeader("X-Content-Type-Options", "nosniff");
-    deprecated.tell(request, response);
-    origins.tell(request, response);
+    Map<String, String> headers = headersOfAnyAnswer(request, id);
+    headers.forEach(response::setHeader);
     response.setHeader(Header.Date, FastHttpDateFormat.getCurrentDate());
     OpenConnection client = OpenConnection.of(request.getRequest().getConnection());
     // Whoever stands between may read chunks otherwise, so what comes after them is not read as another request (RFC 9112, 6.1).
@@ -113,16 +114,25 @@ final class FrontHandler extends HttpHandler {
     if (origins.isPreflight(request) && isWhole(request)) {
       AllowedOrigins.answerPreflight(response);
     } else if (refusal == null) {
-      handOn(request, response, client);
+      handOn(request, response, client, headers);
     } else {
       refuse(refusal, request, response);
     }
   }
 
-  private void handOn(Request request, Response response, OpenConnection client) throws Exception {
+  private Map<String, String> headersOfAnyAnswer(Request request, String id) {
+    Map<String, String> headers = new LinkedHashMap<>();
+    headers.put(RequestId.HEADER, id);
+    headers.put("X-Content-Type-Options", "nosniff");
+    headers.putAll(deprecated.headers(request));
+    headers.putAll(origins.headers(request));
+    return headers;
+  }
+
+  private void handOn(Request request, Response response, OpenConnection client, Map<String, String> headers) throws Exception {
     // Nothing from here on asks under which name it was called, and Jersey fails at names that Java's URI has not, such as a_b.
     request.getRequest().getHeaders().setValue(Header.Host).setString(HOST);
-    Deadline deadline = deadlines.begin((long) request.getAttribute(Call.STARTED_NANOS), answerInstead(request, response, client));
+    Deadline deadline = deadlines.begin((long) request.getAttribute(Call.STARTED_NANOS), answerInstead(request, client, headers));
     AnswerShare answer = answers.begin(request.getRequest().getConnection()::isOpen, client::unreadBytes);
     request.addAfterServiceListener(answered -> answer.isWritten());
     try {
@@ -136,16 +146,13 @@ final class FrontHandler extends HttpHandler {
   }
 
   /** For another thread, where this one is stuck. It touches neither request nor response, which may be those of the next call by then. */
-  private Consumer<ApiException> answerInstead(Request request, Response response, OpenConnection client) {
+  private BiConsumer<ApiException, StackTraceElement> answerInstead(Request request, OpenConnection client, Map<String, String> headers) {
     long number = client.requests();
     boolean headersOnly = request.getMethod() == Method.HEAD;
-    String id = response.getHeader(RequestId.HEADER);
-    Map<String, String> forPages = origins.headers(request);
-    return refusal -> {
-      Map<String, String> headers = new HashMap<>(forPages);
-      headers.put(RequestId.HEADER, id);
+    return (refusal, at) -> {
       headers.put(Header.RetryAfter.toString(), String.valueOf(refusal.retryAfterSeconds()));
       client.answerInstead(number, RawRefusal.of(refusal, problems, headers, headersOnly));
+      LOG.atWarn().addKeyValue("request_id", headers.get(RequestId.HEADER)).log("a call is past its time and cannot be ended; it is at {}", at);
     };
   }
 

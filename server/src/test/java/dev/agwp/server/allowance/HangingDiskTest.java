@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.AppenderBase;
+import ch.qos.logback.core.read.ListAppender;
 import dev.agwp.server.http.AllowedOrigins;
 import dev.agwp.server.http.CallLimits;
 import dev.agwp.server.testing.Api;
@@ -20,10 +20,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.KeyValuePair;
 
 /** A thread that waits for a disk is deaf to interrupts, and SQLite has no connection that could be ended. */
 @Timed
@@ -51,33 +53,30 @@ final class HangingDiskTest {
       assertThat(disk.hangs()).isCompleted();
       answer.refused(503, "unavailable");
       assertThat(answer.json().get("detail").asText()).contains("may have been applied");
-      assertThat(Stream.of("Retry-After", "X-Request-Id", "Access-Control-Allow-Origin").map(answer::header)).containsExactly("1", "mine", ORIGIN);
+      assertThat(Stream.of("Retry-After", "X-Request-Id", "Access-Control-Allow-Origin", "X-Content-Type-Options").map(answer::header))
+          .containsExactly("1", "mine", ORIGIN, "nosniff");
     }
     await().until(() -> database.number("select count(*) from job") == 1);
+    await().untilAsserted(() -> assertThat(api.get("/metrics").text()).contains("_count{operation=\"enqueueJob\",outcome=\"unavailable\"} 1"));
   }
 
   @Test
-  void it_is_told_so_though_the_log_hangs_too() {
-    CompletableFuture<String> told = new CompletableFuture<>();
-    CompletableFuture<Void> written = new CompletableFuture<>();
-    AppenderBase<ILoggingEvent> hangingLog = new AppenderBase<>() {
-      @Override
-      protected void append(ILoggingEvent event) {
-        told.complete(event.getFormattedMessage());
-        written.join();
-      }
-    };
-    Logger log = (Logger) LoggerFactory.getLogger(Deadline.class);
-    hangingLog.start();
-    log.addAppender(hangingLog);
+  void the_log_says_which_call_hangs_and_where() {
+    ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    lines.list = new CopyOnWriteArrayList<>();
+    Logger log = (Logger) LoggerFactory.getLogger("agwp.requests");
+    lines.start();
+    log.addAppender(lines);
     try (HangingDisk disk = HangingDisk.under(api, "hangs")) {
-      assertThat(api.postLater("/v1/jobs", JOB)).succeedsWithin(AT_THE_LATEST).extracting(Api.Answer::code).isEqualTo("unavailable");
+      String requestId = api.postLater("/v1/jobs", JOB).join().header("X-Request-Id");
 
       assertThat(disk.hangs()).isCompleted();
-      assertThat(told).succeedsWithin(AT_THE_LATEST).asString().contains("cannot be ended");
+      await().untilAsserted(() -> assertThat(lines.list).anySatisfy(line -> {
+        assertThat(line.getFormattedMessage()).contains("cannot be ended; it is at ", "Unsafe.park");
+        assertThat(line.getKeyValuePairs()).contains(new KeyValuePair("request_id", requestId));
+      }));
     } finally {
-      written.complete(null);
-      log.detachAppender(hangingLog);
+      log.detachAppender(lines);
     }
   }
 

@@ -64,7 +64,7 @@ final class DatabaseTest {
         Connection other = file.connect();
         Deadlines soon = new Deadlines(Duration.ofMillis(500))) {
       other.createStatement().execute("begin immediate");
-      Deadline deadline = soon.begin(System.nanoTime(), refusal -> {});
+      Deadline deadline = soon.begin(System.nanoTime(), (refusal, at) -> {});
       assertThatThrownBy(() -> database.inTransaction(tx -> tx)).isInstanceOf(ApiException.class);
       soon.end(deadline);
       other.createStatement().execute("rollback");

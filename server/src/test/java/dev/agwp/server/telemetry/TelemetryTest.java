@@ -4,6 +4,7 @@ import static dev.agwp.server.telemetry.Collector.hex;
 import static dev.agwp.server.telemetry.Collector.text;
 import static dev.agwp.server.testing.AgwpCommand.here;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -129,6 +130,7 @@ final class TelemetryTest {
     String jobId = enqueueWithHeader(traceparent);
     api.claim("w");
     String requestId = api.call("complete", jobId, "w").header("X-Request-Id");
+    await().until(() -> Files.readString(shared.log()).contains(requestId + " POST"));
 
     List<JsonNode> lines = new ArrayList<>();
     for (String line : Files.readAllLines(shared.log())) {

@@ -1,0 +1,101 @@
+package dev.agwp.server.telemetry;
+
+import java.io.BufferedOutputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes the lines of the log without ever waiting, and has a thread of its own write them: a pipe that nobody reads, or a disk that hangs, would
+ * else stop each thread that has something to say. What does not fit is dropped and counted. Each write is one line.
+ *
+ * <p>Not Logback's AsyncAppender, which counts lines whatever their size, and does not tell what it drops.
+ */
+public final class LogBuffer extends OutputStream {
+  private static final Logger LOG = LoggerFactory.getLogger(LogBuffer.class);
+  private static final int BYTES_MAX = 4 << 20;
+  /** A pipe takes so many in one piece (PIPE_BUF), so no other process gets into the middle of a line. */
+  private static final int BYTES_AT_ONCE = 4_096;
+  /** Of the process, as its log is. */
+  private static final AtomicLong DROPPED = new AtomicLong();
+
+  private final BlockingQueue<byte[]> lines = new LinkedBlockingQueue<>();
+  private final Semaphore room = new Semaphore(BYTES_MAX);
+  private final PrintStream log;
+  private long droppedAndTold;
+
+  private LogBuffer(OutputStream log) {
+    this.log = new PrintStream(new BufferedOutputStream(log, BYTES_AT_ONCE));
+  }
+
+  /** One that writes to this log for as long as the process lives. */
+  public static LogBuffer before(OutputStream log) {
+    LogBuffer buffer = new LogBuffer(log);
+    Thread writer = new Thread(buffer::writeAll, "agwp-log");
+    writer.setDaemon(true);
+    writer.start();
+    return buffer;
+  }
+
+  /** How many lines this process has dropped. */
+  public static long dropped() {
+    return DROPPED.get();
+  }
+
+  @Override
+  public void write(byte[] line, int from, int length) {
+    if (room.tryAcquire(length)) {
+      lines.add(Arrays.copyOfRange(line, from, from + length));
+    } else {
+      DROPPED.incrementAndGet();
+    }
+  }
+
+  @Override
+  public void write(int one) {
+    write(new byte[] {(byte) one}, 0, 1);
+  }
+
+  /** Waits until all has been written, or for so long. */
+  public void awaitWritten(Duration atMost) {
+    try {
+      if (room.tryAcquire(BYTES_MAX, atMost.toNanos(), TimeUnit.NANOSECONDS)) {
+        room.release(BYTES_MAX);
+      }
+    } catch (InterruptedException sooner) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void writeAll() {
+    try {
+      while (true) {
+        byte[] line = lines.take();
+        log.write(line, 0, line.length);
+        if (lines.isEmpty()) {
+          log.flush();
+          tellOfDropped();
+        }
+        room.release(line.length);
+      }
+    } catch (InterruptedException ended) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void tellOfDropped() {
+    long untold = dropped() - droppedAndTold;
+    if (untold > 0) {
+      droppedAndTold += untold;
+      LOG.warn("{} lines of this log were dropped, since standard error did not take them as fast as they came", untold);
+    }
+  }
+}
