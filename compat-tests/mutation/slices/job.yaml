@@ -128,9 +128,6 @@ survivors:
       change: emptyList
       why: The coalescer then finds no answers, and has each call go on alone as well.
   job.write.DueJobs:
-    - line: thread.setDaemon(true);
-      change: removed call
-      why: It is stopped before any server ends.
     - line: ms <= 0 || ms >= LOOK_EVERY_MS
       change: boundary
       times: 2

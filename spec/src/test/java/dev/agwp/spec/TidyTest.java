@@ -23,6 +23,8 @@ final class TidyTest {
       // The boundary of a waiting request: what fails goes to its answer.
       "server/src/main/java/dev/agwp/server/job/claim/ClaimWaiter.java",
       "server/src/main/java/dev/agwp/server/lease/LeaseWaiters.java",
+      // The boundary of what a server does by itself: logged, and tried again.
+      "server/src/main/java/dev/agwp/server/background/Background.java",
       // What fails for many callers together is logged, and each goes on alone.
       "server/src/main/java/dev/agwp/server/storage/Coalescer.java",
       // Closes a half-opened pool and throws on.

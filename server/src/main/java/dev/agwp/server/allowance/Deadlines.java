@@ -1,12 +1,12 @@
 package dev.agwp.server.allowance;
 
+import dev.agwp.server.background.Background;
 import dev.agwp.server.problem.ApiException;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /** Sees to it that no call is worked on for longer than its caller can be expected to wait, whatever the database does. */
@@ -15,17 +15,14 @@ public final class Deadlines implements AutoCloseable {
 
   private final long nanos;
   private final Set<Deadline> inWork = ConcurrentHashMap.newKeySet();
-  private final ScheduledThreadPoolExecutor clock = new ScheduledThreadPoolExecutor(1, task -> {
-    Thread thread = new Thread(task, "agwp-calls");
-    thread.setDaemon(true);
-    return thread;
-  }, new ThreadPoolExecutor.DiscardPolicy());
+  private final ScheduledThreadPoolExecutor clock =
+      new ScheduledThreadPoolExecutor(1, Background.threads("agwp-calls"), new ThreadPoolExecutor.DiscardPolicy());
 
   /** @param time a call may take from when it came */
   public Deadlines(Duration time) {
     nanos = time.toNanos();
     clock.setRemoveOnCancelPolicy(true);
-    clock.scheduleWithFixedDelay(() -> inWork.forEach(Deadline::watch), LOOKS_EVERY_MS, LOOKS_EVERY_MS, TimeUnit.MILLISECONDS);
+    Background.every(LOOKS_EVERY_MS, clock, () -> inWork.forEach(Deadline::watch));
   }
 
   /**

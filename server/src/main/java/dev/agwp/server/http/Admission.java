@@ -3,6 +3,7 @@ package dev.agwp.server.http;
 import static dev.agwp.server.problem.ErrorCode.NOT_FOUND;
 import static dev.agwp.server.problem.ErrorCode.UNAVAILABLE;
 
+import dev.agwp.server.background.Background;
 import dev.agwp.server.http.connection.OpenConnection;
 import dev.agwp.server.http.connection.WholeRequests;
 import dev.agwp.server.http.entrance.Seen;
@@ -18,8 +19,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
 import org.glassfish.grizzly.Transport;
 import org.glassfish.grizzly.http.server.Request;
 import org.glassfish.grizzly.http.server.RequestExecutorProvider;
@@ -37,8 +36,8 @@ final class Admission implements RequestExecutorProvider, Workers {
   private static final ApiException NO_PROBE = new ApiException(NOT_FOUND, "this port has /healthz and /readyz alone; call the one of --port");
   private static final int HEALTH_THREADS = 2;
 
-  private final ExecutorService health = Executors.newFixedThreadPool(HEALTH_THREADS, named("agwp-health"));
-  private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(named("agwp-admission"));
+  private final ExecutorService health = Executors.newFixedThreadPool(HEALTH_THREADS, Background.threads("agwp-health"));
+  private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(Background.threads("agwp-admission"));
   private final Counter refused;
   private final Turns<Waiting> turns;
   /** How often workers were asked to take the next, and have yet to. A request that is refused while it waits leaves its own to a later one. */
@@ -55,7 +54,7 @@ final class Admission implements RequestExecutorProvider, Workers {
     refused = Counter.builder("agwp.requests.refused")
         .description("Requests that were refused because too many came")
         .register(metrics);
-    clock.scheduleWithFixedDelay(this::refuseTheLate, Turns.LOOKS_EVERY_MS, Turns.LOOKS_EVERY_MS, TimeUnit.MILLISECONDS);
+    Background.every(Turns.LOOKS_EVERY_MS, clock, this::refuseTheLate);
   }
 
   @Override
@@ -178,14 +177,6 @@ final class Admission implements RequestExecutorProvider, Workers {
     if (request.getRequest().getAttribute(WholeRequests.REFUSAL) == null) {
       request.getRequest().setAttribute(WholeRequests.REFUSAL, TOO_MANY);
     }
-  }
-
-  private static ThreadFactory named(String name) {
-    return task -> {
-      Thread thread = new Thread(task, name);
-      thread.setDaemon(true);
-      return thread;
-    };
   }
 
   void close() {

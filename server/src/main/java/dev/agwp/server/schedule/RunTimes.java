@@ -17,6 +17,7 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.time.zone.ZoneOffsetTransition;
+import java.time.zone.ZoneRulesProvider;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,8 +39,14 @@ final class RunTimes {
     ofSetHours = !EVERY_HOUR.contains(cron.retrieve(CronFieldName.HOUR).getExpression().asString());
   }
 
-  /** @throws ApiException {@code invalid_argument} when the expression is none */
+  /** One that another server took may be unknown here: each Java has its own list. Not ZoneId.of, to which GMT+5 is the opposite of Etc/GMT+5. */
+  static boolean knows(String timeZone) {
+    return ZoneRulesProvider.getAvailableZoneIds().contains(timeZone);
+  }
+
+  /** @throws ApiException {@code invalid_argument} when the expression is none, or the zone unknown */
   static RunTimes of(String cron, String timeZone) {
+    checkZone(timeZone);
     if (cron.contains("|")) {
       // The library's own way to join expressions, of which it then cannot tell the hours.
       throw new ApiException(INVALID_ARGUMENT, "cron must be one expression, with a schedule for each, got " + Quoted.text(cron)).at("cron");
@@ -50,6 +57,12 @@ final class RunTimes {
     } catch (IllegalArgumentException malformed) {
       throw new ApiException(INVALID_ARGUMENT,
           "cron must be minute, hour, day of the month, month and day of the week, such as 30 2 * * 1-5: " + malformed.getMessage()).at("cron");
+    }
+  }
+
+  static void checkZone(String timeZone) {
+    if (!knows(timeZone)) {
+      throw new ApiException(INVALID_ARGUMENT, "time_zone must be a name such as Europe/Berlin or UTC, got " + Quoted.text(timeZone)).at("time_zone");
     }
   }
 

@@ -2,6 +2,7 @@ package dev.agwp.server.schedule;
 
 import dev.agwp.server.storage.Transaction;
 import java.util.List;
+import java.util.Set;
 import org.apache.ibatis.annotations.Param;
 
 /** The statements of ScheduleMapper.xml. */
@@ -27,5 +28,5 @@ public interface ScheduleMapper {
   int remove(@Param("name") String name);
 
   /** Those whose next time has come, the oldest first; no other server runs them until the end of the transaction. */
-  List<ScheduleRow> due(@Param("schedulesMax") int schedulesMax);
+  List<ScheduleRow> due(@Param("notInZones") Set<String> notInZones, @Param("schedulesMax") int schedulesMax);
 }

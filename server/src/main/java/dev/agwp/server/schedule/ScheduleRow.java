@@ -8,6 +8,7 @@ import dev.agwp.server.message.Schedule;
 import dev.agwp.server.message.ScheduledJob;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A row of the schedule table.
@@ -22,7 +23,7 @@ public record ScheduleRow(
   private static final int RUNS_TOLD = 5;
 
   Schedule toMessage() {
-    List<Long> next = RunTimes.of(cron, timeZone).from(nextAt, RUNS_TOLD);
+    List<Long> next = RunTimes.knows(timeZone) ? RunTimes.of(cron, timeZone).from(nextAt, RUNS_TOLD) : Stream.ofNullable(nextAt).toList();
     return new Schedule()
         .schedule(name)
         .cron(cron)

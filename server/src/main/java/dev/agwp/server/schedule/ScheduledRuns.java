@@ -12,6 +12,7 @@ import dev.agwp.server.waiting.RepeatedWork;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.apache.ibatis.exceptions.PersistenceException;
@@ -28,6 +29,7 @@ public final class ScheduledRuns implements AutoCloseable {
 
   private final Database database;
   private final EnqueueJob enqueue;
+  private final Set<String> unknownZones = new HashSet<>();
   private final RepeatedWork repeated = new RepeatedWork("agwp-schedules", LOOK_EVERY_MS, last -> runDue(last));
 
   public ScheduledRuns(Database database, EnqueueJob enqueue) {
@@ -55,10 +57,17 @@ public final class ScheduledRuns implements AutoCloseable {
   /** One run of each that is due; false when none was. */
   private boolean run(Transaction tx, List<NewJob> enqueued) {
     enqueued.clear();
-    List<ScheduleRow> due = ScheduleMapper.of(tx).due(SCHEDULES_MAX);
+    List<ScheduleRow> due = ScheduleMapper.of(tx).due(unknownZones, SCHEDULES_MAX);
     if (!due.isEmpty()) {
       long now = AuditMapper.of(tx).now();
-      due.forEach(schedule -> ScheduleMapper.of(tx).put(run(tx, schedule, now, enqueued)));
+      for (ScheduleRow schedule : due) {
+        if (RunTimes.knows(schedule.timeZone())) {
+          ScheduleMapper.of(tx).put(run(tx, schedule, now, enqueued));
+        } else if (unknownZones.add(schedule.timeZone())) {
+          LOG.warn("the Java of this server does not know the time zone {}, so it leaves schedules such as {} to other servers; update it",
+              schedule.timeZone(), schedule.name());
+        }
+      }
     }
     return !due.isEmpty();
   }

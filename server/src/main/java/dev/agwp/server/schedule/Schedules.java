@@ -19,14 +19,12 @@ import dev.agwp.server.message.ListSchedulesResponse;
 import dev.agwp.server.message.Schedule;
 import dev.agwp.server.message.UpdateScheduleRequest;
 import dev.agwp.server.problem.ApiException;
-import dev.agwp.server.problem.Quoted;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
 import dev.agwp.spec.audit.Event;
 import dev.agwp.spec.audit.Event.Field;
 import dev.agwp.spec.audit.EventKind;
 import java.io.UncheckedIOException;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
 
@@ -71,10 +69,8 @@ final class Schedules {
   }
 
   Schedule update(Caller caller, String name, UpdateScheduleRequest request) {
-    // Java would take GMT+5 too, and for the opposite of the IANA's Etc/GMT+5.
-    if (request.getTimeZone() != null && !ZoneId.getAvailableZoneIds().contains(request.getTimeZone())) {
-      throw new ApiException(INVALID_ARGUMENT, "time_zone must be a name such as Europe/Berlin or UTC, got " + Quoted.text(request.getTimeZone()))
-          .at("time_zone");
+    if (request.getTimeZone() != null) {
+      RunTimes.checkZone(request.getTimeZone());
     }
     String job = request.getJob() == null ? null : checked(caller, request.getJob());
     return database.inTransaction(tx -> {
@@ -98,10 +94,12 @@ final class Schedules {
     String timeZone = orElse(request.getTimeZone(), before == null ? TIME_ZONE_DEFAULT : before.timeZone());
     boolean paused = orElse(request.getPaused(), before != null && before.paused());
     String missedRuns = orElse(Objects.toString(request.getMissedRuns(), null), before == null ? MISSED_RUNS_DEFAULT : before.missedRuns());
-    boolean sameTimes = before != null && before.cron().equals(cron) && before.timeZone().equals(timeZone) && before.paused() == paused;
+    boolean sameTimes = before != null && before.cron().equals(cron) && before.timeZone().equals(timeZone);
     long now = AuditMapper.of(tx).now();
-    Long next = sameTimes ? before.nextAt() : RunTimes.of(cron, timeZone).after(now);
-    if (next == null && !sameTimes) {
+    // To pause one takes no zone, which this server may not know.
+    boolean keepsNext = sameTimes && (paused || !before.paused());
+    Long next = keepsNext ? before.nextAt() : RunTimes.of(cron, timeZone).after(now);
+    if (next == null && !keepsNext) {
       throw new ApiException(INVALID_ARGUMENT, "cron must name a day that there is, got " + cron).at("cron");
     }
     if (before != null && before.nextAt() != null && before.nextAt() <= now) {

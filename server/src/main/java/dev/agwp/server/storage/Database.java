@@ -176,7 +176,12 @@ public final class Database implements AutoCloseable {
     if (excess > 0) {
       // Not by MyBatis, which takes the first step of the statement alone, and with it one page.
       try (Connection connection = connection(writePool, true); Statement statement = connection.createStatement()) {
-        statement.executeUpdate("pragma incremental_vacuum(" + Math.min(excess, SHRUNK_PAGES) + ")");
+        writes(writePool, System.nanoTime());
+        try {
+          statement.executeUpdate("pragma incremental_vacuum(" + Math.min(excess, SHRUNK_PAGES) + ")");
+        } finally {
+          writes(writePool, null);
+        }
       } catch (SQLException failed) {
         throw explained(new PersistenceException(failed), failed);
       }

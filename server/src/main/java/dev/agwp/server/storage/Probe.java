@@ -1,5 +1,6 @@
 package dev.agwp.server.storage;
 
+import dev.agwp.server.background.Background;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -19,11 +20,7 @@ public final class Probe implements AutoCloseable {
   private static final long WITHIN_MS = 700;
   private static final long KNOWN_FOR_MS = 1_000;
 
-  private final ExecutorService thread = Executors.newSingleThreadExecutor(task -> {
-    Thread asks = new Thread(task, "agwp-probe");
-    asks.setDaemon(true);
-    return asks;
-  });
+  private final ExecutorService thread = Executors.newSingleThreadExecutor(Background.threads("agwp-probe"));
   private final Database database;
   private final Function<Transaction, ?> question;
   private CompletableFuture<String> asked;

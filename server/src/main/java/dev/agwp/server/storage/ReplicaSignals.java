@@ -1,5 +1,6 @@
 package dev.agwp.server.storage;
 
+import dev.agwp.server.background.Background;
 import dev.agwp.server.storage.ReplicaMapper.Signal;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -32,8 +33,8 @@ public final class ReplicaSignals implements AutoCloseable {
   private final Runnable missed;
   private final Object monitor = new Object();
   private final Set<Signal> outgoing = new LinkedHashSet<>();
-  private final Thread sender = new Thread(this::send, "agwp-replica-sender");
-  private final Thread listener = new Thread(this::listen, "agwp-replica-listener");
+  private final Thread sender = Background.loop("agwp-replica-sender", this::send);
+  private final Thread listener = Background.loop("agwp-replica-listener", this::listen);
   private boolean stopping;
   /** The connection that sent last: what comes from it is known here. */
   private volatile int senderPid;
@@ -56,8 +57,6 @@ public final class ReplicaSignals implements AutoCloseable {
     this.database = database;
     this.channels = channels;
     this.missed = missed;
-    sender.setDaemon(true);
-    listener.setDaemon(true);
   }
 
   public void start() {

@@ -1,5 +1,6 @@
 package dev.agwp.server.telemetry;
 
+import dev.agwp.server.background.Background;
 import java.io.BufferedOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -39,9 +40,7 @@ public final class LogBuffer extends OutputStream {
   /** One that writes to this log for as long as the process lives. */
   public static LogBuffer before(OutputStream log) {
     LogBuffer buffer = new LogBuffer(log);
-    Thread writer = new Thread(buffer::writeAll, "agwp-log");
-    writer.setDaemon(true);
-    writer.start();
+    Background.loop("agwp-log", buffer::writeAll).start();
     return buffer;
   }
 

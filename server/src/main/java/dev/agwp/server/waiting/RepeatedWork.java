@@ -1,5 +1,6 @@
 package dev.agwp.server.waiting;
 
+import dev.agwp.server.background.Background;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -11,6 +12,7 @@ public final class RepeatedWork implements AutoCloseable {
   private final Work work;
   private final CountDownLatch stopping = new CountDownLatch(1);
   private final Thread thread;
+  private boolean last;
 
   /** What is done each time. */
   public interface Work {
@@ -21,8 +23,7 @@ public final class RepeatedWork implements AutoCloseable {
   public RepeatedWork(String name, long everyMs, Work work) {
     this.everyMs = everyMs;
     this.work = work;
-    thread = new Thread(this::run, name);
-    thread.setDaemon(true);
+    thread = Background.loop(name, this::run);
   }
 
   public void start() {
@@ -30,7 +31,6 @@ public final class RepeatedWork implements AutoCloseable {
   }
 
   private void run() {
-    boolean last = false;
     while (!last) {
       last = stops();
       work.run(last);

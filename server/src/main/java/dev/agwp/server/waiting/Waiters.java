@@ -1,6 +1,7 @@
 package dev.agwp.server.waiting;
 
 import dev.agwp.server.allowance.Deadline;
+import dev.agwp.server.background.Background;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -47,7 +48,7 @@ public final class Waiters<W extends Waiter<?>> {
     this.timer = timer;
     this.letTry = letTry;
     timer.setRemoveOnCancelPolicy(true);
-    timer.scheduleWithFixedDelay(look, LOOK_EVERY_MS, LOOK_EVERY_MS, TimeUnit.MILLISECONDS);
+    Background.every(LOOK_EVERY_MS, timer, look);
   }
 
   /**
@@ -68,11 +69,7 @@ public final class Waiters<W extends Waiter<?>> {
   }
 
   private static ScheduledThreadPoolExecutor threads(int count, String name) {
-    return new ScheduledThreadPoolExecutor(count, task -> {
-      Thread thread = new Thread(task, name);
-      thread.setDaemon(true);
-      return thread;
-    }, TOO_LATE);
+    return new ScheduledThreadPoolExecutor(count, Background.threads(name), TOO_LATE);
   }
 
   /** Lets it wait until it is answered. */

@@ -62,6 +62,7 @@
     select <include refid="columns"/>
       from schedule
      where next_at &lt;= <include refid="dialect.now_ms"/>
+    <foreach collection="notInZones" item="zone">and time_zone != #{zone} </foreach>
      order by next_at
      limit #{schedulesMax}
     <include refid="dialect.skip_locked"/>

@@ -4,13 +4,13 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import dev.agwp.server.http.AllowedOrigins;
 import dev.agwp.server.http.CallLimits;
+import dev.agwp.server.storage.Database;
+import dev.agwp.server.storage.sqlite.DiskReserve;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.HangingDisk;
+import dev.agwp.server.testing.LogLines;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Timed;
 import java.io.IOException;
@@ -20,11 +20,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.assertj.core.util.introspection.FieldSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.KeyValuePair;
 
 /** A thread that waits for a disk is deaf to interrupts, and SQLite has no connection that could be ended. */
@@ -62,21 +61,14 @@ final class HangingDiskTest {
 
   @Test
   void the_log_says_which_call_hangs_and_where() {
-    ListAppender<ILoggingEvent> lines = new ListAppender<>();
-    lines.list = new CopyOnWriteArrayList<>();
-    Logger log = (Logger) LoggerFactory.getLogger("agwp.requests");
-    lines.start();
-    log.addAppender(lines);
-    try (HangingDisk disk = HangingDisk.under(api, "hangs")) {
+    try (LogLines log = LogLines.of("agwp.requests"); HangingDisk disk = HangingDisk.under(api, "hangs")) {
       String requestId = api.postLater("/v1/jobs", JOB).join().header("X-Request-Id");
 
       assertThat(disk.hangs()).isCompleted();
-      await().untilAsserted(() -> assertThat(lines.list).anySatisfy(line -> {
+      await().untilAsserted(() -> assertThat(log.lines()).anySatisfy(line -> {
         assertThat(line.getFormattedMessage()).contains("cannot be ended; it is at ", "Unsafe.park");
         assertThat(line.getKeyValuePairs()).contains(new KeyValuePair("request_id", requestId));
       }));
-    } finally {
-      log.detachAppender(lines);
     }
   }
 
@@ -121,5 +113,18 @@ final class HangingDiskTest {
     }
     await().until(() -> api.get("/readyz").status() == 200);
     api.cancel(jobId).ok();
+  }
+
+  @Test
+  void nor_is_it_ready_while_the_file_hangs_as_it_is_made_smaller() {
+    database.change("create table ballast as select zeroblob(" + 2 * DiskReserve.BYTES + ")");
+    try (HangingDisk disk = HangingDisk.underShrinking(api)) {
+      database.change("drop table ballast");
+      CompletableFuture.runAsync(FieldSupport.extraction().fieldValue("database", Database.class, api.server())::shrink);
+      assertThat(disk.hangs()).succeedsWithin(AT_THE_LATEST);
+
+      await().atMost(ofSeconds(20)).untilAsserted(() -> assertThat(api.get("/readyz").text()).contains("a write to the database does not end"));
+    }
+    await().until(() -> api.get("/readyz").status() == 200);
   }
 }

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.server.background.Background;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.Scope;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
+import dev.agwp.server.testing.LogLines;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Webhooks;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -143,6 +145,47 @@ final class SchedulesTest {
     set(api, "s", YEARLY, JOB, "\"time_zone\": \"GMT+5\"").refused(400, "invalid_argument");
     assertThat(set(api, "s", YEARLY, "\"job\": {}").json().at("/errors/0/field").asText()).isEqualTo("job.queue");
     assertThat(database.number("select count(*) from schedule")).isZero();
+  }
+
+  @EveryDatabase
+  void schedules_in_a_time_zone_that_only_a_newer_java_knows_are_left_to_that_and_hold_up_no_other(TestDatabase database) {
+    Api api = database.serve();
+    int moreThanAreReadAtOnce = 101;
+    for (int i = 0; i < moreThanAreReadAtOnce; i++) {
+      set(api, "new" + i, YEARLY, "\"job\": {\"queue\": \"new\"}").ok();
+    }
+    set(api, "old", YEARLY, JOB).ok();
+    database.change("update schedule set time_zone = 'Mars/Tharsis', next_at = 1000 where queue = 'new'");
+
+    database.change("update schedule set next_at = 2000 where name = 'old'");
+
+    assertThat(api.claim("w", Api.SOON)).hasSize(1);
+    assertThat(database.number("select count(*) from schedule where next_at = 1000")).isEqualTo(moreThanAreReadAtOnce);
+    assertThat(api.get("/v1/schedules").ok().at("/schedules/0/next_runs")).extracting(run -> Instant.parse(run.asText()))
+        .containsExactly(Instant.ofEpochMilli(1000));
+    Api.Answer otherTimes = set(api, "new0", "\"cron\": \"0 1 1 1 *\"");
+    otherTimes.refused(400, "invalid_argument");
+    assertThat(otherTimes.text()).contains("Mars/Tharsis");
+    set(api, "new0", "\"paused\": true").ok();
+    remove(api, "new1").ok();
+    set(api, "new2", "\"time_zone\": \"UTC\"").ok();
+    await().until(() -> api.get("/v1/schedules/new2").ok().has("last_job_id"));
+  }
+
+  /** One database at a time: the log does not say which server failed. */
+  @EveryDatabase
+  @Execution(ExecutionMode.SAME_THREAD)
+  void schedules_go_on_once_a_row_that_could_not_be_read_is_mended(TestDatabase database) {
+    Api api = database.serve();
+    set(api, "s", YEARLY, JOB).ok();
+    try (LogLines log = LogLines.of(Background.class)) {
+      database.change("update schedule set job = '[]', next_at = 1000");
+      await().until(() -> log.lines().stream().anyMatch(line -> line.getFormattedMessage().startsWith("agwp-schedules failed")));
+    }
+
+    set(api, "s", JOB).ok();
+
+    assertThat(api.claim("w", Api.SOON)).hasSize(1);
   }
 
   @EveryDatabase

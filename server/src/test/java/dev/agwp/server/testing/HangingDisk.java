@@ -15,12 +15,20 @@ public final class HangingDisk implements AutoCloseable {
   private final CompletableFuture<Void> hangs = new CompletableFuture<>();
   private final CompletableFuture<Void> answers = new CompletableFuture<>();
   private volatile boolean atNextCommit;
+  private volatile boolean atShrinking;
 
   private HangingDisk() {}
 
   /** From the commit of a job on this queue on, until it is closed: what the server writes by itself before that goes through. */
   public static HangingDisk under(Api api, String queue) {
     return new HangingDisk().listenTo(FieldSupport.extraction().fieldValue("database.writePool", DataSource.class, api.server()), queue);
+  }
+
+  /** From when the file is made smaller on. */
+  public static HangingDisk underShrinking(Api api) {
+    HangingDisk disk = under(api, "");
+    disk.atShrinking = true;
+    return disk;
   }
 
   private HangingDisk listenTo(DataSource oneWriter, String queue) {
@@ -36,7 +44,7 @@ public final class HangingDisk implements AutoCloseable {
       sqlite.addCommitListener(new SQLiteCommitListener() {
         @Override
         public void onCommit() {
-          if (atNextCommit) {
+          if (atNextCommit || atShrinking && StackWalker.getInstance().walk(all -> all.anyMatch(at -> at.getMethodName().equals("shrink")))) {
             hangs.complete(null);
             answers.join();
           }

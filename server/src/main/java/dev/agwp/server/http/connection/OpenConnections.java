@@ -1,5 +1,6 @@
 package dev.agwp.server.http.connection;
 
+import dev.agwp.server.background.Background;
 import dev.agwp.server.http.message.BodyLimit;
 import dev.agwp.server.http.message.Problems;
 import dev.agwp.server.http.message.RequestId;
@@ -38,11 +39,7 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
   private final Queue<OpenConnection> spare = new ConcurrentLinkedQueue<>();
   private final Map<InetAddress, Integer> byAddress = new ConcurrentHashMap<>();
   private final AtomicLong heldBytes = new AtomicLong();
-  private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(task -> {
-    Thread thread = new Thread(task, "agwp-deadlines");
-    thread.setDaemon(true);
-    return thread;
-  });
+  private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(Background.threads("agwp-deadlines"));
 
   public OpenConnections(Limits limits, Problems problems, MeterRegistry metrics) {
     this.limits = limits;
@@ -50,7 +47,7 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
     this.metrics = metrics;
     Gauge.builder("agwp.connections.open", open, Set::size).description("Connections of clients").register(metrics);
     long everyMs = Math.max(1, Math.min(LOOKS_AFTER_MS_MAX, limits.shortest().toMillis() / 4));
-    clock.scheduleWithFixedDelay(this::endTheLate, everyMs, everyMs, TimeUnit.MILLISECONDS);
+    Background.every(everyMs, clock, this::endTheLate);
   }
 
   @Override

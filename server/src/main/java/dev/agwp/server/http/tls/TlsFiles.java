@@ -1,5 +1,6 @@
 package dev.agwp.server.http.tls;
 
+import dev.agwp.server.background.Background;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -17,7 +18,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.KeyManager;
@@ -39,11 +39,7 @@ public final class TlsFiles extends SSLEngineConfigurator implements AutoCloseab
   private static final char[] NO_PASSWORD = {};
 
   private final Options options;
-  private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(task -> {
-    Thread thread = new Thread(task, "agwp-tls-files");
-    thread.setDaemon(true);
-    return thread;
-  });
+  private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(Background.threads("agwp-tls-files"));
   // Only the thread of the clock reads and writes it, after the constructor.
   private List<byte[]> seen;
   private volatile SSLContext current;
@@ -63,7 +59,7 @@ public final class TlsFiles extends SSLEngineConfigurator implements AutoCloseab
     seen = contents();
     current = context(seen);
     long everyMs = options.looksEvery().toMillis();
-    clock.scheduleWithFixedDelay(this::lookAgain, everyMs, everyMs, TimeUnit.MILLISECONDS);
+    Background.every(everyMs, clock, this::lookAgain);
   }
 
   /** @throws IOException when a file cannot be read or used; the message says which and why */

@@ -1,5 +1,6 @@
 package dev.agwp.server.job.write;
 
+import dev.agwp.server.background.Background;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.SettledJob;
 import dev.agwp.server.problem.ApiException;
@@ -33,7 +34,7 @@ public final class DueJobs implements AutoCloseable {
   private final Counter expiredLeases;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition sooner = lock.newCondition();
-  private final Thread thread = new Thread(this::watch, "agwp-due-jobs");
+  private final Thread thread = Background.loop("agwp-due-jobs", this::watch);
   private long wakeAtNanos;
   private boolean stopping;
 
@@ -42,7 +43,6 @@ public final class DueJobs implements AutoCloseable {
     this.writes = writes;
     this.signals = signals;
     this.expiredLeases = expiredLeases;
-    thread.setDaemon(true);
   }
 
   public void start() {
