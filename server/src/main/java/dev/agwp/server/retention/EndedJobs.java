@@ -17,10 +17,12 @@ import io.micrometer.core.instrument.Counter;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.ibatis.exceptions.PersistenceException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -111,8 +113,6 @@ public final class EndedJobs implements AutoCloseable {
     } catch (ApiException | PersistenceException databaseFailed) {
       LOG.atLevel(Database.loudness(databaseFailed)).log("could not remove ended jobs, trying again: {}", databaseFailed.getMessage());
     } catch (IOException unwritable) {
-      // What is in no closed file stays.
-      found.clear();
       shelves.clear();
       turn.rest();
       LOG.warn("could not write ended jobs to {}, so they stay: {}", retention.archive(), unwritable.getMessage());
@@ -161,31 +161,34 @@ public final class EndedJobs implements AutoCloseable {
   /** Some to be removed next. With an archive as many as go into a file, which is closed when this returns. */
   private void find() throws IOException {
     if (archive == null) {
-      findSome();
+      Stream.ofNullable(findSome()).forEach(found::add);
       return;
     }
     Instant now = Instant.ofEpochMilli(database.read(tx -> AuditMapper.of(tx).now()));
     List<Shelf> shelvesBefore = List.copyOf(shelves);
     long lastSeqBefore = lastSeq;
+    List<Old> written = new ArrayList<>();
     try (ArchiveFile file = archive.begin(now)) {
       while (!shelves.isEmpty() && file.lines() < JOBS_A_FILE) {
         Old old = findSome();
         if (old != null) {
           turn.keep();
           ArchivedJobs.write(database, file, old.seqs());
+          written.add(old);
         }
       }
       if (file.lines() > 0) {
         file.keepAs(ArchivedJobs.fileName("jobs", now));
       }
     } catch (ApiException | PersistenceException databaseFailed) {
-      // The file is gone, so none of these may be removed before they are found and written again.
-      found.clear();
+      // The file is gone, so they are to be found and written again.
       shelves.clear();
       shelves.addAll(shelvesBefore);
       lastSeq = lastSeqBefore;
       throw databaseFailed;
     }
+    // Only now: whatever fails, none is removed that is in no closed file.
+    found.addAll(written);
   }
 
   /** Looks at the next jobs of the first shelf, and goes on to the next one behind the last of them. Null where none is old. */
@@ -199,11 +202,7 @@ public final class EndedJobs implements AutoCloseable {
       lastSeq = jobs.get(jobs.size() - 1).seq();
     }
     Long[] old = jobs.stream().filter(EndedRow::isOld).map(EndedRow::seq).toArray(Long[]::new);
-    if (old.length == 0) {
-      return null;
-    }
-    found.add(new Old(shelf, old));
-    return found.getLast();
+    return old.length == 0 ? null : new Old(shelf, old);
   }
 
   /** Who takes back a time that was too short keeps what is left, though millions were about to go. */

@@ -40,7 +40,11 @@ final class Turn {
     return new Turn(database, HOUR_MS);
   }
 
+  /** Asked between turns. Who still has it was broken off by a failure that nobody foresaw, and rests now. */
   boolean isTime() {
+    if (mine) {
+      rest();
+    }
     return System.nanoTime() - nextNanos >= 0;
   }
 

@@ -1,6 +1,7 @@
 package dev.agwp.server.retention;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.storage.Database;
@@ -16,7 +17,6 @@ final class TurnTest {
       Turn second = Turn.eachMinute(database, null);
       assertThat(first.isTime()).isTrue();
       assertThat(first.take()).isTrue();
-      assertThat(first.isTime()).isTrue();
 
       second.rest();
       assertThat(second.isTime()).isFalse();
@@ -36,6 +36,19 @@ final class TurnTest {
       Turn.eachMinute(database, null).take();
 
       assertThat(Turn.eachMinute(database, null).take()).isTrue();
+    }
+  }
+
+  @Test
+  void who_begins_anew_while_it_has_the_turn_rests_and_gives_it_back() {
+    try (TestDatabase file = TestDatabase.postgresql(); Database database = AgwpDatabase.open(file.url())) {
+      Turn brokenOff = Turn.eachMinute(database, null);
+      assertThat(brokenOff.take()).isTrue();
+
+      assertThat(brokenOff.isTime()).isFalse();
+
+      Turn other = Turn.eachMinute(database, null);
+      await().until(other::take);
     }
   }
 }
