@@ -5,6 +5,8 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.OutputStreamAppender;
 import dev.agwp.server.telemetry.LogBuffer;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
@@ -74,8 +76,10 @@ final class TelemetryOptions {
 
   /** From now on nobody waits for the log. */
   static LogBuffer bufferLog() {
-    LogBuffer buffer = LogBuffer.before(System.err);
+    // Not System.err, which keeps its failures to itself.
+    LogBuffer buffer = LogBuffer.before(new FileOutputStream(FileDescriptor.err));
     standardError().setOutputStream(buffer);
+    Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> LoggerFactory.getLogger("agwp").error("{} failed", thread.getName(), failure));
     return buffer;
   }
 

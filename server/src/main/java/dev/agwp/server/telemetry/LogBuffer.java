@@ -1,9 +1,9 @@
 package dev.agwp.server.telemetry;
 
 import dev.agwp.server.background.Background;
-import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.OutputStream;
-import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.BlockingQueue;
@@ -16,7 +16,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Takes the lines of the log without ever waiting, and has a thread of its own write them: a pipe that nobody reads, or a disk that hangs, would
- * else stop each thread that has something to say. What does not fit is dropped and counted. Each write is one line.
+ * else stop each thread that has something to say. What does not fit, or is refused, is dropped and counted.
+ * Each write to this is one line.
  *
  * <p>Not Logback's AsyncAppender, which counts lines whatever their size, and does not tell what it drops.
  */
@@ -30,11 +31,11 @@ public final class LogBuffer extends OutputStream {
 
   private final BlockingQueue<byte[]> lines = new LinkedBlockingQueue<>();
   private final Semaphore room = new Semaphore(BYTES_MAX);
-  private final PrintStream log;
+  private final OutputStream log;
   private long droppedAndTold;
 
   private LogBuffer(OutputStream log) {
-    this.log = new PrintStream(new BufferedOutputStream(log, BYTES_AT_ONCE));
+    this.log = log;
   }
 
   /** One that writes to this log for as long as the process lives. */
@@ -77,16 +78,33 @@ public final class LogBuffer extends OutputStream {
   private void writeAll() {
     try {
       while (true) {
-        byte[] line = lines.take();
-        log.write(line, 0, line.length);
-        if (lines.isEmpty()) {
-          log.flush();
-          tellOfDropped();
-        }
-        room.release(line.length);
+        writeFrom(lines.take());
       }
     } catch (InterruptedException ended) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  /** With those behind it that fit into one write. */
+  private void writeFrom(byte[] first) {
+    int count = 1;
+    int bytes = first.length;
+    try {
+      ByteArrayOutputStream together = new ByteArrayOutputStream();
+      together.writeBytes(first);
+      for (byte[] next = lines.peek(); next != null && bytes + next.length <= BYTES_AT_ONCE; next = lines.peek()) {
+        count++;
+        bytes += next.length;
+        together.writeBytes(lines.remove());
+      }
+      together.writeTo(log);
+      if (lines.isEmpty()) {
+        tellOfDropped();
+      }
+    } catch (IOException fullOrClosed) {
+      DROPPED.addAndGet(count);
+    } finally {
+      room.release(bytes);
     }
   }
 
@@ -94,7 +112,7 @@ public final class LogBuffer extends OutputStream {
     long untold = dropped() - droppedAndTold;
     if (untold > 0) {
       droppedAndTold += untold;
-      LOG.warn("{} lines of this log were dropped, since standard error did not take them as fast as they came", untold);
+      LOG.warn("{} lines of this log were dropped, since standard error did not take them", untold);
     }
   }
 }

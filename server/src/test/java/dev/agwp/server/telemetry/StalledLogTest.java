@@ -2,6 +2,7 @@ package dev.agwp.server.telemetry;
 
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.Api;
@@ -11,6 +12,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -59,8 +61,7 @@ final class StalledLogTest {
   @Test
   void each_line_is_written_whole_or_counted_as_dropped_in_the_metrics_and_in_the_log() {
     haveLinesLogged(FILL_THE_BUFFER);
-    long dropped = Pattern.compile("(?m)^agwp_log_lines_dropped_total (\\d+)").matcher(api.get("/metrics").text()).results()
-        .map(found -> Long.parseLong(found.group(1))).findFirst().orElseThrow();
+    long dropped = dropped();
 
     List<String> log = logUntilItHasStopped();
 
@@ -68,6 +69,22 @@ final class StalledLogTest {
     assertThat(log).filteredOn(line -> line.contains(LONG_PATH.substring(1) + " 404")).hasSize((int) (FILL_THE_BUFFER - dropped));
     long withThatOfTheMetrics = dropped + (log.stream().anyMatch(line -> line.contains("GET metrics")) ? 0 : 1);
     assertThat(log).filteredOn(line -> line.contains("were dropped")).singleElement().asString().contains(" " + withThatOfTheMetrics + " lines");
+  }
+
+  @Test
+  void lines_that_a_closed_pipe_refuses_are_counted_too() throws IOException {
+    server.getErrorStream().close();
+
+    haveLinesLogged(FILL_THE_PIPE);
+
+    // Each look at the metrics has a line too.
+    AtomicInteger looks = new AtomicInteger();
+    await().until(() -> dropped() >= FILL_THE_PIPE + looks.getAndIncrement());
+  }
+
+  private long dropped() {
+    return Pattern.compile("(?m)^agwp_log_lines_dropped_total (\\d+)").matcher(api.get("/metrics").text()).results()
+        .map(found -> Long.parseLong(found.group(1))).findFirst().orElseThrow();
   }
 
   private void haveLinesLogged(int lines) {
