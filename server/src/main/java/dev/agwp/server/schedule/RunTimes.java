@@ -46,7 +46,10 @@ final class RunTimes {
 
   /** @throws ApiException {@code invalid_argument} when the expression is none, or the zone unknown */
   static RunTimes of(String cron, String timeZone) {
-    checkZone(timeZone);
+    if (!knows(timeZone)) {
+      throw new ApiException(INVALID_ARGUMENT, "the Java of this server does not know the time zone " + timeZone
+          + "; send another time_zone, or have it updated").at("time_zone");
+    }
     if (cron.contains("|")) {
       // The library's own way to join expressions, of which it then cannot tell the hours.
       throw new ApiException(INVALID_ARGUMENT, "cron must be one expression, with a schedule for each, got " + Quoted.text(cron)).at("cron");
@@ -57,12 +60,6 @@ final class RunTimes {
     } catch (IllegalArgumentException malformed) {
       throw new ApiException(INVALID_ARGUMENT,
           "cron must be minute, hour, day of the month, month and day of the week, such as 30 2 * * 1-5: " + malformed.getMessage()).at("cron");
-    }
-  }
-
-  static void checkZone(String timeZone) {
-    if (!knows(timeZone)) {
-      throw new ApiException(INVALID_ARGUMENT, "time_zone must be a name such as Europe/Berlin or UTC, got " + Quoted.text(timeZone)).at("time_zone");
     }
   }
 

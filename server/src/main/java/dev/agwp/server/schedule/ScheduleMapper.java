@@ -28,5 +28,6 @@ public interface ScheduleMapper {
   int remove(@Param("name") String name);
 
   /** Those whose next time has come, the oldest first; no other server runs them until the end of the transaction. */
-  List<ScheduleRow> due(@Param("notInZones") Set<String> notInZones, @Param("schedulesMax") int schedulesMax);
+  List<ScheduleRow> due(@Param("notInZones") Set<String> notInZones, @Param("notNamed") Set<String> notNamed,
+      @Param("schedulesMax") int schedulesMax);
 }

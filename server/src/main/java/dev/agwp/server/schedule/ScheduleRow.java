@@ -6,8 +6,8 @@ import dev.agwp.server.http.message.Timestamps;
 import dev.agwp.server.message.EnqueueJobRequest;
 import dev.agwp.server.message.Schedule;
 import dev.agwp.server.message.ScheduledJob;
-import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -28,7 +28,7 @@ public record ScheduleRow(
         .schedule(name)
         .cron(cron)
         .timeZone(timeZone)
-        .job(read(ScheduledJob.class))
+        .job(read(job, ScheduledJob.class).orElseGet(() -> new ScheduledJob().queue(queue)))
         .missedRuns(missedRuns)
         .paused(paused)
         .nextRuns(next.isEmpty() ? null : next.stream().map(Timestamps::ofMillis).toList())
@@ -36,9 +36,9 @@ public record ScheduleRow(
         .lastJobId(lastJobId);
   }
 
-  /** The job of a run. */
-  EnqueueJobRequest request(long runAt) {
-    return read(EnqueueJobRequest.class).runAt(Timestamps.ofMillis(runAt));
+  /** The job of its next run; empty where it cannot be read, which release 1.7.0 did not ask before it stored one. */
+  Optional<EnqueueJobRequest> nextJob() {
+    return read(job, EnqueueJobRequest.class).map(request -> request.runAt(Timestamps.ofMillis(nextAt)));
   }
 
   ScheduleRow ran(long runAt, String jobId) {
@@ -49,11 +49,11 @@ public record ScheduleRow(
     return new ScheduleRow(name, cron, timeZone, queue, job, principal, missedRuns, paused, next, lastRunAt, lastJobId);
   }
 
-  private <T> T read(Class<T> type) {
+  static <T> Optional<T> read(String job, Class<T> type) {
     try {
-      return Json.MAPPER.readValue(job, type);
-    } catch (JsonProcessingException damaged) {
-      throw new UncheckedIOException(damaged);
+      return Optional.ofNullable(Json.MAPPER.readValue(job, type));
+    } catch (JsonProcessingException unreadable) {
+      return Optional.empty();
     }
   }
 }

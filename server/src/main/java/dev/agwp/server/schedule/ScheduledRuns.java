@@ -5,6 +5,7 @@ import dev.agwp.server.caller.Caller;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.job.EnqueueJob;
 import dev.agwp.server.job.store.NewJob;
+import dev.agwp.server.message.EnqueueJobRequest;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.ibatis.exceptions.PersistenceException;
 import org.slf4j.Logger;
@@ -30,6 +32,9 @@ public final class ScheduledRuns implements AutoCloseable {
   private final Database database;
   private final EnqueueJob enqueue;
   private final Set<String> unknownZones = new HashSet<>();
+  /** By name, for one look: until the next they may have been mended. */
+  private final Set<String> unreadable = new HashSet<>();
+  private final Set<String> toldUnreadable = new HashSet<>();
   private final RepeatedWork repeated = new RepeatedWork("agwp-schedules", LOOK_EVERY_MS, last -> runDue(last));
 
   public ScheduledRuns(Database database, EnqueueJob enqueue) {
@@ -42,6 +47,7 @@ public final class ScheduledRuns implements AutoCloseable {
   }
 
   private void runDue(boolean stopping) {
+    unreadable.clear();
     try {
       boolean mayBeMore = !stopping;
       while (mayBeMore) {
@@ -57,22 +63,34 @@ public final class ScheduledRuns implements AutoCloseable {
   /** One run of each that is due; false when none was. */
   private boolean run(Transaction tx, List<NewJob> enqueued) {
     enqueued.clear();
-    List<ScheduleRow> due = ScheduleMapper.of(tx).due(unknownZones, SCHEDULES_MAX);
+    List<ScheduleRow> due = ScheduleMapper.of(tx).due(unknownZones, unreadable, SCHEDULES_MAX);
     if (!due.isEmpty()) {
       long now = AuditMapper.of(tx).now();
-      for (ScheduleRow schedule : due) {
-        if (RunTimes.knows(schedule.timeZone())) {
-          ScheduleMapper.of(tx).put(run(tx, schedule, now, enqueued));
-        } else if (unknownZones.add(schedule.timeZone())) {
-          LOG.warn("the Java of this server does not know the time zone {}, so it leaves schedules such as {} to other servers; update it",
-              schedule.timeZone(), schedule.name());
-        }
-      }
+      due.forEach(schedule -> nextJob(schedule).ifPresent(job -> ScheduleMapper.of(tx).put(run(tx, schedule, job, now, enqueued))));
     }
     return !due.isEmpty();
   }
 
-  private ScheduleRow run(Transaction tx, ScheduleRow schedule, long now, List<NewJob> enqueued) {
+  /** Empty for one that this server cannot run. It is left out from now on, or it would hold up all behind it. */
+  private Optional<EnqueueJobRequest> nextJob(ScheduleRow schedule) {
+    if (!RunTimes.knows(schedule.timeZone())) {
+      if (unknownZones.add(schedule.timeZone())) {
+        LOG.warn("the Java of this server does not know the time zone {}, so it leaves schedules such as {} to other servers; update it",
+            schedule.timeZone(), schedule.name());
+      }
+      return Optional.empty();
+    }
+    Optional<EnqueueJobRequest> job = schedule.nextJob();
+    if (job.isEmpty()) {
+      unreadable.add(schedule.name());
+      if (toldUnreadable.add(schedule.name())) {
+        LOG.warn("the job of schedule {} cannot be read, so it does not run; set its job anew, or remove it", schedule.name());
+      }
+    }
+    return job;
+  }
+
+  private ScheduleRow run(Transaction tx, ScheduleRow schedule, EnqueueJobRequest job, long now, List<NewJob> enqueued) {
     RunTimes times = RunTimes.of(schedule.cron(), schedule.timeZone());
     long at = schedule.nextAt();
     if (now - at > MISSED_AFTER_MS) {
@@ -81,25 +99,25 @@ public final class ScheduledRuns implements AutoCloseable {
         case "skip" :
           return schedule.goingOnAt(times.after(now - MISSED_AFTER_MS));
         case "one" :
-          return enqueue(tx, schedule, at, enqueued).goingOnAt(times.after(now));
+          return enqueue(tx, schedule, job, enqueued).goingOnAt(times.after(now));
         default :
           if (now - at > MADE_UP_FOR_MS) {
             Long next = times.after(now - MADE_UP_FOR_MS);
-            return (next != null && next <= now ? schedule : enqueue(tx, schedule, at, enqueued)).goingOnAt(next);
+            return (next != null && next <= now ? schedule : enqueue(tx, schedule, job, enqueued)).goingOnAt(next);
           }
       }
     }
-    return enqueue(tx, schedule, at, enqueued).goingOnAt(times.after(at));
+    return enqueue(tx, schedule, job, enqueued).goingOnAt(times.after(at));
   }
 
-  private ScheduleRow enqueue(Transaction tx, ScheduleRow schedule, long at, List<NewJob> enqueued) {
+  private ScheduleRow enqueue(Transaction tx, ScheduleRow schedule, EnqueueJobRequest request, List<NewJob> enqueued) {
     Caller caller = new Caller(schedule.principal(), Set.of(), NamePatterns.ALL);
-    NewJob job = enqueue.newJob(caller, schedule.request(at), "job.");
+    NewJob job = enqueue.newJob(caller, request, "job.");
     if (!enqueue.store(tx, job)) {
       return schedule;
     }
     enqueued.add(job);
-    return schedule.ran(at, job.jobId());
+    return schedule.ran(schedule.nextAt(), job.jobId());
   }
 
   @Override

@@ -19,6 +19,7 @@ import dev.agwp.server.message.ListSchedulesResponse;
 import dev.agwp.server.message.Schedule;
 import dev.agwp.server.message.UpdateScheduleRequest;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.problem.Quoted;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
 import dev.agwp.spec.audit.Event;
@@ -69,8 +70,9 @@ final class Schedules {
   }
 
   Schedule update(Caller caller, String name, UpdateScheduleRequest request) {
-    if (request.getTimeZone() != null) {
-      RunTimes.checkZone(request.getTimeZone());
+    if (request.getTimeZone() != null && !RunTimes.knows(request.getTimeZone())) {
+      throw new ApiException(INVALID_ARGUMENT, "time_zone must be a name such as Europe/Berlin or UTC, got " + Quoted.text(request.getTimeZone()))
+          .at("time_zone");
     }
     String job = request.getJob() == null ? null : checked(caller, request.getJob());
     return database.inTransaction(tx -> {
@@ -124,6 +126,16 @@ final class Schedules {
     if (JobGraph.isAmong(List.of(enqueue.newJob(caller, job, "job.")))) {
       throw new ApiException(INVALID_ARGUMENT, "job must be without name and after: let its worker enqueue the graph").at("job");
     }
+    String text = text(job);
+    if (ScheduleRow.read(text, EnqueueJobRequest.class).isEmpty()) {
+      // As 10e2147483647, which is written with an exponent that is one greater.
+      throw new ApiException(INVALID_ARGUMENT, "job.payload holds a number with too many digits, or too great an exponent; send it as text")
+          .at("job.payload");
+    }
+    return text;
+  }
+
+  private static String text(EnqueueJobRequest job) {
     try {
       return Json.MAPPER.writeValueAsString(job);
     } catch (JsonProcessingException impossible) {

@@ -62,7 +62,8 @@
     select <include refid="columns"/>
       from schedule
      where next_at &lt;= <include refid="dialect.now_ms"/>
-    <foreach collection="notInZones" item="zone">and time_zone != #{zone} </foreach>
+    <foreach collection="notInZones" item="zone" open="and time_zone not in (" separator=", " close=")">#{zone}</foreach>
+    <foreach collection="notNamed" item="name" open="and name not in (" separator=", " close=")">#{name}</foreach>
      order by next_at
      limit #{schedulesMax}
     <include refid="dialect.skip_locked"/>

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.agwp.server.background.Background;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.Scope;
 import dev.agwp.server.testing.Api;
@@ -19,6 +18,7 @@ import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -172,19 +172,34 @@ final class SchedulesTest {
     await().until(() -> api.get("/v1/schedules/new2").ok().has("last_job_id"));
   }
 
-  /** One database at a time: the log does not say which server failed. */
   @EveryDatabase
-  @Execution(ExecutionMode.SAME_THREAD)
-  void schedules_go_on_once_a_row_that_could_not_be_read_is_mended(TestDatabase database) {
+  void a_job_that_could_not_be_read_again_is_refused_and_no_schedule_is_made(TestDatabase database) {
     Api api = database.serve();
-    set(api, "s", YEARLY, JOB).ok();
-    try (LogLines log = LogLines.of(Background.class)) {
-      database.change("update schedule set job = '[]', next_at = 1000");
-      await().until(() -> log.lines().stream().anyMatch(line -> line.getFormattedMessage().startsWith("agwp-schedules failed")));
+
+    Api.Answer answer = set(api, "s", YEARLY, "\"job\": {\"queue\": \"q\", \"payload\": {\"a\": " + "1".repeat(998) + "e9}}");
+
+    answer.refused(400, "invalid_argument");
+    assertThat(answer.text()).contains("job.payload holds a number");
+    assertThat(database.number("select count(*) from schedule")).isZero();
+  }
+
+  @EveryDatabase
+  void a_schedule_whose_job_cannot_be_read_holds_up_no_other_is_named_in_the_log_and_runs_once_it_is_mended(TestDatabase database) {
+    Api api = database.serve();
+    String name = "broken-" + UUID.randomUUID();
+    set(api, name, YEARLY, JOB).ok();
+    set(api, "whole", YEARLY, JOB).ok();
+    try (LogLines log = LogLines.of(ScheduledRuns.class)) {
+      database.change("update schedule set job = '[]', next_at = 1000 where name = '" + name + "'");
+      for (int look = 0; look < 2; look++) {
+        database.change("update schedule set next_at = 2000 where name = 'whole'");
+        assertThat(api.claim("w", Api.SOON)).hasSize(1);
+      }
+
+      assertThat(log.lines()).filteredOn(line -> line.getFormattedMessage().contains(name + " cannot be read")).hasSize(1);
     }
-
-    set(api, "s", JOB).ok();
-
+    assertThat(api.get("/v1/schedules").ok().at("/schedules/0/job")).hasToString("{\"queue\":\"q\"}");
+    set(api, name, JOB).ok();
     assertThat(api.claim("w", Api.SOON)).hasSize(1);
   }
 

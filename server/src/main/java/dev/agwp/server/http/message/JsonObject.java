@@ -70,6 +70,16 @@ public final class JsonObject {
       }
     }
 
+    /** Not all that was taken can be read again: 10e2147483647 is written with an exponent that is one greater. Such is equal to its own text. */
+    @Override
+    public boolean equals(Object other) {
+      try {
+        return other instanceof Stored stored && text.equals(stored.text) || super.equals(other);
+      } catch (UncheckedIOException unreadable) {
+        return false;
+      }
+    }
+
     @Override
     public void serialize(JsonGenerator to, SerializerProvider provider) throws IOException {
       to.writeRawValue(text);

@@ -200,6 +200,17 @@ final class IntegrateTest {
   }
 
   @EveryDatabase
+  void a_payload_with_a_number_that_cannot_be_read_again_is_the_same_as_itself_and_as_no_other(TestDatabase database) {
+    Leases leases = Leases.of(database.serve());
+    ObjectNode lease = leases.given("alice", "a");
+    String extra = "\"request_id\": \"q1\", \"validation\": {\"queue\": \"q\", \"payload\": {\"n\": " + "1".repeat(998) + "e9}}";
+    ObjectNode integration = leases.integrate(lease, List.of("a"), extra).ok();
+
+    assertThat(leases.integrate(lease, List.of("a"), extra).ok()).isEqualTo(integration);
+    leases.integrate(lease, List.of("a"), extra.replace("e9", "e8")).refused(400, "invalid_argument");
+  }
+
+  @EveryDatabase
   void a_repeated_integrate_is_answered_with_what_it_did_whatever_became_of_its_lease(TestDatabase database) {
     Leases leases = Leases.of(database.serve());
     ObjectNode lease = leases.given("alice", "a");
