@@ -99,7 +99,8 @@ final class EveryPlanTest {
   /** What the text of some statements depends on. */
   private static Map<String, Object> lists() {
     Map<String, Object> lists = new HashMap<>(Map.of("rows", List.of(Map.of(), Map.of())));
-    List.of("jobIds", "names", "patterns", "queues", "states", "tickets", "tokens").forEach(name -> lists.put(name, List.of("a", "b")));
+    List.of("jobIds", "names", "notInZones", "notNamed", "patterns", "queues", "states", "tickets", "tokens")
+        .forEach(name -> lists.put(name, List.of("a", "b")));
     return lists;
   }
 }
