@@ -1,5 +1,6 @@
 package dev.agwp.compat;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,12 +9,20 @@ import dev.agwp.sdk.model.ClaimJobRequest;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.testing.FaultProxy.Fault;
 import dev.agwp.sdk.testing.SharedServer;
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.time.OffsetDateTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -226,6 +235,32 @@ final class RuntimeConformanceTest extends DrivenWorker {
 
     await().until(() -> client.getJob(jobId).getLastError() != null);
     assertThat(client.getJob(jobId).getLastError().getReason()).isEqualTo("handler_failed");
+  }
+
+  /** A claim that its worker cannot read holds all its jobs until their leases run out, and again at each attempt. */
+  @Test
+  void a_payload_at_the_limits_of_json_reaches_its_handler_and_so_do_the_jobs_beside_it() throws IOException, InterruptedException {
+    String keysOfOneHash = IntStream.range(512, 1024)
+        .mapToObj(bits -> "\"" + Integer.toBinaryString(bits).replace("0", "Aa").replace("1", "B@") + "\":1").collect(joining(",", "{", "}"));
+    List<String> payloads = List.of("{\"beyond a double\":1e400}", "{\"longer as it is stored\":" + "1".repeat(998) + "e9}",
+        "{\"whole\":-" + "9".repeat(1000) + "}", "{\"beyond a scale\":10e2147483647}", "{\"" + "k".repeat(200_000) + "\":1}",
+        "{\"deep\":".repeat(64) + "1" + "}".repeat(64), "{\"\":null,\"__proto__\":{\"job_id\":1}}", keysOfOneHash);
+    List<String> jobs = new ArrayList<>(enqueue(1));
+    for (String payload : payloads) {
+      jobs.add(enqueueAsItIs(payload));
+    }
+
+    start(60, jobs.size());
+
+    finishAndAwait(jobs);
+  }
+
+  private String enqueueAsItIs(String payload) throws IOException, InterruptedException {
+    HttpRequest call = HttpRequest.newBuilder(SharedServer.uri().resolve("/v1/jobs")).header("Content-Type", "application/json")
+        .POST(BodyPublishers.ofString("{\"queue\":\"" + queue + "\",\"payload\":" + payload + "}")).build();
+    HttpResponse<String> answer = HttpClient.newHttpClient().send(call, BodyHandlers.ofString());
+    assertThat(answer.statusCode()).as(answer::body).isEqualTo(201);
+    return answer.body().replaceFirst("(?s).*?\"job_id\":\"([^\"]+)\".*", "$1");
   }
 
   @Test

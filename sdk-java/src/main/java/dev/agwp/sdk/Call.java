@@ -125,7 +125,7 @@ public final class Call<T> {
   }
 
   T read(byte[] answered) throws IOException {
-    T message = answer == byte[].class ? answer.cast(answered) : reader.readValue(answered, answer);
+    T message = answer == byte[].class ? answer.cast(answered) : Answers.read(reader, answered, answer);
     if (message == null) {
       throw new JsonMappingException(null, "null in place of a message");
     }
