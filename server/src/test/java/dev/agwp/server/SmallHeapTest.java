@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.AgwpCommand.Running;
+import dev.agwp.server.testing.Api;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -29,10 +30,7 @@ final class SmallHeapTest {
 
   @Test
   void a_crowd_of_bodies_that_swell_in_memory_does_not_use_up_the_heap() throws IOException {
-    AgwpCommand agwp = new AgwpCommand(folder);
-    ProcessBuilder command = agwp.command("serve", "--port", "0");
-    command.environment().put("JDK_JAVA_OPTIONS", "-Xmx96m -XX:+ExitOnOutOfMemoryError");
-    try (Running server = agwp.start(command)) {
+    try (Running server = serve()) {
       HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
       HttpRequest request = HttpRequest.newBuilder(server.address().resolve("/v1/jobs"))
           .header("Content-Type", "application/json").POST(BodyPublishers.ofString(SWELLING)).build();
@@ -43,5 +41,52 @@ final class SmallHeapTest {
       assertThat(answers.stream().map(answer -> answer.join().statusCode())).isSubsetOf(201, 503).contains(201);
       assertThat(server.process().isAlive()).isTrue();
     }
+  }
+
+  @Test
+  void keys_that_are_new_in_each_request_are_not_kept_after_it() throws IOException {
+    try (Running server = serve()) {
+      Api api = Api.at(server.address());
+
+      for (int i = 0; i < 120; i++) {
+        api.post("/v1/jobs/claim", "{\"queues\": [\"q\"], \"worker\": \"w\", \"" + i + "k".repeat(500_000) + "\": 1}").ok();
+      }
+    }
+  }
+
+  @Test
+  void the_bytes_of_large_requests_and_answers_are_not_kept_by_the_threads_that_had_them() throws IOException {
+    try (Running server = serve()) {
+      Api api = Api.at(server.address());
+      for (int i = 0; i < 8; i++) {
+        api.aQueuedJob("\"payload\": {\"text\": \"" + "t".repeat(250_000) + "\"}");
+      }
+
+      for (int i = 0; i < 60; i++) {
+        api.post("/v1/jobs/claim", "{\"queues\": [\"none\"], \"worker\": \"w\"" + " ".repeat(3_000_000) + "}").ok();
+        assertThat(api.get("/v1/jobs").ok().get("jobs")).hasSize(8);
+      }
+    }
+  }
+
+  @Test
+  void accept_headers_that_are_long_and_new_in_each_request_are_not_kept_after_it() throws IOException {
+    try (Running server = serve()) {
+      Api api = Api.at(server.address());
+
+      for (int i = 0; i < 150; i++) {
+        String unwanted = "a/b,".repeat(3_800) + "x/" + i;
+        assertThat(api.send(api.request("/v1/jobs").header("Accept", unwanted + ",*/*").build()).status()).isEqualTo(200);
+        assertThat(api.send(api.request("/v1/jobs").header("Accept", unwanted).build()).status()).isEqualTo(406);
+        assertThat(api.send(api.request("/").header("Accept", unwanted + ",text/html").build()).status()).isEqualTo(200);
+      }
+    }
+  }
+
+  private Running serve() throws IOException {
+    AgwpCommand agwp = new AgwpCommand(folder);
+    ProcessBuilder command = agwp.command("serve", "--port", "0");
+    command.environment().put("JDK_JAVA_OPTIONS", "-Xmx96m -XX:+ExitOnOutOfMemoryError");
+    return agwp.start(command);
   }
 }

@@ -22,6 +22,8 @@ final class StrictJson {
 
   static final ObjectMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
       .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+      // Else thousands of the keys that were read are kept for good.
+      .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
       // How many bytes there are is bounded before this reads them.
       .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(DEPTH_MAX).build())
       .build())

@@ -1,7 +1,9 @@
 package dev.agwp.server.archive;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.agwp.server.http.message.Json;
+import dev.agwp.server.http.message.JsonObject;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.EOFException;
@@ -15,6 +17,10 @@ import java.util.zip.ZipException;
 
 /** Reads a file of an archive, a line at a time. */
 public final class ArchiveLines implements Closeable {
+  /** A payload's numbers can be longer, and greater, as they were stored than a request may have them. */
+  private static final ObjectMapper JSON = new ObjectMapper(Json.MAPPER.getFactory().rebuild()
+      .streamReadConstraints(Json.MAPPER.getFactory().streamReadConstraints().rebuild().maxNumberLength(JsonObject.BYTES_MAX).build()).build());
+
   private final Path file;
   private final BufferedReader reader;
 
@@ -32,7 +38,7 @@ public final class ArchiveLines implements Closeable {
   public JsonNode next() throws IOException {
     try {
       String line = reader.readLine();
-      return line == null ? null : Json.MAPPER.readTree(line);
+      return line == null ? null : JSON.readTree(line);
     } catch (IOException damaged) {
       throw new IOException(file + " is damaged: " + damaged.getMessage().lines().findFirst().orElse(""), damaged);
     }

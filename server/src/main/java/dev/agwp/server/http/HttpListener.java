@@ -5,6 +5,7 @@ import dev.agwp.server.allowance.Deadlines;
 import dev.agwp.server.http.connection.Handshakes;
 import dev.agwp.server.http.connection.Limits;
 import dev.agwp.server.http.connection.OpenConnections;
+import dev.agwp.server.http.connection.SmallPools;
 import dev.agwp.server.http.connection.StrictHttpCodec;
 import dev.agwp.server.http.connection.UpgradesIgnored;
 import dev.agwp.server.http.connection.WholeRequests;
@@ -207,6 +208,7 @@ public final class HttpListener {
         .setMaxPoolSize(workers)
         .setQueue(new LinkedBlockingQueue<>())
         .setDaemon(true));
+    listener.getTransport().setMemoryManager(new SmallPools());
     listener.getTransport().setReuseAddress(true);
     listener.getTransport().setTcpNoDelay(true);
     // A worker keeps one connection for its whole life: a limit would cut it in the middle of a busy stretch.

@@ -26,6 +26,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.type.LogicalType;
 import com.fasterxml.jackson.module.blackbird.BlackbirdModule;
+import dev.agwp.server.http.message.values.Base64Bytes;
+import dev.agwp.server.http.message.values.StrictWholeNumber;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.problem.Quoted;
 import java.io.IOException;
@@ -134,6 +136,8 @@ public final class Json {
   private static ObjectMapper mapper() {
     JsonFactory factory = JsonFactory.builder()
         .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+        // Else thousands of the keys that callers have sent are kept for good, however long they are.
+        .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
         // Characters beyond U+FFFF as four bytes, as every other character; else they come as two escapes.
         .enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
         .streamReadConstraints(StreamReadConstraints.builder()

@@ -100,9 +100,6 @@ public final class JsonObject {
   }
 
   private static int depth(Object value, int level) {
-    if (level > DEPTH_MAX) {
-      return level;
-    }
     Collection<?> children;
     if (value instanceof Map<?, ?> map) {
       children = map.values();
@@ -110,6 +107,9 @@ public final class JsonObject {
       children = list;
     } else {
       return level - 1;
+    }
+    if (level > DEPTH_MAX) {
+      return level;
     }
     int deepest = level;
     for (Object child : children) {

@@ -10,6 +10,7 @@ import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.container.PreMatching;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
+import java.text.ParseException;
 import java.util.List;
 
 /**
@@ -56,10 +57,10 @@ public final class Negotiation implements ContainerRequestFilter {
   }
 
   private static boolean prefersHtml(ContainerRequestContext request) {
-    List<MediaType> ranges;
+    List<? extends MediaType> ranges;
     try {
-      ranges = request.getAcceptableMediaTypes();
-    } catch (ProcessingException | IllegalArgumentException malformed) {
+      ranges = AcceptHeader.ranges(request.getHeaderString(HttpHeaders.ACCEPT));
+    } catch (ParseException | IllegalArgumentException malformed) {
       return false;
     }
     return ranges.stream().filter(range -> !isExcluded(range)).findFirst()
@@ -108,10 +109,10 @@ public final class Negotiation implements ContainerRequestFilter {
     return null;
   }
 
-  private static List<MediaType> accepted(ContainerRequestContext request) {
+  private static List<? extends MediaType> accepted(ContainerRequestContext request) {
     try {
-      return request.getAcceptableMediaTypes();
-    } catch (ProcessingException | IllegalArgumentException malformed) {
+      return AcceptHeader.ranges(request.getHeaderString(HttpHeaders.ACCEPT));
+    } catch (ParseException | IllegalArgumentException malformed) {
       throw new ApiException(NOT_ACCEPTABLE, "Accept is not a list of media types");
     }
   }

@@ -120,6 +120,8 @@ public abstract class RemoteCommand implements Callable<Integer> {
       throw wrong(label + " must be a JSON object such as " + example);
     } catch (JsonProcessingException notJson) {
       throw wrong(label + " must be a JSON object such as " + example + ": " + notJson.getOriginalMessage());
+    } catch (NumberFormatException tooGreat) {
+      throw wrong(label + " holds a number whose exponent is out of range");
     }
   }
 

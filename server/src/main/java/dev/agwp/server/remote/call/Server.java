@@ -1,8 +1,12 @@
 package dev.agwp.server.remote.call;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.net.URI;
@@ -30,8 +34,15 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 
 /** A server as its operators call it: by the public contract, with a credential of their own. */
 public final class Server {
-  /** In ASCII, since what is printed passes through the encoding of whoever runs the command. */
-  public static final JsonMapper JSON = JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
+  /** A payload keeps its keys and digits. In ASCII, since what is printed passes through the encoding of whoever runs the command. */
+  public static final JsonMapper JSON = JsonMapper.builder(JsonFactory.builder()
+      .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
+      .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+      .streamReadConstraints(StreamReadConstraints.builder().maxNameLength(Integer.MAX_VALUE).maxNumberLength(Integer.MAX_VALUE).build())
+      .build())
+      .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+      .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+      .build();
 
   private static final Duration ANSWER_MAX = Duration.ofSeconds(60);
   private static final int TOO_MANY_REQUESTS = 429;
@@ -153,7 +164,7 @@ public final class Server {
   private JsonNode message() {
     JsonNode message;
     try {
-      message = JSON.readTree(latest.body());
+      message = tree(latest.body());
     } catch (IOException notJson) {
       message = JSON.nullNode();
     }
@@ -167,6 +178,15 @@ public final class Server {
           (message.path("detail").asText().replaceFirst("\\.?$", ". ") + nextStep(message.path("code").asText())).strip());
     }
     return message;
+  }
+
+  /** Its numbers are exact, unless one has an exponent that no BigDecimal can have: then they are doubles. */
+  private static JsonNode tree(byte[] json) throws IOException {
+    try {
+      return JSON.readTree(json);
+    } catch (NumberFormatException tooGreat) {
+      return JSON.reader().without(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).readTree(json);
+    }
   }
 
   private String noAnswer(IOException failed) {

@@ -1,4 +1,4 @@
-package dev.agwp.server.http.message;
+package dev.agwp.server.http.message.values;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -13,10 +13,10 @@ import java.io.IOException;
  * Reads bytes as Jackson does. What is no base64 Jackson asks its parser for again, which has the rest of it alone: a wrong value to show, and
  * half of a surrogate pair where there was none.
  */
-final class Base64Bytes extends StdScalarDeserializer<byte[]> {
+public final class Base64Bytes extends StdScalarDeserializer<byte[]> {
   private final JsonDeserializer<?> jackson = PrimitiveArrayDeserializers.forType(byte.class);
 
-  Base64Bytes() {
+  public Base64Bytes() {
     super(byte[].class);
   }
 

@@ -1,4 +1,4 @@
-package dev.agwp.server.http.message;
+package dev.agwp.server.http.message.values;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationContext;
@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * <p>Jackson reads 1.9 as 1 and "" as null: a malformed number must never turn into another number or into "not given". A
  * 64-bit number may also be a decimal string, since that is how ProtoJSON writes it.
  */
-final class StrictWholeNumber extends StdScalarDeserializer<Number> {
+public final class StrictWholeNumber extends StdScalarDeserializer<Number> {
   private static final Pattern DECIMAL_STRING = Pattern.compile("0|-?[1-9][0-9]{0,18}");
   // More digits than any 64-bit number has; also keeps 1e1000000000 from being written out.
   private static final int DIGITS_MAX = 20;
@@ -26,12 +26,12 @@ final class StrictWholeNumber extends StdScalarDeserializer<Number> {
   }
 
   @SuppressWarnings("unchecked")
-  static <T extends Number> com.fasterxml.jackson.databind.JsonDeserializer<T> int32() {
+  public static <T extends Number> com.fasterxml.jackson.databind.JsonDeserializer<T> int32() {
     return (com.fasterxml.jackson.databind.JsonDeserializer<T>) (Object) new StrictWholeNumber(Integer.class, false);
   }
 
   @SuppressWarnings("unchecked")
-  static <T extends Number> com.fasterxml.jackson.databind.JsonDeserializer<T> int64() {
+  public static <T extends Number> com.fasterxml.jackson.databind.JsonDeserializer<T> int64() {
     return (com.fasterxml.jackson.databind.JsonDeserializer<T>) (Object) new StrictWholeNumber(Long.class, true);
   }
 
