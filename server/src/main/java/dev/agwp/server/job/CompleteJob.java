@@ -26,9 +26,13 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** completeJob and completeJobs: ends held jobs with an outcome and stores their attestations. */
 public final class CompleteJob {
+  /** There may be a queue for each run or customer, and a series is kept for good. */
+  private static final int COUNTED_QUEUES_MAX = 1_000;
   private static final Change<Completion> CHANGE = new Change<>() {
     @Override
     public List<JobRow> apply(Transaction tx, List<Completion> completions) {
@@ -60,6 +64,7 @@ public final class CompleteJob {
   private final SigningKeys keys;
   private final MeterRegistry metrics;
   private final boolean compress;
+  private final Set<String> countedQueues = ConcurrentHashMap.newKeySet();
 
   CompleteJob(Database database, HolderCalls calls, SigningKeys keys, MeterRegistry metrics, boolean compress) {
     this.database = database;
@@ -109,9 +114,13 @@ public final class CompleteJob {
     if (applied.repeated()) {
       return;
     }
+    String queue = applied.job().queue();
+    if (countedQueues.size() < COUNTED_QUEUES_MAX) {
+      countedQueues.add(queue);
+    }
     Counter.builder("agwp.attestations")
         .description("Completions that ended a job, by what attestation they carried")
-        .tag("queue", applied.job().queue())
+        .tag("queue", countedQueues.contains(queue) ? queue : "*")
         .tag("kind", completion.evidence() == null ? "none" : completion.evidence().kind())
         .register(metrics)
         .increment();

@@ -16,6 +16,8 @@ import dev.agwp.server.testing.Signer;
 import dev.agwp.server.testing.TestDatabase;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -282,6 +284,23 @@ final class AttestationTest {
 
     assertThat(api.get("/metrics").text()).contains("agwp_attestations_total{kind=\"none\",queue=\"q\"} 1.0")
         .contains("agwp_attestations_total{kind=\"other\",queue=\"q\"} 1.0");
+  }
+
+  @Test
+  void completions_are_counted_by_the_name_of_a_thousand_queues_and_those_of_more_together() {
+    try (TestDatabase database = TestDatabase.sqlite()) {
+      Api api = database.serve();
+      for (int from = 0; from < 1_020; from += 30) {
+        List<String> queues = IntStream.range(from, from + 30).mapToObj(i -> "\"run-" + i + "\"").toList();
+        api.post("/v1/jobs/batch", "{\"jobs\": " + queues.stream().map(queue -> "{\"queue\": " + queue + "}").toList() + "}").ok();
+        JsonNode jobs = api.post("/v1/jobs/claim", "{\"worker\": \"w\", \"max_jobs\": 30, \"queues\": " + queues + "}").ok().get("jobs");
+        api.post("/v1/jobs/complete", "{\"completions\": " + jobs.findValuesAsText("job_id").stream().map(id -> completion(id, OTHER)).toList() + "}")
+            .ok();
+      }
+
+      assertThat(api.get("/metrics").text().lines().filter(line -> line.startsWith("agwp_attestations_total"))).hasSize(1_001)
+          .contains("agwp_attestations_total{kind=\"other\",queue=\"*\"} 20.0");
+    }
   }
 
   @EveryDatabase

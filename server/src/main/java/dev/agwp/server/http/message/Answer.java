@@ -5,9 +5,12 @@ import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.ext.WriterInterceptor;
+import jakarta.ws.rs.ext.WriterInterceptorContext;
+import java.io.IOException;
 
 /** What an operation says of its answer beside the message it returns: a status other than 200, a media type of its own. */
-public final class Answer implements ContainerResponseFilter {
+public final class Answer implements ContainerResponseFilter, WriterInterceptor {
   private static final String STATUS = "agwp.status";
   private static final String MEDIA_TYPE = "agwp.mediaType";
   private static final String CLOSE = "agwp.close";
@@ -41,5 +44,14 @@ public final class Answer implements ContainerResponseFilter {
       // The type is the worker's word: no browser is to run what it finds under it.
       response.getHeaders().putSingle("Content-Disposition", "attachment");
     }
+  }
+
+  /** Jersey keeps for good each type for which it has chosen a writer. The header stays as it is. */
+  @Override
+  public void aroundWriteTo(WriterInterceptorContext body) throws IOException {
+    if (body.getEntity() instanceof byte[] && body.getProperty(MEDIA_TYPE) != null) {
+      body.setMediaType(MediaType.APPLICATION_OCTET_STREAM_TYPE);
+    }
+    body.proceed();
   }
 }
