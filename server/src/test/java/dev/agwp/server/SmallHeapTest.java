@@ -1,10 +1,14 @@
 package dev.agwp.server;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.CodedOutputStream;
 import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.AgwpCommand.Running;
 import dev.agwp.server.testing.Api;
+import dev.agwp.server.testing.Signer;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -30,7 +34,7 @@ final class SmallHeapTest {
 
   @Test
   void a_crowd_of_bodies_that_swell_in_memory_does_not_use_up_the_heap() throws IOException {
-    try (Running server = serve()) {
+    try (Running server = serve(96)) {
       HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
       HttpRequest request = HttpRequest.newBuilder(server.address().resolve("/v1/jobs"))
           .header("Content-Type", "application/json").POST(BodyPublishers.ofString(SWELLING)).build();
@@ -45,7 +49,7 @@ final class SmallHeapTest {
 
   @Test
   void keys_that_are_new_in_each_request_are_not_kept_after_it() throws IOException {
-    try (Running server = serve()) {
+    try (Running server = serve(96)) {
       Api api = Api.at(server.address());
 
       for (int i = 0; i < 120; i++) {
@@ -56,7 +60,7 @@ final class SmallHeapTest {
 
   @Test
   void the_bytes_of_large_requests_and_answers_are_not_kept_by_the_threads_that_had_them() throws IOException {
-    try (Running server = serve()) {
+    try (Running server = serve(96)) {
       Api api = Api.at(server.address());
       for (int i = 0; i < 8; i++) {
         api.aQueuedJob("\"payload\": {\"text\": \"" + "t".repeat(250_000) + "\"}");
@@ -71,7 +75,7 @@ final class SmallHeapTest {
 
   @Test
   void accept_headers_that_are_long_and_new_in_each_request_are_not_kept_after_it() throws IOException {
-    try (Running server = serve()) {
+    try (Running server = serve(96)) {
       Api api = Api.at(server.address());
 
       for (int i = 0; i < 150; i++) {
@@ -83,10 +87,52 @@ final class SmallHeapTest {
     }
   }
 
-  private Running serve() throws IOException {
+  @Test
+  void one_request_of_a_million_tiny_values_does_not_use_up_the_heap() throws IOException {
+    String payload = listsInLists(2_000_000);
+    ByteArrayOutputStream job = new ByteArrayOutputStream();
+    CodedOutputStream fields = CodedOutputStream.newInstance(job);
+    fields.writeString(1, "q");
+    fields.writeString(2, payload);
+    fields.flush();
+    try (Running server = serve(96)) {
+      Api api = Api.at(server.address());
+
+      api.post("/v1/jobs", "{\"queue\": \"q\", \"payload\": " + payload + "}").refused(413, "payload_too_large");
+      api.post("/v1/jobs", "{\"queue\": \"no name\", \"payload\": " + payload + "}").refused(400, "invalid_argument");
+      inProtobuf(api, "/v1/jobs", job.toByteArray()).refused(413, "payload_too_large");
+      inProtobuf(api, "/v1/jobs/batch", "\n\0".repeat(1_000_000).getBytes(UTF_8)).refused(400, "invalid_argument");
+    }
+  }
+
+  @Test
+  void a_crowd_of_statements_that_swell_behind_their_base64_does_not_use_up_the_heap() throws IOException {
+    String completion = "{\"worker\": \"w\", \"outcome\": \"passed\", " + Signer.bare(listsInLists(1_000_000)) + "}";
+    try (Running server = serve(160)) {
+      Api api = Api.at(server.address());
+      String path = "/v1/jobs/" + api.aQueuedJob() + "/complete";
+
+      for (int crowd = 0; crowd < 4; crowd++) {
+        List<CompletableFuture<Api.Answer>> answers = Collections.nCopies(12, path).stream().map(each -> api.postLater(each, completion)).toList();
+
+        assertThat(answers.stream().map(answer -> answer.join().status())).isSubsetOf(409, 503).contains(409);
+      }
+    }
+  }
+
+  private static String listsInLists(int bytes) {
+    return "{\"a\":[" + ("[".repeat(29) + "]".repeat(29) + ",").repeat(bytes / 59) + "1]}";
+  }
+
+  private static Api.Answer inProtobuf(Api api, String path, byte[] body) {
+    return api.send(api.request(path).header("Content-Type", "application/x-protobuf").header("Accept", "application/json")
+        .POST(BodyPublishers.ofByteArray(body)).build());
+  }
+
+  private Running serve(int heapMib) throws IOException {
     AgwpCommand agwp = new AgwpCommand(folder);
     ProcessBuilder command = agwp.command("serve", "--port", "0");
-    command.environment().put("JDK_JAVA_OPTIONS", "-Xmx96m -XX:+ExitOnOutOfMemoryError");
+    command.environment().put("JDK_JAVA_OPTIONS", "-Xmx" + heapMib + "m -XX:+ExitOnOutOfMemoryError");
     return agwp.start(command);
   }
 }

@@ -1,14 +1,20 @@
 package dev.agwp.spec;
 
 import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonParseException;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.POJONode;
+import com.fasterxml.jackson.databind.util.TokenBuffer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.CodingErrorAction;
@@ -25,33 +31,59 @@ final class JsonBytes {
       .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
       .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(DEPTH_MAX).maxNameLength(Integer.MAX_VALUE).build())
       .build())
-      .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-      .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
       .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
       .build();
 
   private JsonBytes() {}
 
+  /** A node that holds the tokens of the object, and is no tree of it. */
   static JsonNode object(byte[] utf8, String place) throws MalformedMessage {
-    JsonNode node;
-    try {
-      node = STRICT.readTree(StandardCharsets.UTF_8.newDecoder()
-          .onMalformedInput(CodingErrorAction.REPORT)
-          .onUnmappableCharacter(CodingErrorAction.REPORT)
-          .decode(ByteBuffer.wrap(utf8))
-          .toString());
+    TokenBuffer tokens = new TokenBuffer(STRICT, false);
+    try (JsonParser json = STRICT.createParser(StandardCharsets.UTF_8.newDecoder()
+        .onMalformedInput(CodingErrorAction.REPORT)
+        .onUnmappableCharacter(CodingErrorAction.REPORT)
+        .decode(ByteBuffer.wrap(utf8))
+        .toString())) {
+      copyOneValue(json, tokens);
     } catch (CharacterCodingException notUtf8) {
       throw new MalformedMessage(place, "must be the UTF-8 bytes of a JSON object");
-    } catch (JsonProcessingException malformed) {
+    } catch (IOException malformed) {
       throw new MalformedMessage(place,
           "must be one well-formed JSON object without duplicate keys, nested at most 64 deep");
     } catch (NumberFormatException tooLarge) {
       // Of an exponent beyond what a BigDecimal can have.
       throw new MalformedMessage(place, "holds a number whose exponent is out of range");
     }
-    if (!node.isObject()) {
+    if (tokens.firstToken() != JsonToken.START_OBJECT) {
       throw new MalformedMessage(place, "must be a JSON object");
     }
-    return node;
+    return new POJONode(tokens);
+  }
+
+  private static void copyOneValue(JsonParser json, TokenBuffer tokens) throws IOException {
+    while (json.nextToken() != null) {
+      tokens.copyCurrentEventExact(json);
+      if (json.getParsingContext().inRoot() && json.nextToken() != null) {
+        throw new JsonParseException(json, "something follows");
+      }
+    }
+  }
+
+  /** Of a message, with those of the objects that it carries. */
+  static JsonParser tokens(ObjectNode message) {
+    try (TokenBuffer tokens = new TokenBuffer(STRICT, false)) {
+      STRICT.writeValue(tokens, message);
+      return tokens.asParser();
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+  }
+
+  static ObjectNode tree(JsonParser message) {
+    try {
+      return STRICT.readTree(message);
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
   }
 }

@@ -1,11 +1,13 @@
 package dev.agwp.spec;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.BinaryNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
@@ -55,13 +57,27 @@ public final class Transcoder {
    * @throws MalformedMessage when the bytes are cut short, not of this message's types, or hold JSON that is none
    */
   public ObjectNode toJson(String message, byte[] protobuf) throws MalformedMessage {
+    return JsonBytes.tree(toTokens(message, protobuf));
+  }
+
+  /**
+   * What {@link #toJson} gives, a token at a time: a payload then takes a small part of the memory that it does as a tree.
+   *
+   * @throws MalformedMessage as there
+   */
+  public JsonParser toTokens(String message, byte[] protobuf) throws MalformedMessage {
     DynamicMessage parsed;
     try {
       parsed = DynamicMessage.parseFrom(wire.message(message), protobuf);
     } catch (InvalidProtocolBufferException malformed) {
       throw new MalformedMessage("", "the body is not a well-formed " + message + " message; send one as agwp.proto has it");
     }
-    return json(parsed, "");
+    return JsonBytes.tokens(json(parsed, ""));
+  }
+
+  /** How many fields and items reading these bytes makes at most, unknown ones too. Ask before reading those of a stranger. */
+  public int fields(String message, byte[] protobuf) {
+    return WireFields.count(wire.message(message), CodedInputStream.newInstance(protobuf));
   }
 
   private Message message(Descriptor type, JsonNode json) {

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.WireFormat;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Random;
@@ -99,6 +100,22 @@ final class TranscoderTest {
       output.writeByteArray(1, bytes(job -> job.writeString(1, "q")));
       output.writeByteArray(1, bytes(job -> job.writeBytes(2, ByteString.copyFromUtf8("[]"))));
     });
+  }
+
+  @Test
+  void fields_are_counted_in_inner_messages_in_groups_and_behind_what_is_malformed_in_a_group() {
+    byte[] job = bytes(output -> {
+      output.writeString(1, "q");
+      output.writeUInt64(99, 1);
+    });
+
+    assertThat(transcoder.fields("EnqueueJobsRequest", bytes(output -> output.writeByteArray(1, job)))).isEqualTo(3);
+    assertThat(transcoder.fields("EnqueueJobsRequest", bytes(output -> {
+      output.writeTag(98, WireFormat.WIRETYPE_START_GROUP);
+      output.writeByteArray(1, new byte[] {(byte) 0xff});
+      output.writeTag(98, WireFormat.WIRETYPE_END_GROUP);
+      output.writeByteArray(1, job);
+    }))).isEqualTo(6);
   }
 
   @Test

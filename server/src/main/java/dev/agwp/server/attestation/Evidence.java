@@ -51,11 +51,11 @@ public record Evidence(
 
   private static Evidence read(StoredAttestation stored, String principal, String jobId, SigningKeys keys) {
     if (stored.mediaType().equalsIgnoreCase(Statement.MEDIA_TYPE)) {
-      return held(stored, Statement.parse(stored.body()), false, null, principal, jobId);
+      return held(stored, ReadingRoom.read(stored.body().length, () -> Statement.parse(stored.body())), false, null, principal, jobId);
     }
     if (stored.mediaType().equalsIgnoreCase(DsseEnvelope.MEDIA_TYPE)) {
-      DsseEnvelope envelope = DsseEnvelope.parse(stored.body());
-      Statement statement = envelope.statement();
+      DsseEnvelope envelope = ReadingRoom.read(stored.body().length, () -> DsseEnvelope.parse(stored.body()));
+      Statement statement = ReadingRoom.read(stored.body().length, envelope::statement);
       String keyId = keys.of(principal).stream().filter(envelope::isSignedBy).findFirst().map(VerificationKey::id).orElse(null);
       return held(stored, statement, true, keyId, principal, jobId);
     }

@@ -98,7 +98,7 @@ public final class EnqueueJob {
       throw new ApiException(INVALID_ARGUMENT, within + "retry_delay_max_seconds needs a retry_delay_seconds that is not greater")
           .at(within + "retry_delay_max_seconds");
     }
-    Map<String, Object> payload = request.getPayload() == null ? Map.of() : request.getPayload();
+    Map<String, Object> payload = request.getPayload() == null ? JsonObject.read("{}") : request.getPayload();
     return new NewJob(
         NewJob.newId(),
         request.getQueue(),

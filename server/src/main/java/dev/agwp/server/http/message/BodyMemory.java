@@ -10,8 +10,10 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class BodyMemory {
   /** Of the bytes themselves: as they came, as text, and as the strings in it. */
   private static final long BYTES_PER_BYTE = 5;
-  /** What a value takes at most, in the message that is made of it, and before that of Protobuf in a tree. */
+  /** What a value of JSON takes at most while it is read. */
   private static final long BYTES_PER_VALUE = 160;
+  /** Of Protobuf: an empty message as its parser makes it, and again in a tree. */
+  private static final long BYTES_PER_FIELD = 320;
   /** What each worker may need beside: a hundred heartbeats in one call are never refused for the large bodies of others. */
   private static final long NOT_COUNTED_BYTES = 512 * 1024;
 
@@ -26,10 +28,11 @@ public final class BodyMemory {
   /**
    * Takes what this body may need, until {@link #release} on the same thread. The largest is let in when no other is there.
    *
+   * @param fields how many it has as Protobuf; 0 for JSON
    * @throws ApiException {@code unavailable} while others hold too much
    */
-  void take(byte[] body) {
-    long all = needed(body);
+  void take(byte[] body, int fields) {
+    long all = needed(body) + fields * BYTES_PER_FIELD;
     if (all <= NOT_COUNTED_BYTES) {
       return;
     }

@@ -96,7 +96,7 @@ final class CheckedParser extends JsonParserDelegate {
   }
 
   /** As the contract names a field. */
-  private static String path(JsonStreamContext place) {
+  static String path(JsonStreamContext place) {
     if (place.inRoot()) {
       return "";
     }

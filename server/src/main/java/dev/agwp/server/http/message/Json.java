@@ -37,6 +37,7 @@ import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.time.OffsetDateTime;
 import java.util.List;
+import java.util.Map;
 
 /** How this server reads and writes JSON: strict about what is malformed, deaf to fields it does not know. */
 public final class Json {
@@ -150,6 +151,7 @@ public final class Json {
     SimpleModule strict = new SimpleModule()
         .addDeserializer(Integer.class, StrictWholeNumber.int32())
         .addDeserializer(Long.class, StrictWholeNumber.int64())
+        .addDeserializer(Map.class, new JsonObject.Reader())
         .addDeserializer(byte[].class, new Base64Bytes())
         .addDeserializer(OffsetDateTime.class, new Timestamps.Reader())
         .addSerializer(OffsetDateTime.class, new Timestamps.Writer());

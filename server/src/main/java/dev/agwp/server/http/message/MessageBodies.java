@@ -5,7 +5,6 @@ import static dev.agwp.server.problem.ErrorCode.INVALID_ARGUMENT;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.message.Job;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.spec.MalformedMessage;
@@ -25,11 +24,14 @@ import java.lang.reflect.Type;
 /**
  * Reads and writes the generated messages as JSON and as Protobuf.
  *
- * <p>A Protobuf message becomes the JSON tree it stands for first, so both formats pass the same strict checks.
+ * <p>A Protobuf message becomes the JSON it stands for first, so both formats pass the same strict checks.
  */
 @Consumes({"application/json", "application/x-protobuf"})
 @Produces({"application/json", "application/x-protobuf"})
 public final class MessageBodies implements MessageBodyReader<Object>, MessageBodyWriter<Object> {
+  /** Of a request in Protobuf. With all its lists full the largest has little more than half as many. */
+  static final int FIELDS_MAX = 250_000;
+
   private static final Package MESSAGES = Job.class.getPackage();
 
   private final Transcoder transcoder;
@@ -51,8 +53,12 @@ public final class MessageBodies implements MessageBodyReader<Object>, MessageBo
   public Object readFrom(Class<Object> type, Type genericType, Annotation[] annotations, MediaType mediaType,
       MultivaluedMap<String, String> headers, InputStream body) throws IOException {
     byte[] bytes = body.readAllBytes();
-    memory.take(bytes);
     String schema = type.getSimpleName();
+    int fields = Format.PROTOBUF.is(mediaType) ? transcoder.fields(schema, bytes) : 0;
+    if (fields > FIELDS_MAX) {
+      throw new ApiException(INVALID_ARGUMENT, "the body has more than " + FIELDS_MAX + " fields and items; no request of the contract has so many");
+    }
+    memory.take(bytes, fields);
     try {
       return Json.read(new CheckedParser(parser(schema, mediaType, bytes), rules.of(type)), type);
     } catch (JsonMappingException misfit) {
@@ -61,12 +67,12 @@ public final class MessageBodies implements MessageBodyReader<Object>, MessageBo
   }
 
   private JsonParser parser(String schema, MediaType mediaType, byte[] bytes) throws IOException {
-    return Format.PROTOBUF.is(mediaType) ? Json.MAPPER.treeAsTokens(fromProtobuf(schema, bytes)) : Json.parser(bytes);
+    return Format.PROTOBUF.is(mediaType) ? fromProtobuf(schema, bytes) : Json.parser(bytes);
   }
 
-  private JsonNode fromProtobuf(String schema, byte[] bytes) {
+  private JsonParser fromProtobuf(String schema, byte[] bytes) {
     try {
-      return transcoder.toJson(schema, bytes);
+      return transcoder.toTokens(schema, bytes);
     } catch (MalformedMessage malformed) {
       String field = malformed.field();
       ApiException refused = new ApiException(INVALID_ARGUMENT, malformed.getMessage());

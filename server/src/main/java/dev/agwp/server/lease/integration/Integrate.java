@@ -109,7 +109,7 @@ final class Integrate {
       return jobId == null && job == null;
     }
     JobRow before = JobMapper.of(tx).find(jobId);
-    return before == null || before.queue().equals(job.queue()) && JsonObject.read(before.payload()).equals(JsonObject.read(job.payload()));
+    return before == null || before.queue().equals(job.queue()) && JsonObject.same(before.payload(), job.payload());
   }
 
   private IntegrationRow store(

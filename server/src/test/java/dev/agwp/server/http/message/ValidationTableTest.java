@@ -2,11 +2,13 @@ package dev.agwp.server.http.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.agwp.server.http.ErrorLeakTest;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.RawHttp;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.spec.Contract;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -198,6 +200,34 @@ final class ValidationTableTest {
 
     deeper.refused(400, "invalid_argument");
     assertThat(deeper.json().at("/errors/0/field").asText()).isEqualTo("payload");
+  }
+
+  @Test
+  void a_number_in_a_payload_whose_exponent_is_out_of_range_is_named_by_its_place() {
+    Api.Answer answer = api.post("/v1/jobs", "{\"queue\": \"v\", \"payload\": {\"sizes\": [1, 1e99999999999]}}");
+
+    answer.refused(400, "invalid_argument");
+    assertThat(answer.json().get("detail").asText()).isEqualTo("payload.sizes[1] has an exponent that is out of range; send it as text");
+  }
+
+  @Test
+  void no_request_with_all_its_lists_full_has_too_many_fields_for_protobuf() {
+    Contract contract = Contract.load();
+
+    assertThat(contract.schemaNames()).filteredOn(name -> name.endsWith("Request")).isNotEmpty()
+        .allSatisfy(name -> assertThat(fields(contract, contract.schema(name))).isLessThan(MessageBodies.FIELDS_MAX));
+  }
+
+  private static long fields(Contract contract, JsonNode schema) {
+    String reference = schema.has("allOf") ? schema.at("/allOf/0/$ref").asText() : schema.path("$ref").asText();
+    if (!reference.isEmpty()) {
+      return fields(contract, contract.schema(reference.substring(reference.lastIndexOf('/') + 1)));
+    }
+    if (schema.has("items")) {
+      return schema.path("maxItems").asLong(MessageBodies.FIELDS_MAX) * fields(contract, schema.get("items"));
+    }
+    int ofATime = schema.path("format").asText().equals("date-time") ? 2 : 0;
+    return 1 + ofATime + schema.path("properties").valueStream().mapToLong(each -> fields(contract, each)).sum();
   }
 
   @Test

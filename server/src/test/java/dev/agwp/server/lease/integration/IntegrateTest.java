@@ -9,7 +9,10 @@ import dev.agwp.server.lease.Leases;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 
 final class IntegrateTest {
 
@@ -208,6 +211,19 @@ final class IntegrateTest {
 
     assertThat(leases.integrate(lease, List.of("a"), extra).ok()).isEqualTo(integration);
     leases.integrate(lease, List.of("a"), extra.replace("e9", "e8")).refused(400, "invalid_argument");
+  }
+
+  @EveryDatabase
+  void an_integrate_that_is_repeated_with_many_keys_in_another_order_is_answered_in_the_time_of_a_call(TestDatabase database) {
+    Leases leases = Leases.of(database.serve());
+    ObjectNode lease = leases.given("alice", "a");
+    String extra = "\"request_id\": \"q1\", \"validation\": {\"queue\": \"q\", \"payload\": {%s}}";
+    List<String> members = new ArrayList<>(IntStream.range(0, 25_000).mapToObj(key -> "\"" + key + "\":1").toList());
+    ObjectNode integration = leases.integrate(lease, List.of("a"), extra.formatted(String.join(",", members))).ok();
+
+    Collections.reverse(members);
+
+    assertThat(leases.integrate(lease, List.of("a"), extra.formatted(String.join(",", members))).ok()).isEqualTo(integration);
   }
 
   @EveryDatabase
