@@ -1,9 +1,15 @@
 package dev.agwp.server.lease;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Some of the paths that overlap one of a request: by their bytes, those from {@code fromPath} on and before {@code beforePath}. Together
@@ -32,12 +38,40 @@ record PathRange(int place, String fromPath, String beforePath) {
     return ranges;
   }
 
-  /** Of all paths, each range once: the first path that overlaps it is the one to name. */
+  /** Of all paths, {@link #apart}. */
   static List<PathRange> overlapping(List<String> paths) {
-    Map<List<String>, PathRange> distinct = new LinkedHashMap<>();
-    for (int i = 0; i < paths.size(); i++) {
-      overlapping(i, paths.get(i)).forEach(range -> distinct.putIfAbsent(List.of(range.fromPath, range.beforePath), range));
+    return apart(IntStream.range(0, paths.size()).boxed().flatMap(place -> overlapping(place, paths.get(place)).stream()).toList());
+  }
+
+  /**
+   * Each without what earlier ones have, so that no row is read twice: the first path that overlaps it is the one to name. Of two ranges that meet,
+   * one is within the other.
+   */
+  static List<PathRange> apart(List<PathRange> ranges) {
+    List<PathRange> apart = new ArrayList<>();
+    NavigableMap<byte[], PathRange> outermost = new TreeMap<>(Arrays::compareUnsigned);
+    for (PathRange range : ranges) {
+      byte[] from = range.fromPath.getBytes(UTF_8);
+      byte[] before = range.beforePath.getBytes(UTF_8);
+      Map.Entry<byte[], PathRange> around = outermost.floorEntry(from);
+      if (around == null || Arrays.compareUnsigned(around.getValue().beforePath.getBytes(UTF_8), before) < 0) {
+        Collection<PathRange> within = outermost.subMap(from, before).values();
+        range.without(within, apart);
+        within.clear();
+        outermost.put(from, range);
+      }
     }
-    return List.copyOf(distinct.values());
+    return apart;
+  }
+
+  private void without(Collection<PathRange> inOrder, List<PathRange> left) {
+    String from = fromPath;
+    for (PathRange gap : inOrder) {
+      if (!from.equals(gap.fromPath)) {
+        left.add(new PathRange(place, from, gap.fromPath));
+      }
+      from = gap.beforePath;
+    }
+    left.add(new PathRange(place, from, beforePath));
   }
 }

@@ -70,11 +70,11 @@
   -->
   <sql id="in_the_way">
     leased as materialized (
-      select place, ticket, path, fencing_token as held_by
+      select place, path, fencing_token as held_by
         from <include refid="with_held_paths"/>
     ),
     awaited as materialized (
-      select place, asked.ticket, path, wanted.ticket as awaited_by
+      select place, path, wanted.ticket as awaited_by
         from asked left join lease_ticket_path as wanted
           on repo = #{repo}
          and path &gt;= from_path
@@ -82,13 +82,13 @@
          and (asked.ticket is null or wanted.ticket &lt; asked.ticket)
     ),
     in_the_way as materialized (
-      select place, ticket, path,
+      select place, path,
              (select holder from lease where repo = #{repo} and fencing_token = held_by) as holder,
              (select expires_at from lease where repo = #{repo} and fencing_token = held_by) as expires_at
         from leased
        where (select expires_at from lease where repo = #{repo} and fencing_token = held_by) &gt; (select now_ms from clock)
       union all
-      select place, ticket, path, (select holder from lease_ticket where seq = awaited_by), null
+      select place, path, (select holder from lease_ticket where seq = awaited_by), null
         from awaited
        where (select alive_until from lease_ticket where seq = awaited_by) &gt; (select now_ms from clock)
     )
@@ -105,13 +105,30 @@
      limit 1
   </select>
 
-  <!-- Of acquires that wait, those that would wait on: asked for all at once, so that only the others try. -->
+  <!--
+    Of acquires that wait, those that would wait on: asked for all at once, so that only the others try. The first thing in the way of a range is
+    enough; all of them would be as many as pairs of those who wait for one path.
+  -->
   <select id="blocked" resultType="java.lang.Long">
     with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms),
-    <include refid="ranges"/>,
-    <include refid="in_the_way"/>
+    <include refid="ranges"/>
     select distinct ticket
-      from in_the_way
+      from asked
+     where (select path
+              from lease_path
+             where <include refid="is_held_in_range"/>
+               and (select expires_at from lease where repo = #{repo} and fencing_token = lease_path.fencing_token) &gt; (select now_ms from clock)
+             order by path
+             limit 1) is not null
+        or (select path
+              from lease_ticket_path as wanted
+             where repo = #{repo}
+               and path &gt;= from_path
+               and path &lt; before_path
+               and wanted.ticket &lt; asked.ticket
+               and (select alive_until from lease_ticket where seq = wanted.ticket) &gt; (select now_ms from clock)
+             order by path, wanted.ticket
+             limit 1) is not null
   </select>
 
   <!-- Of acquires that wait, those whose request was given its lease meanwhile, as to an earlier call of the same client. -->

@@ -47,8 +47,8 @@ public final class HotLeaseStatements {
   /** Of {@link IntegrationMapper}. */
   public static Map<String, Map<String, Object>> ofIntegrations(int leases) {
     List<String> paths = paths(leases);
-    List<CoveredPath.Range> ranges = Stream.of(new CoveredPath(0, paths.get(0), leases - 10), new CoveredPath(1, paths.get(1), leases - 10))
-        .flatMap(CoveredPath::ranges).toList();
+    List<CoveredPath.Range> ranges =
+        CoveredPath.ranges(List.of(new CoveredPath(0, paths.get(0), leases - 10), new CoveredPath(1, paths.get(1), leases - 10)));
     Map<String, Map<String, Object>> statements = new LinkedHashMap<>();
     statements.put("covers", Map.of("repo", "r", "rows", PathRow.of(paths), "nowMs", 1_000L));
     statements.put("firstOutdated", Map.of("repo", "r", "rows", ranges));

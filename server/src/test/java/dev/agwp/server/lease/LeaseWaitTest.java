@@ -2,6 +2,7 @@ package dev.agwp.server.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.server.AgwpDatabase;
@@ -16,9 +17,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 @Timed
@@ -240,6 +243,23 @@ final class LeaseWaitTest {
 
       assertThat(answer).failsWithin(Duration.ZERO).withThrowableThat().withMessageContaining("this server is stopping");
       assertThat(file.number("select count(*) from lease_ticket")).isZero();
+    }
+  }
+
+  /** One thread looks for those of all repos, each second. Pair by pair these are twenty million rows. */
+  @EveryDatabase
+  void of_many_that_wait_for_the_same_many_paths_the_first_is_found_at_once(TestDatabase file) {
+    Leases.of(file.serve()).given("alice", "other");
+    List<String> paths = IntStream.range(0, 100).mapToObj(i -> "f" + i).toList();
+    Acquiring asked = new Acquiring("r", paths, PathRange.overlapping(paths), "local|bob", 60, null, "call");
+    try (Database database = AgwpDatabase.open(file.url())) {
+      List<Long> tickets = database.inTransaction(tx -> Stream.generate(() -> Tickets.take(tx, asked)).limit(640).toList());
+      file.change("update lease_ticket set alive_until = alive_until + 600000");
+      List<AskedRange> ranges = tickets.stream().flatMap(ticket -> AskedRange.of(asked, ticket)).toList();
+
+      List<Long> blocked = assertTimeout(Duration.ofSeconds(5), () -> database.read(tx -> LeaseMapper.of(tx).blocked("r", ranges)));
+
+      assertThat(Set.copyOf(blocked)).isEqualTo(Set.copyOf(tickets.subList(1, tickets.size())));
     }
   }
 

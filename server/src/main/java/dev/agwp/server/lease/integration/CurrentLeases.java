@@ -42,14 +42,13 @@ final class CurrentLeases {
       throw refused(request, 0, NOT_HOLDER, UNCOVERED);
     }
     List<CoveredPath> covered = covered(tx, repo, holder, request);
-    List<CoveredPath.Range> ranges = covered.stream().flatMap(CoveredPath::ranges).toList();
-    Integer outdated = IntegrationMapper.of(tx).firstOutdated(repo.repo(), ranges);
+    Integer outdated = IntegrationMapper.of(tx).firstOutdated(repo.repo(), CoveredPath.ranges(covered));
     if (outdated != null) {
       throw refused(request, outdated, STALE_FENCING_TOKEN,
           "a lease that overlaps it was given since, or has integrated; its fencing_token is not the highest");
     }
     if (request.getBase() != null) {
-      requireBase(tx, request, ranges);
+      requireBase(tx, request);
     }
     return covered;
   }
@@ -85,12 +84,13 @@ final class CurrentLeases {
         .collect(Collectors.toMap(Cover::path, Function.identity()));
   }
 
-  private static void requireBase(Transaction tx, IntegrateRequest request, List<CoveredPath.Range> ranges) {
+  private static void requireBase(Transaction tx, IntegrateRequest request) {
     IntegrationRow base = IntegrationMapper.of(tx).find(request.getBase());
     if (base == null || !base.repo().equals(request.getRepo())) {
       throw new ApiException(FAILED_PRECONDITION, "base must be an integration of " + request.getRepo() + " that is still kept, got "
           + Quoted.text(request.getBase())).at("base").because(STALE_BASE);
     }
+    List<CoveredPath.Range> ranges = CoveredPath.rangesOf(request.getPaths());
     Changed changed = IntegrationMapper.of(tx).firstChangedBetween(request.getRepo(), ranges, base.sequence(), Long.MAX_VALUE);
     if (changed != null) {
       throw refused(request, changed.place(), STALE_BASE,

@@ -8,7 +8,6 @@ import dev.agwp.server.lease.LeaseRepo;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.Transaction;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /** Whether a change that was rejected may be validated again, when its job is retried. */
 public final class Revival {
@@ -25,9 +24,7 @@ public final class Revival {
       // So that nothing comes in between the question and the commit.
       LeaseRepo.lock(tx, rejected.repo());
       List<String> paths = rejected.pathList();
-      List<CoveredPath.Range> ranges = IntStream.range(0, paths.size()).boxed()
-          .flatMap(place -> new CoveredPath(place, paths.get(place), 0).ranges())
-          .toList();
+      List<CoveredPath.Range> ranges = CoveredPath.rangesOf(paths);
       IntegrationRow base = rejected.base() == null ? null : IntegrationMapper.of(tx).find(rejected.base());
       if (rejected.base() != null && base == null) {
         throw new ApiException(FAILED_PRECONDITION, "job " + jobId + " validates integration " + rejected.integrationId()
