@@ -846,7 +846,8 @@ paths:
       summary: Count jobs by group
       description: |
         Counts the jobs that listJobs would list, by what `group_by` says. A page looks at about 10,000 jobs, the newest first: follow
-        `next_page_token` and add up the pages to count all. How many jobs a whole queue has in each state getQueue tells at once.
+        `next_page_token` and add up the pages to count all. It looks at fewer where they have more than 10,000 different labels. How many
+        jobs a whole queue has in each state getQueue tells at once.
       x-error-codes:
         unauthenticated: The call carries no credential where one is required, or one that is not valid.
         permission_denied: The credential is without the scope `read`, or is not for a queue that the call names.

@@ -11,6 +11,9 @@ import dev.agwp.server.testing.TestDatabase;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -127,6 +130,23 @@ final class SearchJobsTest {
     assertThat(counts(api, "group_by=error_reason&queue=q&state=dead")).containsExactly("timeout 1");
     api.get("/v1/job-counts?group_by=payload").refused(400, "invalid_argument");
     api.as(database.aToken("ci", new NamePatterns(List.of("mine")), Scope.READ)).get("/v1/job-counts").refused(403, "permission_denied");
+  }
+
+  @EveryDatabase
+  void a_page_of_counts_ends_sooner_where_labels_are_many_and_the_next_goes_on_from_there(TestDatabase database) {
+    Api api = database.serve();
+    List<String> jobs = IntStream.range(0, 1_000)
+        .mapToObj(job -> "{\"queue\": \"q\", \"labels\": " + IntStream.range(0, 16).mapToObj(i -> "\"" + job + "-" + i + "\"").toList() + "}")
+        .toList();
+    api.post("/v1/jobs/batch", "{\"jobs\": " + jobs + "}").ok();
+
+    JsonNode first = api.get("/v1/job-counts?group_by=label").ok();
+    JsonNode last = api.get("/v1/job-counts?group_by=label&page_token=" + first.get("next_page_token").asText()).ok();
+
+    assertThat(last.has("next_page_token")).isFalse();
+    assertThat(first.findValuesAsText("value")).hasSize(12_000).contains("999-0");
+    assertThat(Stream.of(first, last).flatMap(page -> page.findValuesAsText("value").stream()).collect(Collectors.toSet())).hasSize(16_000);
+    assertThat(last.get("groups")).hasSize(4_000);
   }
 
   private static List<String> counts(Api api, String parameters) {

@@ -18,6 +18,7 @@ import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.problem.Quoted;
 import dev.agwp.server.storage.Database;
 import java.time.OffsetDateTime;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,9 @@ public final class SearchJobs {
   private static final List<String> OUTCOMES = List.of("passed", "failed");
   private static final String COUNTS = "counts:";
   private static final List<String> GROUPS = List.of("state", "queue", "outcome", "error_reason", "worker", "label");
+  /** A job is in a group for each of its labels: a page of counts ends soon after it has so many. */
+  private static final int GROUPS_MAX = 10_000;
+  private static final int LABELLED_AT_ONCE = 250;
 
   private final Database database;
 
@@ -95,12 +99,19 @@ public final class SearchJobs {
     return database.read(tx -> {
       JobSearch.Found found = search.next(JobMapper.of(tx), beforeSeq, JobSearch.LOOKED_AT_MAX);
       Map<String, Long> counts = new TreeMap<>();
-      JobMapper.of(tx).countBy(by, found.seqs())
-          .forEach(group -> values(by, group.shared()).forEach(value -> counts.merge(value, group.jobs(), Long::sum)));
+      Long[] seqs = found.seqs();
+      int counted = 0;
+      while (counted < seqs.length && counts.size() < GROUPS_MAX) {
+        int to = by.equals("label") ? Math.min(counted + LABELLED_AT_ONCE, seqs.length) : seqs.length;
+        JobMapper.of(tx).countBy(by, Arrays.copyOfRange(seqs, counted, to))
+            .forEach(group -> values(by, group.shared()).forEach(value -> counts.merge(value, group.jobs(), Long::sum)));
+        counted = to;
+      }
+      Long lookedTo = counted < seqs.length ? seqs[counted - 1] : found.lookedTo();
       return new CountJobsResponse()
           .groups(counts.entrySet().stream().sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
               .map(count -> new JobGroup().value(count.getKey()).jobs(count.getValue())).toList())
-          .nextPageToken(found.lookedTo() == null ? null : PageToken.of(COUNTS + found.lookedTo()));
+          .nextPageToken(lookedTo == null ? null : PageToken.of(COUNTS + lookedTo));
     });
   }
 
