@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.node.BinaryNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
@@ -16,6 +15,7 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -77,7 +77,7 @@ public final class Transcoder {
 
   /** How many fields and items reading these bytes makes at most, unknown ones too. Ask before reading those of a stranger. */
   public int fields(String message, byte[] protobuf) {
-    return WireFields.count(wire.message(message), CodedInputStream.newInstance(protobuf));
+    return WireFields.count(wire.message(message), ByteBuffer.wrap(protobuf));
   }
 
   private Message message(Descriptor type, JsonNode json) {

@@ -119,6 +119,20 @@ final class TranscoderTest {
   }
 
   @Test
+  void a_message_that_comes_again_counts_with_all_that_is_copied_to_merge_it() {
+    byte[] time = bytes(output -> {
+      output.writeUInt64(98, 1);
+      output.writeUInt64(99, 1);
+    });
+
+    assertThat(transcoder.fields("Job", bytes(output -> {
+      output.writeByteArray(10, time);
+      output.writeByteArray(10, new byte[0]);
+      output.writeByteArray(10, time);
+    }))).isEqualTo(3 + 3 + 5);
+  }
+
+  @Test
   void a_known_number_of_another_type_is_malformed() {
     assertMalformed("HeartbeatJobRequest", "worker", output -> output.writeUInt32(1, 5));
     assertMalformed("HeartbeatJobRequest", "lease_seconds", output -> output.writeString(2, "60"));

@@ -1,18 +1,26 @@
 package dev.agwp.server.http;
 
+import static dev.agwp.server.problem.ErrorCode.INVALID_ARGUMENT;
+
 import dev.agwp.server.http.message.FieldRules;
 import dev.agwp.server.http.message.ValueRules;
+import dev.agwp.server.message.FieldError;
+import dev.agwp.server.problem.ApiException;
 import dev.agwp.spec.Contract;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.glassfish.jersey.server.internal.process.MappableException;
 import org.glassfish.jersey.server.spi.ValidationInterceptor;
 import org.glassfish.jersey.server.spi.ValidationInterceptorContext;
 
 /** Lets pass what the contract allows, as nearly every call is. Hibernate Validator looks at the others, and finds all that is wrong (ADR-0031). */
 final class AllowedCalls implements ValidationInterceptor {
+  /** A batch can have a hundred thousand, and Hibernate Validator would keep a kilobyte for each. */
+  private static final int FAULTS_MAX = 5_000;
+
   private final Contract contract;
   private final FieldRules rules;
   private final Map<Method, List<ValueRules>> byOperation = new ConcurrentHashMap<>();
@@ -27,8 +35,20 @@ final class AllowedCalls implements ValidationInterceptor {
     List<ValueRules> ofArguments = byOperation.computeIfAbsent(call.getInvocable().getDefinitionMethod(), this::ofArguments);
     for (int i = 0; i < ofArguments.size(); i++) {
       if (!ofArguments.get(i).allow(call.getArgs()[i])) {
+        refuseWithTooManyFaults(ofArguments, call.getArgs());
         call.proceed();
         return;
+      }
+    }
+  }
+
+  private static void refuseWithTooManyFaults(List<ValueRules> ofArguments, Object[] arguments) {
+    for (int i = 0; i < ofArguments.size(); i++) {
+      List<FieldError> faults = ofArguments.get(i).faults("", arguments[i]).limit(FAULTS_MAX + 1).toList();
+      if (faults.size() > FAULTS_MAX) {
+        // Jersey asks no mapper about another exception from here.
+        throw new MappableException(new ApiException(INVALID_ARGUMENT, faults.get(0).getField() + " " + faults.get(0).getMessage()
+            + " (and more than errors can hold, which has the first " + FAULTS_MAX + ")", faults.subList(0, FAULTS_MAX)));
       }
     }
   }

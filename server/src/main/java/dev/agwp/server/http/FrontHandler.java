@@ -137,6 +137,13 @@ final class FrontHandler extends HttpHandler {
     request.addAfterServiceListener(answered -> answer.isWritten());
     try {
       jersey.service(request, response);
+    } catch (RuntimeException unmapped) {
+      // Jersey asks ProblemMapper about most failures, and of the others neither it nor Grizzly would say a word.
+      if (response.getStatus() == INTERNAL.status()) {
+        String id = headers.get(RequestId.HEADER);
+        LOG.atError().addKeyValue("request_id", id).setCause(unmapped).log("request {} failed", id);
+      }
+      throw unmapped;
     } finally {
       deadlines.end(deadline);
       answer.leaveThread();

@@ -18,10 +18,10 @@ import jakarta.ws.rs.core.UriInfo;
 import java.io.IOException;
 import java.lang.reflect.Parameter;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
@@ -38,16 +38,13 @@ public final class FieldRules {
 
   /** The refusal for values that a constraint of the contract forbids; one error a field. */
   public ApiException explain(Set<ConstraintViolation<?>> violations) {
-    List<FieldError> errors = new ArrayList<>();
-    violations.stream()
-        .sorted(Comparator.comparing(violation -> inOrder(violation.getPropertyPath())))
-        .forEach(violation -> {
-          Place place = place(violation.getPropertyPath());
-          if (errors.stream().noneMatch(error -> error.getField().equals(place.field()))) {
-            errors.add(new FieldError().field(place.field()).message(broken(place.schema(), violation.getInvalidValue())));
-          }
-        });
-    return refusal(errors);
+    Map<String, FieldError> inOrder = new TreeMap<>();
+    for (ConstraintViolation<?> violation : violations) {
+      Place place = place(violation.getPropertyPath());
+      inOrder.putIfAbsent(inOrder(violation.getPropertyPath()),
+          new FieldError().field(place.field()).message(broken(place.schema(), violation.getInvalidValue())));
+    }
+    return refusal(List.copyOf(inOrder.values()));
   }
 
   /** A key that sorts the third item of a list before its tenth. */
@@ -112,7 +109,7 @@ public final class FieldRules {
     return refusal(name, rule(schema) + got(value));
   }
 
-  private static String broken(JsonNode schema, Object value) {
+  static String broken(JsonNode schema, Object value) {
     if (value == null) {
       return "is required";
     }

@@ -6,11 +6,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.agwp.server.message.FieldError;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * What the contract says of a value, made ready to hold many against it.
@@ -84,6 +87,21 @@ public record ValueRules(JsonNode schema, boolean required, long least, long mos
       }
     }
     return true;
+  }
+
+  /** All that is wrong with a value. @param field its name; empty for a whole message */
+  public Stream<FieldError> faults(String field, Object value) {
+    if (allow(value)) {
+      return Stream.empty();
+    }
+    if (value instanceof List<?> list && isWithin(list.size())) {
+      return IntStream.range(0, list.size()).boxed().flatMap(i -> items.faults(field + "[" + i + "]", list.get(i)));
+    }
+    if (value != null && !fields.isEmpty()) {
+      return fields.entrySet().stream().flatMap(each -> each.getValue().rules()
+          .faults(field.isEmpty() ? each.getKey() : field + "." + each.getKey(), each.getValue().getter().getValue(value)));
+    }
+    return Stream.of(new FieldError().field(field).message(FieldRules.broken(schema, value)));
   }
 
   private boolean isWithin(long size) {

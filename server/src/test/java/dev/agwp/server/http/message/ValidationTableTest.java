@@ -12,6 +12,7 @@ import dev.agwp.spec.Contract;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -208,6 +209,17 @@ final class ValidationTableTest {
 
     answer.refused(400, "invalid_argument");
     assertThat(answer.json().get("detail").asText()).isEqualTo("payload.sizes[1] has an exponent that is out of range; send it as text");
+  }
+
+  @Test
+  void of_a_hundred_thousand_faults_in_a_batch_the_first_5000_are_told() {
+    String job = "{\"queue\": \"v\", \"after\": " + Collections.nCopies(100, "\"\"") + "}";
+
+    Api.Answer answer = api.post("/v1/jobs/batch", "{\"jobs\": " + Collections.nCopies(1_000, job) + "}");
+
+    answer.refused(400, "invalid_argument");
+    assertThat(answer.json().get("detail").asText()).startsWith("jobs[0].after[0] must be").endsWith("the first 5000)");
+    assertThat(answer.json().findValuesAsText("field")).hasSize(5_000).endsWith("jobs[49].after[99]");
   }
 
   @Test
