@@ -172,7 +172,7 @@ public final class HttpListener {
     filters.add(codec + 1, new WholeRequests(limits, connections));
     int handshakes = filters.indexOfType(SSLBaseFilter.class);
     if (handshakes >= 0) {
-      ((SSLBaseFilter) filters.get(handshakes)).addHandshakeListener(new Handshakes(limits));
+      filters.set(handshakes, new Handshakes(listener.getSslEngineConfig(), limits));
     }
     filters.add(filters.indexOfType(TransportFilter.class) + 1, connections);
   }

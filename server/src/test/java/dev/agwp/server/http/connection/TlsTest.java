@@ -15,8 +15,10 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.Certificates;
 import dev.agwp.server.testing.RawHttp;
 import dev.agwp.server.testing.TestDatabase;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -46,6 +48,7 @@ import org.slf4j.LoggerFactory;
 final class TlsTest {
   private static final Limits LIMITS = Limits.of(1_000, 1_000);
   private static final byte TLS_ALERT = 0x15;
+  private static final String ENQUEUE = "POST /v1/jobs HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 14\r\n\r\n{\"queue\": \"q\"}";
   private static final Duration OFTEN = Duration.ofMillis(50);
   private static final ListAppender<ILoggingEvent> LOGGED = new ListAppender<>();
 
@@ -270,6 +273,53 @@ final class TlsTest {
       socket.getOutputStream().write(new byte[] {0x16, 3, 1, 1, 0, 1});
       assertThat(socket.getInputStream().read()).isEqualTo(-1);
     }
+  }
+
+  /** To wait for the rest of it would hold up all connections of a thread. */
+  @Test
+  void a_renegotiation_ends_its_connection() throws IOException {
+    try (SSLSocket socket = connected("TLSv1.2")) {
+      assertThatThrownBy(() -> {
+        socket.startHandshake();
+        ask(socket, ENQUEUE);
+      }).isInstanceOf(IOException.class).isNotInstanceOf(SocketTimeoutException.class);
+    }
+  }
+
+  @Test
+  void new_keys_in_the_middle_of_a_body_change_nothing_until_they_are_too_many() throws IOException {
+    try (SSLSocket socket = connected("TLSv1.3")) {
+      for (int i = 0; i < 32; i++) {
+        socket.getOutputStream().write(ENQUEUE.substring(0, ENQUEUE.length() - 5).getBytes(StandardCharsets.US_ASCII));
+        socket.startHandshake();
+        assertThat(ask(socket, ENQUEUE.substring(ENQUEUE.length() - 5))).startsWith("HTTP/1.1 201");
+      }
+
+      assertThatThrownBy(() -> {
+        socket.startHandshake();
+        ask(socket, ENQUEUE);
+      }).isInstanceOf(IOException.class).isNotInstanceOf(SocketTimeoutException.class);
+    }
+  }
+
+  private SSLSocket connected(String protocol) throws IOException {
+    URI server = serve("ec", null).base();
+    SSLSocket socket = (SSLSocket) authority.client(null).getSocketFactory().createSocket(server.getHost(), server.getPort());
+    socket.setSoTimeout(10_000);
+    socket.setEnabledProtocols(new String[] {protocol});
+    socket.startHandshake();
+    return socket;
+  }
+
+  /** The answer, which ends with its only message. */
+  private static String ask(SSLSocket socket, String request) throws IOException {
+    socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+    DataInputStream from = new DataInputStream(socket.getInputStream());
+    StringBuilder answer = new StringBuilder();
+    while (!answer.toString().endsWith("\"}")) {
+      answer.append((char) from.readByte());
+    }
+    return answer.toString();
   }
 
   @Test
