@@ -26,8 +26,8 @@ record Acquiring(
         caller.requestId());
   }
 
-  /** About what it takes in memory while it waits. */
+  /** About what it takes in memory while it waits. A path within another has no range of its own, and is kept all the same. */
   int bytes() {
-    return ranges.stream().mapToInt(PathRange::bytes).sum();
+    return paths.stream().flatMap(path -> PathRange.overlapping(0, path).stream()).distinct().mapToInt(PathRange::bytes).sum();
   }
 }

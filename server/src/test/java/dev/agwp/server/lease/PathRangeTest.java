@@ -39,6 +39,13 @@ final class PathRangeTest {
         .extracting(range -> range.place() + " by " + range.token()).containsExactly("0 by 1", "1 by 2");
   }
 
+  @Test
+  void paths_within_a_folder_of_the_same_request_count_for_the_memory_of_who_waits() {
+    List<String> paths = Stream.concat(Stream.of("a/"), IntStream.range(0, 100).mapToObj(i -> "a/" + "f".repeat(1_000) + i)).toList();
+
+    assertThat(new Acquiring("r", paths, PathRange.overlapping(paths), "local|w", 60, null, "call").bytes()).isGreaterThan(200_000);
+  }
+
   private String aPath() {
     return random.ints(1 + random.nextInt(3), 0, NAMES.size()).mapToObj(NAMES::get).collect(Collectors.joining("/"))
         + (random.nextBoolean() ? "/" : "");

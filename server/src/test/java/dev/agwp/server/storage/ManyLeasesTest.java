@@ -56,7 +56,7 @@ final class ManyLeasesTest {
         assertThat(plan.findValuesAsText("Node Type")).as(hot.getKey()).doesNotContain("Seq Scan");
         // Of an index that begins with the repo, the repo alone would be all of it: what another column then rules out is not counted as read.
         assertThat(scans(plan, "lease_path|lease_ticket_path|integration_path")).as(hot.getKey())
-            .allMatch(scan -> scan.path("Index Cond").asText().matches(".*(path (=|>=)|ticket =).*")
+            .allMatch(scan -> scan.path("Index Cond").asText().matches(".*(path (=|>=)|ROW\\(path, fencing_token\\) >|ticket =).*")
                 || scan.path("Index Name").asText().equals("lease_path_of_lease"), "goes to its paths");
         assertThat(hot.getValue().rowsRead()).as(hot.getKey()).isLessThanOrEqualTo(100);
       }
@@ -76,6 +76,9 @@ final class ManyLeasesTest {
             .noneMatch(step -> step.matches("SCAN (lease|lease_path|lease_ticket|wanted|integration|integration_path)( .*)?"));
         // Of an index that begins with the repo, the repo alone would be all of it.
         assertThat(plan).as(hot.getKey()).noneMatch(step -> step.matches("SEARCH (lease_path|wanted|integration_path) .*\\(repo=\\?\\)"));
+        if (hot.getKey().endsWith("firstOutdated")) {
+          assertThat(plan).as("what older tokens did is passed over").filteredOn(step -> step.contains("(path,fencing_token)>(?,?)")).hasSize(2);
+        }
       }
       assertThatLeasesGoOn(api, LEASES);
     }

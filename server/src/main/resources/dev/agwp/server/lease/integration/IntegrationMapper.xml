@@ -55,7 +55,8 @@
 
   <!--
     The first path that was leased, or integrated, by a larger token than the one that covers it now. The leases alone would tell; the
-    integrations tell it also when rows of leases were lost or edited. No row: every token is the highest of its path.
+    integrations tell it also when rows of leases were lost or edited. No row: every token is the highest of its path. Compared as a pair,
+    the history of a folder above is passed over in the index, which would else be read for each token. SQLite does so only with the plus.
   -->
   <select id="firstOutdated" resultType="java.lang.Integer">
     with <include refid="ranges"/>,
@@ -63,14 +64,14 @@
       select place, fencing_token as newer_token
         from asked left join lease_path
           on repo = #{repo}
-         and path &gt;= from_path
+         and (path, fencing_token) &gt; (from_path, +token)
          and path &lt; before_path
          and fencing_token &gt; token
       union all
       select place, fencing_token
         from asked left join integration_path
           on repo = #{repo}
-         and path &gt;= from_path
+         and (path, fencing_token) &gt; (from_path, +token)
          and path &lt; before_path
          and fencing_token &gt; token
     )
