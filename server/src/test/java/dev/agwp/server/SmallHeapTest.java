@@ -2,6 +2,7 @@ package dev.agwp.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.CodedOutputStream;
 import dev.agwp.server.testing.AgwpCommand;
@@ -16,6 +17,10 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -117,6 +122,23 @@ final class SmallHeapTest {
 
         assertThat(answers.stream().map(answer -> answer.join().status())).isSubsetOf(409, 503).contains(409);
       }
+    }
+  }
+
+  @Test
+  void many_large_jobs_that_die_at_once_get_their_dead_letters() throws IOException, SQLException {
+    try (Running server = serve(96)) {
+      Api api = Api.at(server.address());
+      api.patch("/v1/queues/q", "{\"dead_letter_queue\": \"letters\"}").ok();
+      for (int i = 0; i < 120; i++) {
+        api.aClaimedJob("w", "\"max_attempts\": 1", "\"payload\": {\"text\": \"" + "t".repeat(250_000) + "\"}");
+      }
+
+      try (Connection file = DriverManager.getConnection("jdbc:sqlite:" + folder.resolve("agwp.db"))) {
+        file.prepareStatement("update job set lease_expires_at = 1, due_at = 1").executeUpdate();
+      }
+
+      await().atMost(Duration.ofSeconds(60)).until(() -> api.get("/v1/queues/letters").json().at("/depth/queued").asInt() == 120);
     }
   }
 

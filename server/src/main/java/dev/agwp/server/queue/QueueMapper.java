@@ -47,7 +47,7 @@ public interface QueueMapper {
 
   int addEnded(@Param("changesMax") int changesMax);
 
-  List<String> claimableAmong(@Param("names") Collection<String> names);
+  List<String> claimableAmong(@Param("names") String[] names);
 
   /** @param calls how many there were now; lastAt is not read */
   List<UnfencedRow> countUnfenced(@Param("rows") List<UnfencedRow> calls);

@@ -210,7 +210,7 @@
   <select id="claimableAmong" resultType="string">
     select name
       from queue
-     where name in <foreach collection="names" item="name" open="(" separator=", " close=")">#{name}</foreach>
+     where name <include refid="dialect.is_among_names"/>
        and not paused
        and (select 1 from job where queue = name and claimable order by priority desc, run_at limit 1) is not null
   </select>

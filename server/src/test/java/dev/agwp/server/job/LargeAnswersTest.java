@@ -19,9 +19,12 @@ import dev.agwp.server.message.JobOutcome;
 import dev.agwp.server.queue.LimitedQueues;
 import dev.agwp.server.queue.QueueSignals;
 import dev.agwp.server.storage.Database;
+import dev.agwp.server.testing.Api;
+import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -50,6 +53,18 @@ final class LargeAnswersTest {
       long besideTheResultToo = roomOfOthers(complete);
       assertThat(besideTheResultToo).isLessThan(besideThePayload);
       assertThat(roomOfOthers(complete)).as("repeated").isEqualTo(besideTheResultToo);
+    }
+  }
+
+  @EveryDatabase
+  void a_page_of_jobs_ends_at_8_mib_of_their_other_texts_too(TestDatabase database) {
+    Api api = database.serve();
+    api.post("/v1/jobs/batch", "{\"jobs\": " + Collections.nCopies(1_000, "{\"queue\": \"q\"}") + "}").ok();
+    database.change(
+        "update job set error_reason = 'r', error_at = 1, error_message = '" + "é".repeat(4_096) + "', summary = '" + "s".repeat(1_000) + "'");
+
+    for (String query : List.of("", "&error_reason=r")) {
+      assertThat(api.get("/v1/jobs?page_size=1000" + query).ok().get("jobs").size()).isBetween(900, 920);
     }
   }
 

@@ -93,7 +93,7 @@ public final class ClaimWaiters implements AutoCloseable {
       return;
     }
     try {
-      database.read(tx -> QueueMapper.of(tx).claimableAmong(waited)).forEach(this::wake);
+      database.read(tx -> QueueMapper.of(tx).claimableAmong(waited.toArray(String[]::new))).forEach(this::wake);
     } catch (ApiException | PersistenceException databaseFailed) {
       LOG.debug("could not look for claimable jobs, trying again: {}", databaseFailed.getMessage());
     }

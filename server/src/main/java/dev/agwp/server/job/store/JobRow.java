@@ -108,9 +108,10 @@ public record JobRow(
     return jobs.stream().collect(Collectors.toMap(JobRow::jobId, Function.identity()));
   }
 
-  /** Of its payload and its result, which may be large. */
+  /** Of its texts that may be long. */
   public long bytes() {
-    return bytes(payload) + bytes(result);
+    return bytes(payload) + bytes(result) + bytes(options) + bytes(labels) + bytes(errorMessage) + bytes(summary) + bytes(statusMessage)
+        + bytes(logUrl);
   }
 
   private static long bytes(String text) {

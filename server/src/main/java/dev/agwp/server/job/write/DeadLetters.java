@@ -1,5 +1,9 @@
 package dev.agwp.server.job.write;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+
 import dev.agwp.server.caller.Caller;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.job.store.JobMapper;
@@ -11,29 +15,37 @@ import dev.agwp.server.queue.QueueRow;
 import dev.agwp.server.storage.Transaction;
 import dev.agwp.spec.audit.Event;
 import dev.agwp.spec.audit.Event.Field;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** The jobs that queues with a {@code dead_letter_queue} want for those that have just died. */
 final class DeadLetters {
+  private static final int AT_ONCE = 16;
   /** No call asks for them. */
   private static final Caller NOBODY = new Caller(null, Set.of(), NamePatterns.ALL);
 
   private DeadLetters() {}
 
-  static List<NewJob> of(Transaction tx, List<Event> events) {
-    List<NewJob> letters = new ArrayList<>();
-    events.stream().filter(event -> "dead".equals(event.text(Field.OUTCOME))).collect(Collectors.groupingBy(event -> event.text(Field.QUEUE)))
-        .forEach((name, deaths) -> {
+  /** Hands them on a few at a time: a thousand jobs can die at once, and each letter has the payload of its job. */
+  static void write(Transaction tx, List<Event> events, Consumer<List<NewJob>> enqueue) {
+    events.stream().filter(event -> "dead".equals(event.text(Field.OUTCOME)))
+        .collect(groupingBy(event -> event.text(Field.QUEUE), TreeMap::new, mapping(event -> event.text(Field.JOB_ID), toList())))
+        .forEach((name, jobIds) -> {
           QueueRow queue = QueueMapper.of(tx).find(name);
           if (queue != null && queue.deadLetterQueue() != null) {
-            JobMapper.of(tx).findByIds(deaths.stream().map(event -> event.text(Field.JOB_ID)).toArray(String[]::new)).stream()
-                .filter(dead -> !dead.isDeadLetter()).forEach(dead -> letters.add(letter(dead, queue.deadLetterQueue())));
+            write(tx, jobIds.stream().sorted().toArray(String[]::new), queue.deadLetterQueue(), enqueue);
           }
         });
-    return letters;
+  }
+
+  private static void write(Transaction tx, String[] jobIds, String queue, Consumer<List<NewJob>> enqueue) {
+    for (int from = 0; from < jobIds.length; from += AT_ONCE) {
+      enqueue.accept(JobMapper.of(tx).findByIds(Arrays.copyOfRange(jobIds, from, Math.min(from + AT_ONCE, jobIds.length))).stream()
+          .filter(dead -> !dead.isDeadLetter()).map(dead -> letter(dead, queue)).toList());
+    }
   }
 
   /** Without its keys, which would meet those of other queues there. */

@@ -70,7 +70,7 @@ public final class JobWrites {
     List<String> jobIds = events.stream().filter(event -> ENDED.contains(event.text(Field.OUTCOME))).map(event -> event.text(Field.JOB_ID)).toList();
     if (!jobIds.isEmpty()) {
       tx.participant(AfterCommit.class).tell(() -> jobIds.forEach(ended));
-      enqueueDeadLetters(tx, DeadLetters.of(tx, events));
+      DeadLetters.write(tx, events, letters -> enqueueDeadLetters(tx, letters));
     }
   }
 

@@ -14,6 +14,13 @@
     concurrency_key, traceparent, case when claimed_number = attempts then claimed_at end as claimed_at, measured_ms, labels, options
   </sql>
 
+  <!-- As JobRow.bytes. -->
+  <sql id="bytes">
+    cast(octet_length(payload) + coalesce(octet_length(result), 0) + coalesce(octet_length(cast(options as text)), 0)
+         + coalesce(octet_length(labels), 0) + coalesce(octet_length(error_message), 0) + coalesce(octet_length(summary), 0)
+         + coalesce(octet_length(status_message), 0) + coalesce(octet_length(log_url), 0) as bigint)
+  </sql>
+
   <!-- SQLite compiles a statement anew for each call where its limit is a bare parameter. -->
   <sql id="jobs_max">cast(#{jobsMax} as bigint)</sql>
 
@@ -771,7 +778,7 @@
     </choose>
     )
     select seq,
-           (select cast(octet_length(payload) + coalesce(octet_length(result), 0) as bigint) from job where job.seq = found.seq) as bytes
+           (select <include refid="bytes"/> from job where job.seq = found.seq) as bytes
       from found
      order by seq desc
      limit #{jobsMax}
@@ -855,7 +862,7 @@
     select seq, bytes
       from (
         select seq,
-               (select cast(octet_length(payload) + coalesce(octet_length(result), 0) as bigint)
+               (select <include refid="bytes"/>
                   from job
                  where job.seq = looked_at.seq
                 <include refid="is_as_searched"/>
