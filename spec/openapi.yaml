@@ -188,7 +188,7 @@ paths:
           example: queued
         - name: page_size
           in: query
-          description: How many jobs a page holds at most, 1 to 1000; fewer when their payloads and results are large. Defaults to 100.
+          description: How many jobs a page holds at most, 1 to 1000; fewer when their payloads, results or other texts are large. Defaults to 100.
           x-server-default: 100
           schema:
             type: integer
@@ -5046,7 +5046,7 @@ components:
             - unavailable
         errors:
           type: array
-          description: The fields at fault, where a field is.
+          description: The fields at fault, where a field is; of more than 5,000 the first so many.
           items:
             $ref: '#/components/schemas/FieldError'
         reason:

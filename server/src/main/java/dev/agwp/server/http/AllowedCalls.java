@@ -16,7 +16,10 @@ import org.glassfish.jersey.server.internal.process.MappableException;
 import org.glassfish.jersey.server.spi.ValidationInterceptor;
 import org.glassfish.jersey.server.spi.ValidationInterceptorContext;
 
-/** Lets pass what the contract allows, as nearly every call is. Hibernate Validator looks at the others, and finds all that is wrong (ADR-0031). */
+/**
+ * Lets pass what the contract allows, as nearly every call is. Hibernate Validator looks at the others, and finds all that is wrong (ADR-0031),
+ * unless that is too much.
+ */
 final class AllowedCalls implements ValidationInterceptor {
   /** A batch can have a hundred thousand, and Hibernate Validator would keep a kilobyte for each. */
   private static final int FAULTS_MAX = 5_000;
