@@ -152,9 +152,6 @@ final class SmallHeapTest {
   }
 
   private Running serve(int heapMib) throws IOException {
-    AgwpCommand agwp = new AgwpCommand(folder);
-    ProcessBuilder command = agwp.command("serve", "--port", "0");
-    command.environment().put("JDK_JAVA_OPTIONS", "-Xmx" + heapMib + "m -XX:+ExitOnOutOfMemoryError");
-    return agwp.start(command);
+    return new AgwpCommand(folder).serveWithHeap(heapMib);
   }
 }

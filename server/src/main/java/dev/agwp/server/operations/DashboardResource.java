@@ -8,6 +8,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
+import java.util.Set;
 
 /** The dashboard at /ui: files for a browser, which then calls the contract as anybody does (ADR-0044). */
 @OpenToEveryone
@@ -19,6 +20,10 @@ public final class DashboardResource {
   private static final Map<String, String> TYPES =
       Map.of("css", "text/css; charset=utf-8", "js", "text/javascript; charset=utf-8", "svg", "image/svg+xml");
   private static final Map<String, String> PLOTS = Map.of("uplot.css", "dist/uPlot.min.css", "uplot.js", "dist/uPlot.esm.js");
+  /** The JDK keeps each name that it is asked for, so it is asked for no other. */
+  private static final Set<String> FILES = Set.of("activity.js", "api.js", "ask.js", "attestation.js", "audit.js", "elements.js", "graph.js",
+      "icon.svg", "jobs.js", "leases.js", "main.js", "operate.js", "queues.js", "schedules.js", "style.css", "timeline.js", "webhooks.js",
+      "workers.js");
 
   private final Webjar plots = new Webjar("uplot");
 
@@ -31,11 +36,10 @@ public final class DashboardResource {
   @Path("{name: [a-z]+}.{type: css|js|svg}")
   public Response file(@PathParam("name") String name, @PathParam("type") String type) {
     String file = name + "." + type;
-    byte[] bytes = PLOTS.containsKey(file) ? plots.file(PLOTS.get(file)) : Webjar.ours("dashboard/" + file);
-    if (bytes == null) {
+    if (!PLOTS.containsKey(file) && !FILES.contains(file)) {
       throw new NotFoundException();
     }
-    return answer(bytes, TYPES.get(type));
+    return answer(PLOTS.containsKey(file) ? plots.file(PLOTS.get(file)) : Webjar.ours("dashboard/" + file), TYPES.get(type));
   }
 
   private static Response answer(byte[] file, String type) {

@@ -57,6 +57,13 @@ public final class AgwpCommand {
     return new Running(process, URI.create(address.group()), log);
   }
 
+  /** A server that ends at its first OutOfMemoryError. */
+  public Running serveWithHeap(int mib, String... options) throws IOException {
+    ProcessBuilder command = command(Stream.concat(Stream.of("serve", "--port", "0"), Stream.of(options)).toArray(String[]::new));
+    command.environment().put("JDK_JAVA_OPTIONS", "-Xmx" + mib + "m -XX:+ExitOnOutOfMemoryError");
+    return start(command);
+  }
+
   public Finished run(String... args) {
     return Command.run(command(args));
   }

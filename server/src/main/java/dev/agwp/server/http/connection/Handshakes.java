@@ -1,6 +1,7 @@
 package dev.agwp.server.http.connection;
 
 import dev.agwp.server.http.connection.OpenConnection.What;
+import dev.agwp.server.http.tls.WholeRecords;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLEngine;
@@ -12,6 +13,7 @@ import org.glassfish.grizzly.Connection;
 import org.glassfish.grizzly.Grizzly;
 import org.glassfish.grizzly.attributes.Attribute;
 import org.glassfish.grizzly.filterchain.FilterChainContext;
+import org.glassfish.grizzly.filterchain.NextAction;
 import org.glassfish.grizzly.ssl.SSLBaseFilter;
 import org.glassfish.grizzly.ssl.SSLConnectionContext;
 import org.glassfish.grizzly.ssl.SSLEngineConfigurator;
@@ -29,6 +31,18 @@ public final class Handshakes extends SSLBaseFilter {
   public Handshakes(SSLEngineConfigurator engines, Limits limits) {
     super(engines);
     this.limits = limits;
+  }
+
+  @Override
+  public NextAction handleRead(FilterChainContext context) throws IOException {
+    SSLEngine engine = SSLUtils.getSSLEngine(context.getConnection());
+    // In TLS 1.3 a client that has said its last may still read. Grizzly would keep all that it sends after that.
+    if (engine != null && engine.isInboundDone()) {
+      return context.getStopAction();
+    }
+    Buffer records = WholeRecords.with(context.getConnection(), context.getMessage());
+    context.setMessage(records);
+    return records.hasRemaining() ? super.handleRead(context) : context.getStopAction();
   }
 
   @Override

@@ -83,7 +83,8 @@ public final class StrictHttpCodec extends HttpServerFilter {
         } else if (client.owes(What.NOTHING)) {
           client.owes(What.HEAD, limits.head());
         }
-        return context.getStopAction((Object) context.getMessage());
+        // In one piece: else each read of one byte would keep a buffer.
+        return context.getStopAction((Object) Buffers.wrap(context.getMemoryManager(), WholeRequests.copy(context.getMessage())));
       }
       case FAULTY -> {
         connections.refuse(client, malformed(head.fault()));

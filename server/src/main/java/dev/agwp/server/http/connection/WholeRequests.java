@@ -54,7 +54,7 @@ public final class WholeRequests extends BaseFilter {
   }
 
   /** Grizzly's buffer of a body reaches over the requests that came behind it, and would be used for other connections before those are read. */
-  private static byte[] copy(Buffer body) {
+  static byte[] copy(Buffer body) {
     byte[] bytes = new byte[body.remaining()];
     body.get(bytes);
     return bytes;
