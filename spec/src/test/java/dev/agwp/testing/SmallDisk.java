@@ -49,15 +49,19 @@ public final class SmallDisk implements AutoCloseable {
     return command.command(Stream.concat(enter, command.command().stream()).toList());
   }
 
+  /** Leaves 4 MiB, by making it small. Where others write faster than that, it stays as it is. */
+  public void almostFill() {
+    shell("mount -o remount,size=$(($(df -k --output=used \"$0\" | tail -1) + 4096))k tmpfs \"$0\"");
+  }
+
   /** To the last byte. */
   public void fill() {
-    // A large one is made small before. Where others write faster than that, it stays as it is and takes longer.
-    shell("mount -o remount,size=$(($(df -k --output=used \"$0\" | tail -1) + 4096))k tmpfs \"$0\"");
+    almostFill();
     assertThat(shell("LC_ALL=C cat /dev/zero >> \"$0\"/filler").output()).contains("No space left");
   }
 
   public void free() {
-    shell("mount -o remount,size=" + mebibytes + "m tmpfs \"$0\" && rm \"$0\"/filler").orThrow();
+    shell("mount -o remount,size=" + mebibytes + "m tmpfs \"$0\" && rm -f \"$0\"/filler").orThrow();
   }
 
   private Command.Finished shell(String script) {

@@ -10,9 +10,14 @@ import java.util.function.LongSupplier;
  * can be shorter have half of it; so there is room for those that cannot, as that to a hundred heartbeats.
  */
 public final class AnswerMemory {
+  /** However small the heap is: enough for ten browsers that open /docs in the same moment. */
+  private static final long FOR_FILES_BYTES_MIN = 40L * 1024 * 1024;
+
   private final long bytesMax;
   private final long oneAnswerBytesMax = Runtime.getRuntime().maxMemory() / 4 * 3;
   private final Set<AnswerShare> counted = new HashSet<>();
+  /** Apart from the others, since they need no credential: what strangers hold makes no claim shorter. */
+  private final Set<AnswerShare> ofFiles = new HashSet<>();
   /** The one that may have more than is left, or a large answer would never be given beside others; null for none. */
   private AnswerShare overdraws;
 
@@ -45,6 +50,13 @@ public final class AnswerMemory {
       overdraws = share;
     }
     return overdraws == share && bytes <= oneAnswerBytesMax;
+  }
+
+  /** Whether there is room for this answer, which is a file. It counts from then on. */
+  synchronized boolean takesFile(AnswerShare share) {
+    ofFiles.removeIf(other -> other.held() == 0);
+    long bytes = share.held() + ofFiles.stream().mapToLong(AnswerShare::held).sum();
+    return bytes <= Math.max(FOR_FILES_BYTES_MIN, bytesMax / 2) && ofFiles.add(share);
   }
 
   synchronized void count(AnswerShare share) {

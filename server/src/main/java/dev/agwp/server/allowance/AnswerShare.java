@@ -15,6 +15,8 @@ public final class AnswerShare {
 
   /** As they came from the database, as text, and three times on their way out. */
   private static final long MEMORY_PER_BYTE = 5;
+  /** A file is there anyway: what waits to be sent, and with TLS the same encrypted. */
+  private static final long MEMORY_PER_BYTE_OF_FILE = 2;
   /** A row of no more is not counted, so that most calls take no lock. */
   private static final long SMALL_ROW_BYTES = 1024;
   /** Nor is an answer of no more. */
@@ -30,6 +32,7 @@ public final class AnswerShare {
   private volatile long bytes;
   private volatile boolean onThread;
   private volatile boolean written;
+  private volatile long memoryPerByte = MEMORY_PER_BYTE;
 
   private AnswerShare(AnswerMemory memory, BooleanSupplier connected, LongSupplier unreadBytes) {
     this.memory = memory;
@@ -96,6 +99,22 @@ public final class AnswerShare {
     }
   }
 
+  /**
+   * The answer is a file that needs no credential.
+   *
+   * @throws ApiException {@code unavailable} while others who fetch such files hold too much
+   */
+  public void needFile(long fileBytes) {
+    if (this == NONE || fileBytes <= SMALL_ANSWER_BYTES) {
+      return;
+    }
+    bytes = fileBytes;
+    memoryPerByte = MEMORY_PER_BYTE_OF_FILE;
+    if (!memory.takesFile(this)) {
+      throw new ApiException(UNAVAILABLE, "too many fetch large files at once, or do not read them; ask again");
+    }
+  }
+
   private void add(long more) {
     bytes += more;
     if (bytes > SMALL_ANSWER_BYTES) {
@@ -121,7 +140,7 @@ public final class AnswerShare {
   /** Bytes of memory. */
   long held() {
     if (isInWork()) {
-      return bytes * MEMORY_PER_BYTE;
+      return bytes * memoryPerByte;
     }
     return connected.getAsBoolean() ? unreadBytes.getAsLong() : 0;
   }

@@ -26,6 +26,7 @@ public final class DashboardResource {
       "workers.js");
 
   private final Webjar plots = new Webjar("uplot");
+  private final OpenFiles files = new OpenFiles();
 
   @GET
   public Response page() {
@@ -39,7 +40,8 @@ public final class DashboardResource {
     if (!PLOTS.containsKey(file) && !FILES.contains(file)) {
       throw new NotFoundException();
     }
-    return answer(PLOTS.containsKey(file) ? plots.file(PLOTS.get(file)) : Webjar.ours("dashboard/" + file), TYPES.get(type));
+    return answer(files.toAnswer(file, () -> PLOTS.containsKey(file) ? plots.file(PLOTS.get(file)) : Webjar.ours("dashboard/" + file)),
+        TYPES.get(type));
   }
 
   private static Response answer(byte[] file, String type) {

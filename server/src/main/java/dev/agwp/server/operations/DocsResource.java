@@ -25,6 +25,7 @@ public final class DocsResource {
 
   private final Contract contract;
   private final Webjar swaggerUi = new Webjar("swagger-ui");
+  private final OpenFiles files = new OpenFiles();
 
   public DocsResource(Contract contract) {
     this.contract = contract;
@@ -33,8 +34,8 @@ public final class DocsResource {
   @GET
   @Path("openapi.yaml")
   @Produces("application/yaml")
-  public String contract() {
-    return contract.yaml();
+  public byte[] contract() {
+    return files.toAnswer("openapi.yaml", () -> contract.yaml().getBytes(StandardCharsets.UTF_8));
   }
 
   @GET
@@ -55,10 +56,12 @@ public final class DocsResource {
   @GET
   @Path("docs/openapi.json")
   @Produces(MediaType.APPLICATION_JSON)
-  public String contractHere() {
-    ObjectNode here = contract.document().deepCopy();
-    here.putArray("servers").addObject().put("url", "/");
-    return here.toString();
+  public byte[] contractHere() {
+    return files.toAnswer("openapi.json", () -> {
+      ObjectNode here = contract.document().deepCopy();
+      here.putArray("servers").addObject().put("url", "/");
+      return here.toString().getBytes(StandardCharsets.UTF_8);
+    });
   }
 
   @GET
@@ -68,7 +71,7 @@ public final class DocsResource {
     if (type == null) {
       throw new NotFoundException();
     }
-    return Response.ok(swaggerUi.file(asset)).type(type).build();
+    return Response.ok(files.toAnswer(asset, () -> swaggerUi.file(asset))).type(type).build();
   }
 
   private static String text(String name) {

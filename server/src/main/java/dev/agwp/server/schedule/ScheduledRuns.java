@@ -51,6 +51,8 @@ public final class ScheduledRuns implements AutoCloseable {
     try {
       boolean mayBeMore = !stopping;
       while (mayBeMore) {
+        // Without room they stay due, and are missed as if no server ran.
+        database.checkRoom();
         List<NewJob> jobs = new ArrayList<>();
         mayBeMore = database.inTransaction(tx -> run(tx, jobs));
         jobs.forEach(enqueue::announce);

@@ -126,6 +126,7 @@ final class Schedules {
     if (JobGraph.isAmong(List.of(enqueue.newJob(caller, job, "job.")))) {
       throw new ApiException(INVALID_ARGUMENT, "job must be without name and after: let its worker enqueue the graph").at("job");
     }
+    database.checkRoom();
     String text = text(job);
     if (ScheduleRow.read(text, EnqueueJobRequest.class).isEmpty()) {
       // As 10e2147483647, which is written with an exponent that is one greater.

@@ -3,6 +3,7 @@ package dev.agwp.server.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.AgwpCommand.Running;
 import dev.agwp.server.testing.Api;
@@ -11,8 +12,10 @@ import dev.agwp.testing.Command;
 import dev.agwp.testing.SmallDisk;
 import dev.agwp.testing.Thorough;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -55,6 +58,33 @@ final class FullDiskTest {
       api.call("complete", held, "w").ok();
       worksAgain(api);
     }
+  }
+
+  @Test
+  void schedules_leave_the_last_megabytes_to_jobs_that_end_and_go_on_when_there_is_room() throws IOException {
+    String everyMinute = "{\"cron\": \"* * * * *\", \"job\": {\"queue\": \"timed\"}}";
+    try (Running server = agwp.start(disk.inside(agwp.command("serve", "--port", "0", "--db", url, "--log-level", "debug")))) {
+      Api api = Api.at(server.address());
+      String held = api.aClaimedJob("w");
+      api.patch("/v1/schedules/s", everyMinute).ok();
+
+      disk.almostFill();
+
+      refusedForTheDisk(api.patch("/v1/schedules/another", everyMinute));
+      await().until(() -> looksOfSchedules(server) > 0);
+      JsonNode before = api.get("/v1/schedules/s").ok();
+      await().atMost(Duration.ofSeconds(70)).until(() -> Instant.now().isAfter(Instant.parse(before.at("/next_runs/0").asText())));
+      long looks = looksOfSchedules(server);
+      await().until(() -> looksOfSchedules(server) > looks + 1);
+      assertThat(api.get("/v1/schedules/s").ok().path("last_job_id")).isEqualTo(before.path("last_job_id"));
+      api.call("complete", held, "w").ok();
+      disk.free();
+      await().until(() -> !api.get("/v1/schedules/s").ok().path("last_job_id").equals(before.path("last_job_id")));
+    }
+  }
+
+  private static long looksOfSchedules(Running server) throws IOException {
+    return Files.readString(server.log()).lines().filter(line -> line.contains("could not enqueue jobs of schedules")).count();
   }
 
   @Test

@@ -2,15 +2,19 @@ package dev.agwp.server.http.connection;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.AgwpCommand.Running;
+import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.Certificates;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a stranger has sent takes no more memory than its bytes. The server's heap is small, and it ends at the first OutOfMemoryError. */
+/** A stranger cannot fill the heap by what it sends or leaves unread. The server's heap is small, and it ends at the first OutOfMemoryError. */
 final class PinnedMemoryTest {
   private static final byte[] HEAD_OF_A_RECORD = {0x17, 3, 3, 0x40, 0};
   /** So that each byte is read by itself. */
@@ -90,6 +94,43 @@ final class PinnedMemoryTest {
       }
 
       assertAlive(SocketFactory.getDefault(), server.address());
+    }
+  }
+
+  @Test
+  void a_crowd_that_fetches_a_large_file_and_reads_little_of_it_is_refused_before_it_fills_the_heap() throws IOException {
+    String path = "/docs/swagger-ui-bundle.js";
+    try (Running server = serve()) {
+      List<Socket> crowd = new ArrayList<>();
+      for (int i = 0; i < 800; i++) {
+        crowd.add(slowReader(server.address()));
+      }
+
+      for (Socket client : crowd) {
+        client.getOutputStream().write(("GET " + path + " HTTP/1.1\r\nHost: x\r\n\r\n").getBytes(US_ASCII));
+      }
+
+      assertThat(crowd).extracting(PinnedMemoryTest::statusLine).contains("HTTP/1.1 200").isSubsetOf("HTTP/1.1 200", "HTTP/1.1 503", "closed");
+      assertAlive(SocketFactory.getDefault(), server.address());
+      close();
+      await().until(() -> Api.at(server.address()).get(path).status() == 200);
+    }
+  }
+
+  private Socket slowReader(URI server) throws IOException {
+    Socket socket = new Socket();
+    sockets.add(socket);
+    socket.setReceiveBufferSize(2048);
+    socket.setSoTimeout(20_000);
+    socket.connect(new InetSocketAddress(server.getHost(), server.getPort()));
+    return socket;
+  }
+
+  private static String statusLine(Socket client) throws IOException {
+    try {
+      return new String(client.getInputStream().readNBytes(12), US_ASCII);
+    } catch (SocketException reset) {
+      return "closed";
     }
   }
 
