@@ -1,14 +1,19 @@
 package dev.agwp.server.http.connection;
 
 import dev.agwp.server.http.connection.OpenConnection.What;
-import dev.agwp.server.http.tls.WholeRecords;
+import dev.agwp.server.http.tls.ClientRecords;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.glassfish.grizzly.Buffer;
+import org.glassfish.grizzly.CloseListener;
+import org.glassfish.grizzly.CloseType;
+import org.glassfish.grizzly.Closeable;
 import org.glassfish.grizzly.Connection;
 import org.glassfish.grizzly.Grizzly;
 import org.glassfish.grizzly.attributes.Attribute;
@@ -21,62 +26,77 @@ import org.glassfish.grizzly.ssl.SSLUtils;
 
 /** TLS for a listener: gives the handshake the time of a head, and learns from it who the client is. There is no second one. */
 public final class Handshakes extends SSLBaseFilter {
-  /** Each is answered, whether its client reads or not. A client needs one after many gigabytes. */
-  private static final int KEY_UPDATES_MAX = 32;
-  /** The handshake, and what Grizzly takes for more of them. */
-  private static final Attribute<Integer> BEGUN = Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("agwp.handshakes", 0);
+  private static final Attribute<ClientRecords> RECORDS = Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("agwp.records");
 
   private final Limits limits;
+  private final AtomicLong heldBytes = new AtomicLong();
 
   public Handshakes(SSLEngineConfigurator engines, Limits limits) {
     super(engines);
     this.limits = limits;
   }
 
+  /** Grizzly is given a record at a time, so that it is known which of them have data. */
   @Override
   public NextAction handleRead(FilterChainContext context) throws IOException {
+    Buffer data = records(context.getConnection()).data(context.getMessage(), context.getMemoryManager(), record -> open(context, record));
+    context.setMessage(data);
+    return data.hasRemaining() ? context.getInvokeAction() : context.getStopAction();
+  }
+
+  private Buffer open(FilterChainContext context, Buffer record) throws IOException {
     SSLEngine engine = SSLUtils.getSSLEngine(context.getConnection());
     // In TLS 1.3 a client that has said its last may still read. Grizzly would keep all that it sends after that.
     if (engine != null && engine.isInboundDone()) {
-      return context.getStopAction();
+      return null;
     }
-    Buffer records = WholeRecords.with(context.getConnection(), context.getMessage());
-    context.setMessage(records);
-    return records.hasRemaining() ? super.handleRead(context) : context.getStopAction();
+    context.setMessage(record);
+    return super.handleRead(context).type() == context.getInvokeAction().type() ? context.getMessage() : null;
+  }
+
+  private ClientRecords records(Connection<?> connection) {
+    ClientRecords known = RECORDS.get(connection);
+    if (known != null) {
+      return known;
+    }
+    ClientRecords records = new ClientRecords(more -> heldBytes.addAndGet(more) <= limits.heldBytesMax() / 2);
+    RECORDS.set(connection, records);
+    connection.addCloseListener((CloseListener<Closeable, CloseType>) (closed, how) -> records.close());
+    return records;
   }
 
   @Override
   @SuppressWarnings("rawtypes")
   protected void notifyHandshakeStart(Connection connection) {
-    BEGUN.set(connection, BEGUN.get(connection) + 1);
-    if (BEGUN.get(connection) == 1) {
+    if (!records(connection).isEstablished()) {
       OpenConnection.of(connection).owes(What.HEAD, limits.head());
     }
   }
 
   /**
-   * For what comes after the handshake: new keys of TLS 1.3, or an end, take one step. A renegotiation takes more, for which Grizzly would wait
-   * without a limit, on a thread that reads for all.
-   *
-   * @return what has come behind it, which Grizzly would drop
+   * For what comes after the handshake: new keys of TLS 1.3, or an end, are answered with one record. A renegotiation takes more, for which Grizzly
+   * would wait without a limit, on a thread that reads for all; and so do thousands of key updates in one record.
    */
   @Override
   protected Buffer doHandshakeSync(SSLConnectionContext tls, FilterChainContext context, Buffer none, long timeoutMs) throws IOException {
-    if (BEGUN.get(context.getConnection()) > 1 + KEY_UPDATES_MAX) {
-      throw new SSLException("too many key updates");
+    // As Grizzly does to write: records must be sent in the order in which they were made.
+    synchronized (context.getConnection()) {
+      if (tls.getSslEngine().getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
+        context.write(ClientRecords.compact(SSLUtils.handshakeWrap(context.getConnection(), tls, null), context.getMemoryManager()));
+      }
     }
-    doHandshakeStep(tls, context, none);
     if (SSLUtils.isHandshaking(tls.getSslEngine())) {
       throw new SSLException("renegotiation is not supported");
     }
-    return context.getMessage();
+    return null;
   }
 
   @Override
   protected void notifyHandshakeComplete(Connection<?> connection, SSLEngine engine) {
-    if (BEGUN.get(connection) > 1) {
+    if (records(connection).isEstablished()) {
       return;
     }
+    records(connection).establish();
     OpenConnection client = OpenConnection.of(connection);
     client.pays();
     X509Certificate certificate = certificate(engine.getSession());

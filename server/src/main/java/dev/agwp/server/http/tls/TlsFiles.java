@@ -24,6 +24,7 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
 import org.glassfish.grizzly.ssl.SSLEngineConfigurator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -74,6 +75,14 @@ public final class TlsFiles extends SSLEngineConfigurator implements AutoCloseab
     engine.setEnabledProtocols(PROTOCOLS);
     // Wanted and not needed: a token is a credential as well, and who shows neither is refused with an answer.
     engine.setWantClientAuth(options.clientCa() != null);
+    try {
+      engine.beginHandshake();
+    } catch (SSLException noProtocol) {
+      throw new IllegalStateException("this Java speaks neither TLS 1.2 nor 1.3", noProtocol);
+    }
+    // The handshake that has begun still wants one. While the engine does too, the JDK takes the warning no_certificate behind a certificate for
+    // a reason not to ask for the proof of its key, and goes on to call it verified: anybody could show that of another (ADR-0062).
+    engine.setWantClientAuth(false);
     return engine;
   }
 

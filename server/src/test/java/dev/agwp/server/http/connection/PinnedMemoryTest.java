@@ -2,6 +2,7 @@ package dev.agwp.server.http.connection;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.testing.AgwpCommand;
@@ -69,10 +70,12 @@ final class PinnedMemoryTest {
       tls.startHandshake();
       tls.shutdownOutput();
 
-      for (int i = 0; i < 12_000; i++) {
-        below.getOutputStream().write(HEAD_OF_A_RECORD);
-        below.getOutputStream().write(new byte[1 << 14]);
-      }
+      assertThatThrownBy(() -> {
+        for (int i = 0; i < 12_000; i++) {
+          below.getOutputStream().write(HEAD_OF_A_RECORD);
+          below.getOutputStream().write(new byte[1 << 14]);
+        }
+      }).as("its connection is ended").isInstanceOf(SocketException.class);
 
       assertAlive(authority.client(null).getSocketFactory(), server.address());
     }

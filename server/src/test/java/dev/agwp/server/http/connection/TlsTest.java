@@ -289,7 +289,7 @@ final class TlsTest {
   @Test
   void new_keys_in_the_middle_of_a_body_change_nothing_until_they_are_too_many() throws IOException {
     try (SSLSocket socket = connected("TLSv1.3")) {
-      for (int i = 0; i < 32; i++) {
+      for (int i = 0; i < 48; i++) {
         socket.getOutputStream().write(ENQUEUE.substring(0, ENQUEUE.length() - 5).getBytes(StandardCharsets.US_ASCII));
         socket.startHandshake();
         assertThat(ask(socket, ENQUEUE.substring(ENQUEUE.length() - 5))).startsWith("HTTP/1.1 201");

@@ -1,0 +1,196 @@
+package dev.agwp.server.http.tls;
+
+import static dev.agwp.server.http.tls.HandMadeClient.ALERT;
+import static dev.agwp.server.http.tls.HandMadeClient.DATA;
+import static dev.agwp.server.http.tls.HandMadeClient.HANDSHAKE;
+import static dev.agwp.server.http.tls.HandMadeClient.plain;
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.agwp.server.http.connection.Limits;
+import dev.agwp.server.testing.Certificates;
+import dev.agwp.server.testing.TestDatabase;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Clients that keep to the form of TLS, and not to its sense. */
+final class HostileTlsTest {
+  private static final byte[] WARNING_NO_CERTIFICATE = {1, 41};
+  private static final byte[] CLOSE_NOTIFY = {1, 0};
+  /** Longer than a test waits: no connection is ended for being late. */
+  private static final Duration LONG = Duration.ofMinutes(2);
+
+  @TempDir
+  private static Path files;
+  @AutoClose
+  private final TestDatabase database = TestDatabase.sqlite();
+
+  @BeforeAll
+  static void sign() {
+    Certificates authority = new Certificates(files);
+    authority.sign("server", "EC", "CN=server", "ip:127.0.0.1");
+    authority.sign("worker", "EC", "CN=worker");
+    authority.writeChain("server", files.resolve("cert.pem"));
+    authority.writeKey("server", files.resolve("key.pem"));
+    authority.writeChain("worker", files.resolve("worker.pem"));
+    authority.writeChain("ca", files.resolve("ca.pem"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false", "true"})
+  void the_certificate_of_another_is_good_for_nothing_without_its_key(boolean saysThatItHasNone) throws Exception {
+    URI server = serve(1_000_000);
+    Path pem = files.resolve("worker.pem");
+    byte[] certificate = PemFiles.certificates(pem, Files.readAllBytes(pem))[0].getEncoded();
+    try (HandMadeClient honest = stranger(server); HandMadeClient impostor = new HandMadeClient(server)) {
+      honest.send(honest.get("/v1/jobs"));
+      assertThat(honest.status()).isEqualTo("HTTP/1.1 401");
+
+      impostor.show(certificate);
+
+      assertEnds(() -> {
+        if (saysThatItHasNone) {
+          impostor.send(impostor.sealed(ALERT, WARNING_NO_CERTIFICATE));
+        }
+        impostor.finish();
+        probe(impostor);
+      });
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, true", "205, false"})
+  void a_record_full_of_key_updates_ends_its_connection(int updates, boolean toBeAnswered) throws Exception {
+    try (HandMadeClient client = stranger(serve(1_000_000))) {
+      assertEnds(() -> {
+        client.send(client.keyUpdates(updates, toBeAnswered));
+        probe(client);
+      });
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false", "true"})
+  void a_connection_has_a_kibibyte_of_key_updates(boolean toBeAnswered) throws Exception {
+    try (HandMadeClient client = stranger(serve(1_000_000))) {
+      for (int i = 0; i < 204; i++) {
+        client.send(client.keyUpdates(1, toBeAnswered));
+        assertThat(probe(client)).isEqualTo("HTTP/1.1 200");
+      }
+
+      assertEnds(() -> {
+        client.send(client.keyUpdates(1, toBeAnswered));
+        probe(client);
+      });
+    }
+  }
+
+  @Test
+  void a_request_may_come_a_byte_in_each_record() throws Exception {
+    try (HandMadeClient client = stranger(serve(1_000_000))) {
+      for (byte next : ("GET /healthz HTTP/1.1\r\nHost: " + "x".repeat(200) + "\r\n\r\n").getBytes(US_ASCII)) {
+        client.send(client.sealed(DATA, new byte[] {next}));
+      }
+
+      assertThat(client.status()).isEqualTo("HTTP/1.1 200");
+    }
+  }
+
+  @Test
+  void a_request_that_comes_together_with_the_end_of_its_client_is_answered() throws Exception {
+    try (HandMadeClient client = stranger(serve(1_000_000))) {
+      client.send(client.get("/healthz"), client.sealed(ALERT, CLOSE_NOTIFY));
+
+      assertThat(client.status()).isEqualTo("HTTP/1.1 200");
+    }
+  }
+
+  /** For each of them the JDK would copy all before, on a thread that reads for all. */
+  @Test
+  void a_hello_in_endless_crumbs_ends_its_connection() throws IOException {
+    try (Socket client = halfAHello(serve(1_000_000))) {
+      assertEnds(() -> {
+        for (int i = 0; i < 200; i++) {
+          client.getOutputStream().write(plain(HANDSHAKE, new byte[1]));
+        }
+        new DataInputStream(client.getInputStream()).readByte();
+      });
+    }
+  }
+
+  @Test
+  void unfinished_handshakes_are_ended_when_they_take_the_memory_for_them_and_ordinary_ones_go_on() throws Exception {
+    URI server = serve(40_000);
+    try (Socket one = halfAHello(server); Socket other = halfAHello(server)) {
+      await().until(() -> hasEnded(one) || hasEnded(other));
+
+      try (HandMadeClient ordinary = stranger(server)) {
+        assertThat(probe(ordinary)).isEqualTo("HTTP/1.1 200");
+      }
+    }
+    await("what they held is free again").until(() -> {
+      try (Socket next = halfAHello(server); HandMadeClient afterIt = stranger(server)) {
+        probe(afterIt);
+        return !hasEnded(next);
+      }
+    });
+  }
+
+  /** 16 of its 32 KiB. */
+  private static Socket halfAHello(URI server) throws IOException {
+    Socket socket = new Socket(server.getHost(), server.getPort());
+    socket.setSoTimeout(20_000);
+    byte[] half = new byte[16_000];
+    half[0] = 1;
+    half[2] = (byte) 0x80;
+    socket.getOutputStream().write(plain(HANDSHAKE, half));
+    return socket;
+  }
+
+  private static boolean hasEnded(Socket socket) {
+    try {
+      socket.setSoTimeout(100);
+      socket.getInputStream().read();
+      return true;
+    } catch (IOException resetOrSilent) {
+      return !(resetOrSilent instanceof SocketTimeoutException);
+    }
+  }
+
+  private static void assertEnds(ThrowingCallable client) {
+    assertThatThrownBy(client).isInstanceOf(IOException.class).isNotInstanceOf(SocketTimeoutException.class);
+  }
+
+  private static String probe(HandMadeClient client) throws IOException, GeneralSecurityException {
+    client.send(client.get("/healthz"));
+    return client.status();
+  }
+
+  private static HandMadeClient stranger(URI server) throws IOException, GeneralSecurityException {
+    HandMadeClient client = new HandMadeClient(server);
+    client.show();
+    client.finish();
+    return client;
+  }
+
+  private URI serve(long heldBytesMax) {
+    return database.serve(new Limits(100, 100, LONG, LONG, LONG, LONG, heldBytesMax),
+        new TlsFiles.Options(files.resolve("cert.pem"), files.resolve("key.pem"), files.resolve("ca.pem"), LONG)).base();
+  }
+}
