@@ -58,9 +58,16 @@ final class RunTimes {
       // To the library SUN is 7, with which no range can begin.
       return new RunTimes(PARSER.parse(cron.replaceAll("(?i)SUN-(?!SUN)", "0-")), ZoneId.of(timeZone));
     } catch (IllegalArgumentException malformed) {
-      throw new ApiException(INVALID_ARGUMENT,
-          "cron must be minute, hour, day of the month, month and day of the week, such as 30 2 * * 1-5: " + malformed.getMessage()).at("cron");
+      throw malformed(malformed.getMessage());
+    } catch (IndexOutOfBoundsException cutOff) {
+      // The library's answer to 1-5/.
+      throw malformed("a number is missing in " + Quoted.text(cron));
     }
+  }
+
+  private static ApiException malformed(String why) {
+    return new ApiException(INVALID_ARGUMENT, "cron must be minute, hour, day of the month, month and day of the week, such as 30 2 * * 1-5: " + why)
+        .at("cron");
   }
 
   /** In milliseconds; null when no time comes any more. */

@@ -22,12 +22,18 @@ public interface ScheduleMapper {
   /** The bytes of the jobs of those that {@link #list} has. */
   List<Long> sizes(@Param("patterns") List<String> patterns, @Param("afterName") String afterName, @Param("schedulesMax") int schedulesMax);
 
-  /** Stores one, in the place of that with its name. */
-  int put(@Param("row") ScheduleRow row);
+  /** 0 when there is one of its name. */
+  int add(@Param("row") ScheduleRow row);
+
+  /** Stores what a caller may set. */
+  int change(@Param("row") ScheduleRow row);
+
+  /** Stores its last run and its next. */
+  int moveOn(@Param("row") ScheduleRow row);
 
   int remove(@Param("name") String name);
 
-  /** Those whose next time has come, the oldest first; no other server runs them until the end of the transaction. */
-  List<ScheduleRow> due(@Param("notInZones") Set<String> notInZones, @Param("notNamed") Set<String> notNamed,
+  /** The names of those whose next time has come, the oldest first; no other server runs them until the end of the transaction. */
+  List<String> due(@Param("notInZones") Set<String> notInZones, @Param("notNamed") Set<String> notNamed,
       @Param("schedulesMax") int schedulesMax);
 }

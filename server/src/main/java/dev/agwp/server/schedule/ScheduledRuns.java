@@ -26,6 +26,8 @@ public final class ScheduledRuns implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ScheduledRuns.class);
   private static final long LOOK_EVERY_MS = 1_000;
   private static final int SCHEDULES_MAX = 100;
+  /** Of their jobs: a transaction ends after so many, since it holds them in memory, and on SQLite nobody else writes meanwhile. */
+  private static final long JOB_CHARS_MAX = 2 * 1024 * 1024;
   private static final long MISSED_AFTER_MS = Duration.ofMinutes(1).toMillis();
   private static final long MADE_UP_FOR_MS = Duration.ofDays(1).toMillis();
 
@@ -35,7 +37,7 @@ public final class ScheduledRuns implements AutoCloseable {
   /** By name, for one look: until the next they may have been mended. */
   private final Set<String> unreadable = new HashSet<>();
   private final Set<String> toldUnreadable = new HashSet<>();
-  private final RepeatedWork repeated = new RepeatedWork("agwp-schedules", LOOK_EVERY_MS, last -> runDue(last));
+  private final RepeatedWork repeated = new RepeatedWork("agwp-schedules", LOOK_EVERY_MS, last -> runDue());
 
   public ScheduledRuns(Database database, EnqueueJob enqueue) {
     this.database = database;
@@ -46,11 +48,11 @@ public final class ScheduledRuns implements AutoCloseable {
     repeated.start();
   }
 
-  private void runDue(boolean stopping) {
+  private void runDue() {
     unreadable.clear();
     try {
-      boolean mayBeMore = !stopping;
-      while (mayBeMore) {
+      boolean mayBeMore = true;
+      while (mayBeMore && !repeated.isStopping()) {
         // Without room they stay due, and are missed as if no server ran.
         database.checkRoom();
         List<NewJob> jobs = new ArrayList<>();
@@ -62,15 +64,21 @@ public final class ScheduledRuns implements AutoCloseable {
     }
   }
 
-  /** One run of each that is due; false when none was. */
+  /** One run of each of the first that are due; false when none was. */
   private boolean run(Transaction tx, List<NewJob> enqueued) {
     enqueued.clear();
-    List<ScheduleRow> due = ScheduleMapper.of(tx).due(unknownZones, unreadable, SCHEDULES_MAX);
-    if (!due.isEmpty()) {
-      long now = AuditMapper.of(tx).now();
-      due.forEach(schedule -> nextJob(schedule).ifPresent(job -> ScheduleMapper.of(tx).put(run(tx, schedule, job, now, enqueued))));
+    List<String> due = ScheduleMapper.of(tx).due(unknownZones, unreadable, SCHEDULES_MAX);
+    if (due.isEmpty()) {
+      return false;
     }
-    return !due.isEmpty();
+    long now = AuditMapper.of(tx).now();
+    long chars = 0;
+    for (int i = 0; i < due.size() && chars < JOB_CHARS_MAX; i++) {
+      ScheduleRow schedule = ScheduleMapper.of(tx).find(due.get(i));
+      chars += schedule.job().length();
+      nextJob(schedule).ifPresent(job -> ScheduleMapper.of(tx).moveOn(run(tx, schedule, job, now, enqueued)));
+    }
+    return true;
   }
 
   /** Empty for one that this server cannot run. It is left out from now on, or it would hold up all behind it. */

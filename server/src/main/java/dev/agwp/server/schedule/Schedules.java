@@ -75,16 +75,23 @@ final class Schedules {
           .at("time_zone");
     }
     String job = request.getJob() == null ? null : checked(caller, request.getJob());
-    return database.inTransaction(tx -> {
-      ScheduleRow before = ScheduleMapper.of(tx).lock(name);
-      if (before != null && !caller.queues().allow(before.queue())) {
-        throw new ApiException(PERMISSION_DENIED, "the schedule " + name + " is for another queue; this credential is for " + caller.queues());
-      }
-      ScheduleRow after = changed(tx, caller, name, request, job, before);
-      ScheduleMapper.of(tx).put(after);
-      tell(tx, caller, EventKind.SCHEDULE_UPDATED, after);
-      return after;
-    }).toMessage();
+    return database.inTransaction(tx -> store(tx, caller, name, request, job)).toMessage();
+  }
+
+  private static ScheduleRow store(Transaction tx, Caller caller, String name, UpdateScheduleRequest request, String job) {
+    ScheduleRow before = ScheduleMapper.of(tx).lock(name);
+    if (before != null && !caller.queues().allow(before.queue())) {
+      throw new ApiException(PERMISSION_DENIED, "the schedule " + name + " is for another queue; this credential is for " + caller.queues());
+    }
+    ScheduleRow after = changed(tx, caller, name, request, job, before);
+    if (before != null) {
+      ScheduleMapper.of(tx).change(after);
+    } else if (ScheduleMapper.of(tx).add(after) == 0) {
+      // There was no row to lock, and another has made one since.
+      return store(tx, caller, name, request, job);
+    }
+    tell(tx, caller, EventKind.SCHEDULE_UPDATED, after);
+    return after;
   }
 
   private static ScheduleRow changed(Transaction tx, Caller caller, String name, UpdateScheduleRequest request, String job, ScheduleRow before) {

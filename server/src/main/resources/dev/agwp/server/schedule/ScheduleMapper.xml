@@ -37,29 +37,40 @@
     <include refid="of_page"/>
   </select>
 
-  <insert id="put">
+  <insert id="add">
     insert into schedule (<include refid="columns"/>)
     values (#{row.name}, #{row.cron}, #{row.timeZone}, #{row.queue}, #{row.job}, #{row.principal}, #{row.missedRuns}, #{row.paused},
             #{row.nextAt,jdbcType=BIGINT}, #{row.lastRunAt,jdbcType=BIGINT}, #{row.lastJobId,jdbcType=VARCHAR})
-        on conflict (name) do update
-       set cron = excluded.cron,
-           time_zone = excluded.time_zone,
-           queue = excluded.queue,
-           job = excluded.job,
-           principal = excluded.principal,
-           missed_runs = excluded.missed_runs,
-           paused = excluded.paused,
-           next_at = excluded.next_at,
-           last_run_at = excluded.last_run_at,
-           last_job_id = excluded.last_job_id
+        on conflict (name) do nothing
   </insert>
+
+  <update id="change">
+    update schedule
+       set cron = #{row.cron},
+           time_zone = #{row.timeZone},
+           queue = #{row.queue},
+           job = #{row.job},
+           principal = #{row.principal},
+           missed_runs = #{row.missedRuns},
+           paused = #{row.paused},
+           next_at = #{row.nextAt,jdbcType=BIGINT}
+     where name = #{row.name}
+  </update>
+
+  <update id="moveOn">
+    update schedule
+       set next_at = #{row.nextAt,jdbcType=BIGINT},
+           last_run_at = #{row.lastRunAt,jdbcType=BIGINT},
+           last_job_id = #{row.lastJobId,jdbcType=VARCHAR}
+     where name = #{row.name}
+  </update>
 
   <delete id="remove">
     delete from schedule where name = #{name}
   </delete>
 
-  <select id="due" resultType="dev.agwp.server.schedule.ScheduleRow" affectData="true" flushCache="true">
-    select <include refid="columns"/>
+  <select id="due" resultType="java.lang.String" affectData="true" flushCache="true">
+    select name
       from schedule
      where next_at &lt;= <include refid="dialect.now_ms"/>
     <foreach collection="notInZones" item="zone" open="and time_zone not in (" separator=", " close=")">#{zone}</foreach>

@@ -6,12 +6,18 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.Scope;
+import dev.agwp.server.testing.AgwpCommand;
+import dev.agwp.server.testing.AgwpCommand.Running;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.LogLines;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Webhooks;
+import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.YearMonth;
@@ -19,6 +25,9 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -136,6 +145,7 @@ final class SchedulesTest {
     assertThat(set(api, "s", JOB).json().get("detail").asText()).isEqualTo("cron is required: there is no schedule named s yet");
     assertThat(set(api, "s", "\"cron\": \"0 0 30 2 *\"", JOB).json().get("detail").asText()).contains("must name a day that there is");
     assertThat(set(api, "s", "\"cron\": \"61 * * * *\"", JOB).json().get("detail").asText()).contains("61 not in range");
+    assertThat(set(api, "s", "\"cron\": \"0 0 * * 1-5/\"", JOB).json().get("detail").asText()).contains("a number is missing");
     set(api, "s", "\"cron\": \"0 0 * * *||1 1 * * *\"", JOB).refused(400, "invalid_argument");
     assertThat(set(api, "s", "\"cron\": \"tomorrow\"", JOB).json().at("/errors/0/field").asText()).isEqualTo("cron");
     assertThat(set(api, "s", YEARLY, JOB, "\"time_zone\": \"Berlin\"").json().at("/errors/0/field").asText()).isEqualTo("time_zone");
@@ -230,6 +240,40 @@ final class SchedulesTest {
     set(some, "other", "\"paused\": true").refused(403, "permission_denied");
     set(some, "mine", "\"job\": {\"queue\": \"other\"}").refused(403, "permission_denied");
     set(some, "mine", "\"paused\": true").ok();
+  }
+
+  @Test
+  void a_schedule_that_another_makes_in_the_same_moment_is_not_taken_from_its_queue() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection other = database.connect()) {
+      Api some = database.serve().as(database.aToken("ci", new NamePatterns(List.of("q")), Scope.ENQUEUE));
+      other.setAutoCommit(false);
+      other.createStatement().execute("insert into schedule (name, cron, time_zone, queue, job, principal, missed_runs, paused) "
+          + "values ('s', '0 0 1 1 *', 'UTC', 'other', '{\"queue\": \"other\"}', 'other', 'one', true)");
+
+      CompletableFuture<Api.Answer> mine = CompletableFuture.supplyAsync(() -> set(some, "s", YEARLY, JOB));
+      await().until(() -> database.number("select count(*) from pg_stat_activity where datname = current_database() "
+          + "and wait_event = 'transactionid' and query like 'insert into schedule%'") == 1);
+      other.commit();
+
+      mine.join().refused(403, "permission_denied");
+      assertThat(database.rows("select queue from schedule")).containsExactly("other");
+    }
+  }
+
+  @Test
+  void many_large_jobs_that_are_due_at_once_do_not_use_up_the_heap(@TempDir Path folder) throws IOException {
+    try (TestDatabase database = TestDatabase.sqlite(); Running server = new AgwpCommand(folder).serveWithHeap(96, "--db", database.url())) {
+      Api api = Api.at(server.address());
+      for (int i = 0; i < 100; i++) {
+        set(api, "s" + i, YEARLY, JOB).ok();
+      }
+      // One letter beyond Latin-1, and Java takes two bytes for each.
+      database.change("update schedule set job = '{\"queue\": \"q\", \"payload\": {\"a\": \"€" + "x".repeat(250 * 1024) + "\"}}'");
+
+      comesNow(database, Duration.ZERO);
+
+      await().until(() -> depth(api, "q") == 100);
+    }
   }
 
   private static Api.Answer remove(Api api, String name) {
