@@ -19,6 +19,7 @@ import dev.agwp.server.http.connection.WholeRequests;
 import dev.agwp.server.http.entrance.Entrance;
 import dev.agwp.server.http.message.BodyMemory;
 import dev.agwp.server.http.message.Format;
+import dev.agwp.server.http.message.Negotiation;
 import dev.agwp.server.http.message.Problems;
 import dev.agwp.server.http.message.RequestId;
 import dev.agwp.server.problem.ApiException;
@@ -168,7 +169,7 @@ final class FrontHandler extends HttpHandler {
     return (request, status, reason, description, exception) -> {
       ApiException refusal = ofStatus(status);
       Response response = request.getResponse();
-      describe(refusal, response);
+      describe(refusal, Format.JSON, response);
       origins.tell(request, response);
       if (response.getHeader(RequestId.HEADER) == null) {
         response.setHeader(RequestId.HEADER, RequestId.fresh());
@@ -188,9 +189,9 @@ final class FrontHandler extends HttpHandler {
         : new ApiException(INTERNAL, "the server failed");
   }
 
-  private static void describe(ApiException refusal, Response response) {
+  private static void describe(ApiException refusal, Format format, Response response) {
     response.setStatus(refusal.code().status());
-    response.setContentType(Format.JSON.problemType().toString());
+    response.setContentType(format.problemType().toString());
     if (Problems.mayBeRetried(refusal.code())) {
       response.setHeader(Header.RetryAfter, String.valueOf(refusal.retryAfterSeconds()));
     }
@@ -253,8 +254,12 @@ final class FrontHandler extends HttpHandler {
   }
 
   private void refuse(ApiException refusal, Request request, Response response) throws IOException {
-    byte[] body = problems.body(refusal, Format.JSON);
-    describe(refusal, response);
+    // Who may send it again has sent nothing wrong, and is answered as it has asked.
+    Format format = Problems.mayBeRetried(refusal.code())
+        ? Negotiation.beforehand(request.getRequestURI(), request.getHeader(Header.ContentType), request.getHeader(Header.Accept))
+        : Format.JSON;
+    byte[] body = problems.body(refusal, format);
+    describe(refusal, format, response);
     response.setContentLength(body.length);
     if (refusal.code() == METHOD_NOT_ALLOWED) {
       response.setHeader(Header.Allow, paths.allowed(request.getRequestURI()));

@@ -34,6 +34,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever others use up, holders and supervisors are answered. */
@@ -187,6 +188,29 @@ final class OverloadTest {
   private static void heartbeatUntil(CompletableFuture<Void> enough, Api api, String jobId) {
     if (!enough.isDone()) {
       api.postLater("/v1/jobs/" + jobId + "/heartbeat", HOLDER).thenRun(() -> heartbeatUntil(enough, api, jobId));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"/v1/jobs, Accept, application/x-protobuf, application/x-protobuf",
+      "/v1/jobs, Content-Type, application/x-protobuf, application/x-protobuf",
+      "/v1/jobs, Accept, */*, application/problem+json",
+      "/v1/jobs, Accept, no type, application/problem+json",
+      "/v1/jobs, Content-Type, no type, application/problem+json",
+      "/docs, Accept, application/x-protobuf, application/problem+json"})
+  void one_too_many_is_refused_in_the_format_that_it_asks_for(String path, String header, String value, String answeredIn) throws IOException {
+    try (TestDatabase database = TestDatabase.sqlite()) {
+      Api api = database.serve(Limits.of(1, 1));
+      try (Socket other = send(api, "GET /healthz HTTP/1.1\r\nHost: a\r\n\r\n")) {
+        RawHttp.answer(other.getInputStream());
+
+        Api.Answer refused = api.send(api.request(path).header(header, value).build());
+
+        assertThat(refused.status()).isEqualTo(503);
+        assertThat(refused.header("Content-Type")).isEqualTo(answeredIn);
+        assertThat(refused.text().startsWith("{")).as("is JSON").isEqualTo(answeredIn.endsWith("json"));
+        assertThat(refused.text()).contains("unavailable");
+      }
     }
   }
 

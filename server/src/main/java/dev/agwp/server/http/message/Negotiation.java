@@ -12,6 +12,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import java.text.ParseException;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Chooses the format of the answer: by Accept, else as the request, else JSON.
@@ -36,14 +37,24 @@ public final class Negotiation implements ContainerRequestFilter {
     asked.answers(request);
     if (request.getUriInfo().getPath(false).endsWith("/attestation")) {
       // The stored bytes have a media type of their own; only an error is in the format asked for.
-      answerIn(chosen(request, asked), request, MediaType.WILDCARD);
+      answerIn(chosen(request.getHeaderString(HttpHeaders.ACCEPT), asked), request, MediaType.WILDCARD);
       return;
     }
-    Format format = chosen(request, asked);
+    Format format = chosen(request.getHeaderString(HttpHeaders.ACCEPT), asked);
     if (format == null) {
       throw new ApiException(NOT_ACCEPTABLE, "Accept must allow application/json or application/x-protobuf");
     }
     answerIn(format, request, format.mediaType().toString());
+  }
+
+  /** For a refusal that is answered before this filter is asked. Either header may be null; JSON where they are malformed. */
+  public static Format beforehand(String path, String contentType, String accept) {
+    try {
+      Format asked = contentType != null && Format.PROTOBUF.is(MediaType.valueOf(contentType)) ? Format.PROTOBUF : Format.JSON;
+      return path.startsWith("/" + BASE_PATH) ? Objects.requireNonNullElse(chosen(accept, asked), asked) : Format.JSON;
+    } catch (ApiException | IllegalArgumentException malformed) {
+      return Format.JSON;
+    }
   }
 
   /** What has one form is answered in it, whatever a probe, a scraper or a browser asks for. / has one for browsers and one for others. */
@@ -89,11 +100,11 @@ public final class Negotiation implements ContainerRequestFilter {
   }
 
   // The list is sorted by quality already; a range that allows both keeps the format of the request.
-  private static Format chosen(ContainerRequestContext request, Format asked) {
-    if (request.getHeaderString(HttpHeaders.ACCEPT) == null) {
+  private static Format chosen(String accept, Format asked) {
+    if (accept == null) {
       return asked;
     }
-    for (MediaType range : accepted(request)) {
+    for (MediaType range : accepted(accept)) {
       if (isExcluded(range)) {
         continue;
       }
@@ -109,9 +120,9 @@ public final class Negotiation implements ContainerRequestFilter {
     return null;
   }
 
-  private static List<? extends MediaType> accepted(ContainerRequestContext request) {
+  private static List<? extends MediaType> accepted(String accept) {
     try {
-      return AcceptHeader.ranges(request.getHeaderString(HttpHeaders.ACCEPT));
+      return AcceptHeader.ranges(accept);
     } catch (ParseException | IllegalArgumentException malformed) {
       throw new ApiException(NOT_ACCEPTABLE, "Accept is not a list of media types");
     }
