@@ -7,6 +7,7 @@ import dev.agwp.server.caller.Scope;
 import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.AgwpCommand.Ran;
 import dev.agwp.server.testing.Api;
+import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.testing.Command;
@@ -34,6 +35,20 @@ final class CommandServerTest {
     assertThat(cancelled.out()).as(cancelled.err()).isEqualTo("Done: 1 of 1.\n");
     assertThat(database.rows("select job_id, state from job")).containsExactly(job + "|cancelled");
     assertThat(on(database, "audit", "list", "job_cancelled").out()).containsPattern("job_cancelled +" + who + " +q " + job);
+  }
+
+  @Test
+  void an_event_that_is_damaged_is_listed_by_its_number_among_the_others() {
+    try (TestDatabase database = TestDatabase.sqlite()) {
+      Api api = database.serve();
+      api.aQueuedJob();
+      String second = api.aQueuedJob();
+      AuditRows.awaitSealed(database);
+      AuditRows.unlock(database);
+      database.change("update audit_event set preimage = x'00' where seq = 1");
+
+      assertThat(on(database, "audit", "list").output()).contains("event 1 cannot be read", second);
+    }
   }
 
   @Test

@@ -93,7 +93,7 @@ public final class AnswerShare {
     synchronized (memory) {
       long all = bytes + rowBytes;
       if (all > SURE_BYTES && !rows.contains(rowId) && !memory.allows(this, all * MEMORY_PER_BYTE)) {
-        throw new ApiException(UNAVAILABLE, "large answers take all memory that there is for them; nothing was done, send it again, for fewer jobs");
+        throw new ApiException(UNAVAILABLE, "large answers take all memory that there is for them; nothing was done, send it again, or ask for less");
       }
       hold(rowId, rowBytes);
     }

@@ -1,6 +1,7 @@
 package dev.agwp.server.audit;
 
 import dev.agwp.attestation.Sha256;
+import dev.agwp.server.allowance.AnswerShare;
 import dev.agwp.server.http.message.Timestamps;
 import dev.agwp.server.message.AuditHead;
 import dev.agwp.server.message.ListAuditEventsResponse;
@@ -12,6 +13,8 @@ import java.util.List;
 public final class ReadAudit {
   private static final long AFTER_DEFAULT = 0;
   private static final int LIMIT_DEFAULT = 100;
+  /** What an event says stands in an answer as its fields and as its preimage. */
+  private static final long TOLD_TIMES = 2;
   private static final long MS_PER_SECOND = 1_000;
 
   private final Database database;
@@ -24,8 +27,12 @@ public final class ReadAudit {
   }
 
   ListAuditEventsResponse page(Long after, Integer limit) {
-    List<EventRow> events = database.read(tx -> AuditMapper.of(tx).events(
-        after == null ? AFTER_DEFAULT : after, limit == null ? LIMIT_DEFAULT : limit));
+    List<EventRow> events = database.read(tx -> {
+      List<EventRow> rows = AuditMapper.of(tx).events(after == null ? AFTER_DEFAULT : after, limit == null ? LIMIT_DEFAULT : limit);
+      // Not shorter where memory is short: the command line of 1.7.0 counts on whole pages.
+      AnswerShare.ofCall().need("events", rows.stream().mapToLong(row -> TOLD_TIMES * row.preimage().length).sum());
+      return rows;
+    });
     return new ListAuditEventsResponse().events(events.stream().map(EventRow::toMessage).toList());
   }
 

@@ -12,6 +12,7 @@ import dev.agwp.spec.audit.Event.Field;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -21,6 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.apache.ibatis.exceptions.PersistenceException;
 
 /** audit verify: reads the whole log, a page at a time, and tells how it differs from what was sealed. Servers may write, and cut it, meanwhile. */
@@ -57,8 +59,11 @@ public final class VerifyLog {
    */
   public record Verdict(long events, Tampering tampering, String message) {}
 
+  private static final String UNDEFINED_TABLE = "42P01";
+
   private final Database database;
   private final Collection<Checkpoint> checkpoints;
+  private final Map<Long, List<Checkpoint>> bySize;
   private final Progress progress;
   private final CheckpointKey signer;
   private final Archive archive;
@@ -83,6 +88,7 @@ public final class VerifyLog {
   public VerifyLog(Database database, Collection<Checkpoint> checkpoints, Progress progress, CheckpointKey signer, Archive archive) {
     this.database = database;
     this.checkpoints = checkpoints;
+    bySize = checkpoints.stream().collect(Collectors.groupingBy(Checkpoint::size));
     this.progress = progress;
     this.signer = signer;
     this.archive = archive;
@@ -166,9 +172,13 @@ public final class VerifyLog {
   private CutRow cut() {
     try {
       return database.read(tx -> AuditMapper.of(tx).cut());
-    } catch (PersistenceException ofAnOlderRelease) {
-      // Which has no such table, and cuts nothing.
-      return CutRow.NONE;
+    } catch (PersistenceException failed) {
+      // An older release has no such table, and cuts nothing. Who merely may not read it must not be told of a deletion.
+      if (failed.getCause() instanceof SQLException cause
+          && (UNDEFINED_TABLE.equals(cause.getSQLState()) || cause.getMessage().contains("no such table"))) {
+        return CutRow.NONE;
+      }
+      throw failed;
     }
   }
 
@@ -255,8 +265,8 @@ public final class VerifyLog {
   }
 
   private Verdict badCheckpoint() {
-    for (Checkpoint checkpoint : checkpoints) {
-      if (checkpoint.size() == seq && !Arrays.equals(checkpoint.hash(), chain)) {
+    for (Checkpoint checkpoint : bySize.getOrDefault(seq, List.of())) {
+      if (!Arrays.equals(checkpoint.hash(), chain)) {
         return new Verdict(seq - 1, Tampering.FORK, "the chain up to event " + seq + " is whole, but is not the one of the checkpoint of that size; "
             + "an event at or before it is another");
       }

@@ -52,6 +52,12 @@ public record EventWindow(List<AuditEvent> events, long lastSeq) {
     return events.stream().filter(filter::wants).toList();
   }
 
+  /** With none but the wanted, and no more of them than this: it ends sooner then. */
+  public EventWindow firstWanted(EventFilter filter, int eventsMax) {
+    List<AuditEvent> first = events.stream().filter(filter::wants).limit(eventsMax).toList();
+    return new EventWindow(first, first.size() == eventsMax ? first.get(eventsMax - 1).getSeq() : lastSeq);
+  }
+
   /** Whether there may be more behind it. */
   boolean isFull() {
     return events.size() == EVENTS_MAX;

@@ -49,8 +49,9 @@ final class AuditLog {
 
   /** What a person reads of an event: when, what, who, where, and what else is known. */
   static String[] cells(JsonNode event) {
-    return new String[] {
-        Instant.parse(event.path("at").asText()).truncatedTo(ChronoUnit.SECONDS).toString(), event.path("kind").asText(), caller(event),
+    // One that is damaged, or of a later release, has nothing but its number and its bytes.
+    String at = event.has("at") ? Instant.parse(event.path("at").asText()).truncatedTo(ChronoUnit.SECONDS).toString() : "";
+    return new String[] {at, event.path("kind").asText("event " + event.path("seq") + " cannot be read"), caller(event),
         text(event, " ", "queue", "job_id", "subject"), text(event, " ", "outcome", "reason", "detail")};
   }
 

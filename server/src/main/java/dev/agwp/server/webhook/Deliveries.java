@@ -4,6 +4,7 @@ import dev.agwp.server.audit.AuditMapper;
 import dev.agwp.server.event.EventWindow;
 import dev.agwp.server.message.AuditEvent;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.problem.ErrorCode;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.waiting.RepeatedWork;
 import io.micrometer.core.instrument.Counter;
@@ -28,6 +29,8 @@ public final class Deliveries implements AutoCloseable {
   /** After so long another server takes over: more than it takes to send for {@link #SENDING} and wait for the last answer. */
   private static final Duration TURN = Duration.ofSeconds(30);
   private static final Duration SENDING = Duration.ofSeconds(5);
+  /** What a turn holds while it waits for its receiver. */
+  private static final int EVENTS_MAX = 50;
   private static final int GONE = 410;
   private static final int WAIT_SECONDS_MAX = 3_600;
 
@@ -101,25 +104,28 @@ public final class Deliveries implements AutoCloseable {
   private Failure sendForAWhile(WebhookRow webhook) {
     long end = System.nanoTime() + SENDING.toNanos();
     try {
-      for (EventWindow window = after(webhook.afterSeq()); !window.events().isEmpty(); window = after(window.lastSeq())) {
-        for (AuditEvent event : window.wanted(webhook.filter())) {
+      long seq = webhook.afterSeq();
+      for (EventWindow window = after(webhook, seq); window.lastSeq() > seq; window = after(webhook, seq)) {
+        for (AuditEvent event : window.events()) {
           Failure failure = send(webhook, event);
           if (failure != null || !goesOn(webhook, event.getSeq(), end)) {
             return failure;
           }
         }
-        if (!goesOn(webhook, window.lastSeq(), end)) {
+        seq = window.lastSeq();
+        if (!goesOn(webhook, seq, end)) {
           break;
         }
       }
       return null;
     } catch (ApiException refused) {
-      return new Failure(refused.getMessage(), false, 0);
+      // That the database is away, or busy, is not the fault of the receiver.
+      return refused.code() == ErrorCode.UNAVAILABLE ? null : new Failure(refused.getMessage(), false, 0);
     }
   }
 
-  private EventWindow after(long seq) {
-    return database.read(tx -> EventWindow.read(tx, seq));
+  private EventWindow after(WebhookRow webhook, long seq) {
+    return database.read(tx -> EventWindow.read(tx, seq).firstWanted(webhook.filter(), EVENTS_MAX));
   }
 
   private Failure send(WebhookRow webhook, AuditEvent event) {

@@ -12,6 +12,7 @@ import dev.agwp.spec.audit.Chain;
 import dev.agwp.spec.audit.Checkpoint;
 import dev.agwp.spec.audit.Event;
 import dev.agwp.spec.audit.EventKind;
+import org.apache.ibatis.exceptions.PersistenceException;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -121,6 +122,19 @@ final class VerifyLogTest {
       file.change("delete from audit_event where seq in (7, 8)");
 
       assertFound(log.verify(), Tampering.DELETION, 6, "event 7 is missing: event 9 is the next there is");
+    }
+  }
+
+  @EveryDatabase
+  void a_log_is_not_judged_by_who_cannot_read_where_it_was_cut(TestDatabase file) {
+    try (ALog log = anUnlockedLog(file)) {
+      file.change("delete from audit_event where seq = 1");
+      file.change("alter table audit_cut rename column seq to unknown");
+      assertThatThrownBy(log::verify).isInstanceOf(PersistenceException.class);
+
+      // As in a database of a release that cuts nothing.
+      file.change("drop table audit_cut");
+      assertThat(log.verify().tampering()).isEqualTo(Tampering.DELETION);
     }
   }
 

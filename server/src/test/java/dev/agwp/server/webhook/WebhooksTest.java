@@ -11,6 +11,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.Scope;
 import dev.agwp.server.testing.Api;
+import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Webhooks;
@@ -22,6 +23,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
@@ -92,6 +94,21 @@ final class WebhooksTest {
     verify(next, 2);
     verify(Webhooks.SECRET, 2);
     assertThat(api.get("/v1/audit/events").text()).contains("host=127.0.0.1").doesNotContain("whsec_", "key=1");
+  }
+
+  @EveryDatabase
+  void more_events_than_a_turn_holds_are_sent_each_once_and_in_their_order(TestDatabase database) {
+    Api api = database.serve(Webhooks.LOOPBACK);
+    String ofTwoQueues = String.join(",", Collections.nCopies(60, "{\"queue\": \"q\"}, {\"queue\": \"q\"}, {\"queue\": \"other\"}"));
+    JsonNode jobs = api.post("/v1/jobs/batch", "{\"jobs\": [" + ofTwoQueues + "]}").ok().get("jobs");
+    AuditRows.awaitSealed(database);
+    make(api, url("http", "127.0.0.1")).ok();
+
+    api.patch(PATH, "{\"after\": 0}").ok();
+
+    await().until(() -> api.get(PATH).ok().get("after").asInt() > jobs.size() && received.size() >= 120);
+    assertThat(received).zipSatisfy(jobs.valueStream().filter(job -> job.get("queue").asText().equals("q")).toList(),
+        (call, job) -> assertThat(call.body()).contains(job.get("job_id").asText()));
   }
 
   @EveryDatabase
