@@ -39,6 +39,11 @@ public final class Certificates {
     keytool(command.toArray(String[]::new));
   }
 
+  /** Makes a key and a certificate that ends so many seconds after keytool has looked at the clock. */
+  public void signEndingSoon(String alias, String name, int seconds) {
+    keytool("-alias", alias, "-keyalg", "EC", "-dname", name, "-signer", "ca", "-startdate", "-2d+" + seconds + "S");
+  }
+
   public void writeChain(String alias, Path file) {
     try {
       StringBuilder pem = new StringBuilder();

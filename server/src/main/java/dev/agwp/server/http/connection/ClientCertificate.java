@@ -2,6 +2,7 @@ package dev.agwp.server.http.connection;
 
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -37,6 +38,11 @@ public final class ClientCertificate {
     LOG.warn("the client certificate with the serial number {} names no principal: its URI, DNS name or common name must be 1..128 "
         + "characters of A-Z a-z 0-9 . _ : / @ -", certificate.getSerialNumber().toString(16));
     return null;
+  }
+
+  /** Who resumes a session shows nothing, and the JDK does not look at the certificate of that session again. */
+  static boolean hasExpired(X509Certificate certificate) {
+    return certificate.getNotAfter().toInstant().isBefore(Instant.now());
   }
 
   private static Optional<String> alternative(X509Certificate certificate, int kind) {

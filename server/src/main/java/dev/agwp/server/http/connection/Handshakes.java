@@ -2,18 +2,15 @@ package dev.agwp.server.http.connection;
 
 import dev.agwp.server.http.connection.OpenConnection.What;
 import dev.agwp.server.http.tls.ClientRecords;
+import dev.agwp.server.http.tls.RecordMemory;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
-import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.glassfish.grizzly.Buffer;
-import org.glassfish.grizzly.CloseListener;
-import org.glassfish.grizzly.CloseType;
-import org.glassfish.grizzly.Closeable;
 import org.glassfish.grizzly.Connection;
 import org.glassfish.grizzly.Grizzly;
 import org.glassfish.grizzly.attributes.Attribute;
@@ -29,40 +26,30 @@ public final class Handshakes extends SSLBaseFilter {
   private static final Attribute<ClientRecords> RECORDS = Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("agwp.records");
 
   private final Limits limits;
-  private final AtomicLong heldBytes = new AtomicLong();
+  private final RecordMemory memory;
 
   public Handshakes(SSLEngineConfigurator engines, Limits limits) {
     super(engines);
     this.limits = limits;
+    memory = new RecordMemory(limits.heldBytesMax() / 2);
   }
 
   /** Grizzly is given a record at a time, so that it is known which of them have data. */
   @Override
   public NextAction handleRead(FilterChainContext context) throws IOException {
-    Buffer data = records(context.getConnection()).data(context.getMessage(), context.getMemoryManager(), record -> open(context, record));
+    Buffer data = records(context.getConnection()).data(context.getMessage(), record -> {
+      context.setMessage(record);
+      return super.handleRead(context).type() == context.getInvokeAction().type() ? context.getMessage() : null;
+    });
     context.setMessage(data);
     return data.hasRemaining() ? context.getInvokeAction() : context.getStopAction();
   }
 
-  private Buffer open(FilterChainContext context, Buffer record) throws IOException {
-    SSLEngine engine = SSLUtils.getSSLEngine(context.getConnection());
-    // In TLS 1.3 a client that has said its last may still read. Grizzly would keep all that it sends after that.
-    if (engine != null && engine.isInboundDone()) {
-      return null;
-    }
-    context.setMessage(record);
-    return super.handleRead(context).type() == context.getInvokeAction().type() ? context.getMessage() : null;
-  }
-
   private ClientRecords records(Connection<?> connection) {
-    ClientRecords known = RECORDS.get(connection);
-    if (known != null) {
-      return known;
+    if (RECORDS.get(connection) == null) {
+      RECORDS.set(connection, new ClientRecords(connection, memory));
     }
-    ClientRecords records = new ClientRecords(more -> heldBytes.addAndGet(more) <= limits.heldBytesMax() / 2);
-    RECORDS.set(connection, records);
-    connection.addCloseListener((CloseListener<Closeable, CloseType>) (closed, how) -> records.close());
-    return records;
+    return RECORDS.get(connection);
   }
 
   @Override
@@ -82,7 +69,7 @@ public final class Handshakes extends SSLBaseFilter {
     // As Grizzly does to write: records must be sent in the order in which they were made.
     synchronized (context.getConnection()) {
       if (tls.getSslEngine().getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
-        context.write(ClientRecords.compact(SSLUtils.handshakeWrap(context.getConnection(), tls, null), context.getMemoryManager()));
+        context.write(records(context.getConnection()).compact(SSLUtils.handshakeWrap(context.getConnection(), tls, null)));
       }
     }
     if (SSLUtils.isHandshaking(tls.getSslEngine())) {
@@ -96,15 +83,15 @@ public final class Handshakes extends SSLBaseFilter {
     if (records(connection).isEstablished()) {
       return;
     }
-    records(connection).establish();
     OpenConnection client = OpenConnection.of(connection);
     client.pays();
     X509Certificate certificate = certificate(engine.getSession());
+    records(connection).establish(certificate != null);
     if (certificate == null) {
       return;
     }
     String principal = ClientCertificate.principal(certificate);
-    if (principal == null) {
+    if (principal == null || ClientCertificate.hasExpired(certificate)) {
       connection.terminateSilently();
     } else {
       client.isOf(principal);

@@ -2,11 +2,15 @@ package dev.agwp.server.http.tls;
 
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.function.LongPredicate;
+import java.util.function.Predicate;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import org.glassfish.grizzly.Buffer;
+import org.glassfish.grizzly.CloseListener;
+import org.glassfish.grizzly.CloseType;
+import org.glassfish.grizzly.Closeable;
+import org.glassfish.grizzly.Connection;
 import org.glassfish.grizzly.memory.Buffers;
-import org.glassfish.grizzly.memory.MemoryManager;
 import org.glassfish.grizzly.ssl.SSLUtils;
 
 /** The records of TLS that one client sends: it cuts them apart, and limits those that are no part of a request, which no other limit sees. */
@@ -19,11 +23,14 @@ public final class ClientRecords {
   private static final int EMPTY_RECORD_BYTES = 5 + 1 + 16;
   /** A key update takes 5, and 21 as Java pads it. The JDK keeps each as long as the connection; a client needs one after gigabytes. */
   private static final int BYTES_BESIDE_DATA_MAX = 1024;
+  /** The JDK takes a message of up to 32 KiB. */
+  private static final int HANDSHAKE_BYTES_MAX = 64 * 1024;
   /** An ordinary handshake takes fewer. */
   private static final int UNCOUNTED_BYTES = 4 * 1024;
   private static final byte[] NONE = {};
 
-  private final LongPredicate memory;
+  private final Connection<?> connection;
+  private final RecordMemory memory;
   /** The beginning of a record, as its bytes: Grizzly would keep 33 KB for each read of it, be that of one byte. */
   private byte[] begun = NONE;
   private boolean established;
@@ -31,12 +38,12 @@ public final class ClientRecords {
   private int bytesBesideData;
   /** The JDK keeps them until the handshake ends, and some, as the names that were asked for, after that. */
   private int bytesOfHandshake;
-  private long counted;
-  private boolean closed;
+  private boolean counted;
 
-  /** @param memory takes so many bytes more, or fewer, into the count of all clients, and tells whether that is within its limit */
-  public ClientRecords(LongPredicate memory) {
+  public ClientRecords(Connection<?> connection, RecordMemory memory) {
+    this.connection = connection;
     this.memory = memory;
+    connection.addCloseListener((CloseListener<Closeable, CloseType>) (closed, how) -> memory.holds(connection, 0, false));
   }
 
   /** What the engine of TLS makes of a record. */
@@ -48,31 +55,29 @@ public final class ClientRecords {
   /**
    * The data of the records that are whole with what was read; there may be none.
    *
-   * @throws SSLException when that is no TLS, when too many records had no data, or all clients together hold too much
+   * @throws SSLException when that is no TLS, or too many records had no data
    */
-  public Buffer data(Buffer read, MemoryManager<?> buffers, Opener opener) throws IOException {
-    Buffer bytes = begun.length == 0 ? read : Buffers.wrap(buffers, joined(begun, read));
+  public Buffer data(Buffer read, Opener opener) throws IOException {
+    Buffer bytes = begun.length == 0 ? read : wrapped(joined(begun, read));
     // Copied together, since Grizzly gives each record 25 KB for its data.
-    Buffer data = Buffers.wrap(buffers, new byte[bytes.remaining()]);
+    Buffer data = wrapped(new byte[bytes.remaining()]);
     for (int size = size(bytes); size >= 0 && size <= bytes.remaining(); size = size(bytes)) {
-      boolean ofHandshake = !established;
-      Buffer opened = opener.open(bytes.slice(bytes.position(), bytes.position() + size));
+      take(bytes.slice(bytes.position(), bytes.position() + size), opener, data);
       bytes.position(bytes.position() + size);
-      if (opened == null) {
-        hadNoData(size, ofHandshake);
-      } else {
-        withoutDataInARow = 0;
-        data.put(opened);
-      }
     }
     begun = joined(NONE, bytes);
-    count();
-    return data.flip();
+    count(data.position() > 0);
+    // In TLS 1.2 the end of one side is that of both: what could not be answered is not done.
+    return is(SSLEngine::isOutboundDone) ? data.limit(0) : data.flip();
   }
 
   /** What is left of this buffer, in an array that is no larger. */
-  public static Buffer compact(Buffer large, MemoryManager<?> buffers) {
-    return Buffers.wrap(buffers, joined(NONE, large));
+  public Buffer compact(Buffer large) {
+    return wrapped(joined(NONE, large));
+  }
+
+  private Buffer wrapped(byte[] bytes) {
+    return Buffers.wrap(connection.getMemoryManager(), bytes);
   }
 
   private static byte[] joined(byte[] first, Buffer behind) {
@@ -91,15 +96,38 @@ public final class ClientRecords {
     return size;
   }
 
-  private void hadNoData(int recordBytes, boolean ofHandshake) throws SSLException {
-    if (ofHandshake) {
-      bytesOfHandshake += recordBytes;
-    } else {
-      bytesBesideData += Math.max(0, recordBytes - EMPTY_RECORD_BYTES);
+  private void take(Buffer record, Opener opener, Buffer data) throws IOException {
+    // In TLS 1.3 a client that has said its last may still read. Grizzly would keep all that it sends after that.
+    if (is(SSLEngine::isInboundDone)) {
+      throw new SSLException("a record has come after the last");
     }
-    if (++withoutDataInARow > WITHOUT_DATA_IN_A_ROW_MAX || bytesBesideData > BYTES_BESIDE_DATA_MAX) {
+    int size = record.remaining();
+    boolean ofHandshake = !established;
+    bytesOfHandshake += ofHandshake ? size : 0;
+    Buffer opened = open(record, opener);
+    if (opened != null) {
+      withoutDataInARow = 0;
+      data.put(opened);
+      return;
+    }
+    bytesBesideData += ofHandshake || is(SSLEngine::isInboundDone) ? 0 : Math.max(0, size - EMPTY_RECORD_BYTES);
+    if (++withoutDataInARow > WITHOUT_DATA_IN_A_ROW_MAX || bytesBesideData > BYTES_BESIDE_DATA_MAX || bytesOfHandshake > HANDSHAKE_BYTES_MAX) {
       throw new SSLException("too many records without data");
     }
+  }
+
+  private static Buffer open(Buffer record, Opener opener) throws IOException {
+    try {
+      return opener.open(record);
+    } catch (ClassCastException ofOtherSide) {
+      // Java 17 at a HelloRequest, which only servers send. Grizzly would log a stack trace for each.
+      throw new SSLException("a message is none of a client", ofOtherSide);
+    }
+  }
+
+  private boolean is(Predicate<SSLEngine> state) {
+    SSLEngine engine = SSLUtils.getSSLEngine(connection);
+    return engine != null && state.test(engine);
   }
 
   /** Whether the handshake is over. */
@@ -107,25 +135,20 @@ public final class ClientRecords {
     return established;
   }
 
-  public void establish() {
+  /** @param certified whether its client has proved who it is: its handshake may be long, and counts no more */
+  public void establish(boolean certified) {
     established = true;
     withoutDataInARow = 0;
-  }
-
-  private synchronized void count() throws SSLException {
-    long more = Math.max(0, bytesOfHandshake + begun.length - UNCOUNTED_BYTES) - counted;
-    if (more != 0 && !closed) {
-      counted += more;
-      if (!memory.test(more) && more > 0) {
-        throw new SSLException("unfinished records and handshakes take all memory that there is for them");
-      }
+    if (certified) {
+      bytesOfHandshake = 0;
     }
   }
 
-  /** On any thread, and more than once. */
-  public synchronized void close() {
-    closed = true;
-    memory.test(-counted);
-    counted = 0;
+  private void count(boolean gotOn) {
+    long bytes = Math.max(0, bytesOfHandshake + begun.length - UNCOUNTED_BYTES);
+    if (bytes > 0 || counted) {
+      memory.holds(connection, bytes, gotOn);
+    }
+    counted = bytes > 0;
   }
 }

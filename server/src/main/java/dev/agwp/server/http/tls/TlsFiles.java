@@ -37,6 +37,7 @@ public final class TlsFiles extends SSLEngineConfigurator implements AutoCloseab
   private static final Logger LOG = LoggerFactory.getLogger(TlsFiles.class);
   private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
   private static final Pattern KEY = Pattern.compile("-----BEGIN PRIVATE KEY-----([A-Za-z0-9+/=\\s]+)-----END PRIVATE KEY-----");
+  private static final int RESUMED_WITHIN_SECONDS = 60;
   private static final char[] NO_PASSWORD = {};
 
   private final Options options;
@@ -129,6 +130,10 @@ public final class TlsFiles extends SSLEngineConfigurator implements AutoCloseab
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(keyManagers(key, chain),
           options.clientCa() == null ? null : PemFiles.trustManagers(options.clientCa(), contents.get(2)), null);
+      if (options.clientCa() != null) {
+        // A session whose certificate has expired is refused. Its client would go on offering it for a day, and never show its new one.
+        context.getServerSessionContext().setSessionTimeout(RESUMED_WITHIN_SECONDS);
+      }
       return context;
     } catch (GeneralSecurityException unusable) {
       throw new IOException("TLS with " + options.certificate() + ": " + unusable.getMessage(), unusable);

@@ -132,9 +132,13 @@ final class HandMadeClient implements Closeable {
   }
 
   byte[] sealed(int type, byte[] content) throws GeneralSecurityException {
+    return sealed(type, content, 0);
+  }
+
+  byte[] sealed(int type, byte[] content, int paddingBytes) throws GeneralSecurityException {
     Cipher cipher = own.next(Cipher.ENCRYPT_MODE);
-    cipher.updateAAD(plain(DATA, new byte[cipher.getOutputSize(content.length + 1)]), 0, 5);
-    return plain(DATA, cipher.doFinal(joined(content, new byte[] {(byte) type})));
+    cipher.updateAAD(plain(DATA, new byte[cipher.getOutputSize(content.length + 1 + paddingBytes)]), 0, 5);
+    return plain(DATA, cipher.doFinal(joined(content, new byte[] {(byte) type}, new byte[paddingBytes])));
   }
 
   private record Record(int type, byte[] content) {}

@@ -20,7 +20,13 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Map;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -32,18 +38,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Clients that keep to the form of TLS, and not to its sense. */
 final class HostileTlsTest {
   private static final byte[] WARNING_NO_CERTIFICATE = {1, 41};
+  private static final byte[] WARNING_USER_CANCELED = {1, 90};
   private static final byte[] CLOSE_NOTIFY = {1, 0};
   /** Longer than a test waits: no connection is ended for being late. */
   private static final Duration LONG = Duration.ofMinutes(2);
 
   @TempDir
   private static Path files;
+  private static Certificates authority;
   @AutoClose
   private final TestDatabase database = TestDatabase.sqlite();
 
   @BeforeAll
   static void sign() {
-    Certificates authority = new Certificates(files);
+    authority = new Certificates(files);
     authority.sign("server", "EC", "CN=server", "ip:127.0.0.1");
     authority.sign("worker", "EC", "CN=worker");
     authority.writeChain("server", files.resolve("cert.pem"));
@@ -56,13 +64,11 @@ final class HostileTlsTest {
   @CsvSource({"false", "true"})
   void the_certificate_of_another_is_good_for_nothing_without_its_key(boolean saysThatItHasNone) throws Exception {
     URI server = serve(1_000_000);
-    Path pem = files.resolve("worker.pem");
-    byte[] certificate = PemFiles.certificates(pem, Files.readAllBytes(pem))[0].getEncoded();
     try (HandMadeClient honest = stranger(server); HandMadeClient impostor = new HandMadeClient(server)) {
       honest.send(honest.get("/v1/jobs"));
       assertThat(honest.status()).isEqualTo("HTTP/1.1 401");
 
-      impostor.show(certificate);
+      impostor.show(certificate("worker.pem").getEncoded());
 
       assertEnds(() -> {
         if (saysThatItHasNone) {
@@ -72,6 +78,37 @@ final class HostileTlsTest {
         probe(impostor);
       });
     }
+  }
+
+  @Test
+  void a_session_is_not_resumed_once_its_certificate_has_expired() throws Exception {
+    URI server = serve(1_000_000);
+    authority.signEndingSoon("short-lived", "CN=worker", 8);
+    Map<String, SSLContext> clients = Map.of("TLSv1.2", authority.client("short-lived"), "TLSv1.3", authority.client("short-lived"));
+    for (String protocol : clients.keySet()) {
+      assertThat(listJobs(clients.get(protocol), protocol, server)).isEqualTo("HTTP/1.1 200");
+    }
+    authority.writeChain("short-lived", files.resolve("short.pem"));
+    Instant end = certificate("short.pem").getNotAfter().toInstant();
+
+    await().atMost(LONG).until(() -> Instant.now().isAfter(end));
+
+    clients.forEach((protocol, client) -> assertEnds(() -> listJobs(client, protocol, server)));
+  }
+
+  private static String listJobs(SSLContext client, String protocol, URI server) throws IOException {
+    try (SSLSocket socket = (SSLSocket) client.getSocketFactory().createSocket(server.getHost(), server.getPort())) {
+      socket.setSoTimeout(20_000);
+      socket.setEnabledProtocols(new String[] {protocol});
+      socket.getOutputStream().write("GET /v1/jobs HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(US_ASCII));
+      byte[] status = new byte["HTTP/1.1 200".length()];
+      new DataInputStream(socket.getInputStream()).readFully(status);
+      return new String(status, US_ASCII);
+    }
+  }
+
+  private static X509Certificate certificate(String file) throws IOException {
+    return (X509Certificate) PemFiles.certificates(files.resolve(file), Files.readAllBytes(files.resolve(file)))[0];
   }
 
   @ParameterizedTest
@@ -115,7 +152,7 @@ final class HostileTlsTest {
   @Test
   void a_request_that_comes_together_with_the_end_of_its_client_is_answered() throws Exception {
     try (HandMadeClient client = stranger(serve(1_000_000))) {
-      client.send(client.get("/healthz"), client.sealed(ALERT, CLOSE_NOTIFY));
+      client.send(client.get("/healthz"), client.sealed(ALERT, CLOSE_NOTIFY, 4_000));
 
       assertThat(client.status()).isEqualTo("HTTP/1.1 200");
     }
@@ -135,21 +172,32 @@ final class HostileTlsTest {
   }
 
   @Test
-  void unfinished_handshakes_are_ended_when_they_take_the_memory_for_them_and_ordinary_ones_go_on() throws Exception {
-    URI server = serve(40_000);
-    try (Socket one = halfAHello(server); Socket other = halfAHello(server)) {
-      await().until(() -> hasEnded(one) || hasEnded(other));
-
-      try (HandMadeClient ordinary = stranger(server)) {
-        assertThat(probe(ordinary)).isEqualTo("HTTP/1.1 200");
-      }
+  void a_handshake_that_is_blown_up_with_warnings_ends_its_connection() throws Exception {
+    try (HandMadeClient client = new HandMadeClient(serve(1_000_000))) {
+      assertEnds(() -> {
+        for (int i = 0; i < 5; i++) {
+          client.send(client.sealed(ALERT, WARNING_USER_CANCELED, 16_000));
+        }
+        client.show();
+        client.finish();
+        probe(client);
+      });
     }
-    await("what they held is free again").until(() -> {
-      try (Socket next = halfAHello(server); HandMadeClient afterIt = stranger(server)) {
-        probe(afterIt);
-        return !hasEnded(next);
-      }
-    });
+  }
+
+  @Test
+  void where_unfinished_records_take_the_memory_for_them_who_has_stalled_is_closed_and_who_comes_is_served() throws Exception {
+    URI server = serve(40_000);
+    try (Socket one = halfAHello(server); Socket other = halfAHello(server); HandMadeClient honest = stranger(server)) {
+      await().until(() -> hasEnded(one) || hasEnded(other));
+      byte[] request = honest.sealed(DATA, "GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(US_ASCII), 16_000);
+
+      honest.send(Arrays.copyOf(request, request.length - 1));
+
+      await().until(() -> hasEnded(one) && hasEnded(other));
+      honest.send(Arrays.copyOfRange(request, request.length - 1, request.length));
+      assertThat(honest.status()).isEqualTo("HTTP/1.1 200");
+    }
   }
 
   /** 16 of its 32 KiB. */
