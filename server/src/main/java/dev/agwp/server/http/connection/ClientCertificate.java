@@ -1,8 +1,8 @@
 package dev.agwp.server.http.connection;
 
+import java.security.cert.CertificateException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -40,9 +40,14 @@ public final class ClientCertificate {
     return null;
   }
 
-  /** Who resumes a session shows nothing, and the JDK does not look at the certificate of that session again. */
+  /** As a whole handshake judges it, by this machine's clock. Who resumes a session shows nothing, and the JDK does not look again. */
   static boolean hasExpired(X509Certificate certificate) {
-    return certificate.getNotAfter().toInstant().isBefore(Instant.now());
+    try {
+      certificate.checkValidity();
+      return false;
+    } catch (CertificateException outOfItsTime) {
+      return true;
+    }
   }
 
   private static Optional<String> alternative(X509Certificate certificate, int kind) {
