@@ -164,7 +164,8 @@ public final class Authentication implements ContainerRequestFilter {
       caller(credentials, certified);
       return false;
     } catch (ApiException refusal) {
-      return refusal.code() == UNAUTHENTICATED;
+      // Without keys nobody would see a JWT expire.
+      return refusal.code() == UNAUTHENTICATED || refusal == JwtIdentities.NO_KEYS;
     }
   }
 

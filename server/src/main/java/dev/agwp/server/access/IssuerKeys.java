@@ -6,18 +6,22 @@ import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKMatcher;
 import com.nimbusds.jose.jwk.JWKSelector;
 import com.nimbusds.jose.jwk.source.JWKSetSource;
+import com.nimbusds.jose.jwk.source.JWKSetUnavailableException;
 import com.nimbusds.jose.jwk.source.JWKSource;
 import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
 import com.nimbusds.jose.jwk.source.RateLimitReachedException;
 import com.nimbusds.jose.proc.SecurityContext;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The public keys of one issuer, read again now and then. A {@code kid} that is not among them lets them be read at once, but not more
  * often than the limit says, so that tokens with made-up ones cannot make this server hammer the issuer's.
  */
 final class IssuerKeys {
+  private static final Logger LOG = LoggerFactory.getLogger(IssuerKeys.class);
   private static final long FILE_IS_READ_EVERY_MS = 2_000;
   private static final long FILE_IS_READ_AT_MOST_EVERY_MS = 1_000;
   private static final long URL_IS_READ_EVERY_MS = TimeUnit.MINUTES.toMillis(5);
@@ -28,14 +32,15 @@ final class IssuerKeys {
   private static final long OUTAGE_MS_MAX = TimeUnit.HOURS.toMillis(1);
 
   private final JWKSource<SecurityContext> source;
-  private volatile boolean haveBeenRead;
+  /** Whether there were keys when they were last asked for. */
+  private volatile boolean areKnown;
 
-  private IssuerKeys(JWKSetSource<SecurityContext> source, long everyMs, long atMostEveryMs) {
+  IssuerKeys(JWKSetSource<SecurityContext> source, long everyMs, long atMostEveryMs, long waitMsMax, long outageMsMax) {
     this.source = JWKSourceBuilder.create(source)
         .refreshAheadCache(false)
-        .cache(everyMs, WAIT_MS_MAX)
+        .cache(everyMs, waitMsMax)
         .rateLimited(atMostEveryMs)
-        .outageTolerant(OUTAGE_MS_MAX)
+        .outageTolerant(outageMsMax)
         .build();
   }
 
@@ -46,22 +51,31 @@ final class IssuerKeys {
    */
   static IssuerKeys of(String jwks) {
     if (KeysBehindUrl.isUrl(jwks)) {
-      return new IssuerKeys(new KeysBehindUrl(jwks), URL_IS_READ_EVERY_MS, URL_IS_READ_AT_MOST_EVERY_MS);
+      return new IssuerKeys(new KeysBehindUrl(jwks), URL_IS_READ_EVERY_MS, URL_IS_READ_AT_MOST_EVERY_MS, WAIT_MS_MAX, OUTAGE_MS_MAX);
     }
-    return new IssuerKeys(KeysInFile.readable(jwks), FILE_IS_READ_EVERY_MS, FILE_IS_READ_AT_MOST_EVERY_MS);
+    return new IssuerKeys(KeysInFile.readable(jwks), FILE_IS_READ_EVERY_MS, FILE_IS_READ_AT_MOST_EVERY_MS, WAIT_MS_MAX, OUTAGE_MS_MAX);
   }
 
   /** Those that can have made this signature: of its algorithm, and of its {@code kid} where it has one. */
   List<JWK> of(JWSHeader header) throws KeySourceException {
     try {
       List<JWK> found = source.get(new JWKSelector(JWKMatcher.forJWSHeader(header)), null);
-      haveBeenRead = true;
+      areKnown = true;
       return found;
     } catch (RateLimitReachedException readJustNow) {
-      if (haveBeenRead) {
+      if (areKnown) {
         return List.of();
       }
       throw readJustNow;
+    } catch (KeySourceException unreadable) {
+      areKnown = false;
+      throw unreadable;
     }
+  }
+
+  /** For a read that has failed. It is logged here and not with each token, since anybody can send those. */
+  static KeySourceException unreadable(Object place, Exception why) {
+    LOG.warn("the keys of an issuer cannot be read, and those read last are good for an hour: {}: {}", place, why.getMessage());
+    return new JWKSetUnavailableException(place + ": " + why.getMessage(), why);
   }
 }

@@ -21,6 +21,8 @@ import org.slf4j.LoggerFactory;
 
 /** Whose the JWTs are that trusted issuers made. One that was checked is believed for two seconds (ADR-0017). */
 final class JwtIdentities {
+  static final ApiException NO_KEYS = new ApiException(UNAVAILABLE, "the keys of the token's issuer cannot be read; try again");
+
   private static final Logger LOG = LoggerFactory.getLogger(JwtIdentities.class);
   private static final Duration BELIEVED_FOR = Duration.ofSeconds(2);
   private static final int TOKENS_KEPT_MAX = 10_000;
@@ -69,8 +71,8 @@ final class JwtIdentities {
     } catch (NotBelieved disproved) {
       throw refused(disproved.getMessage());
     } catch (KeySourceException unreadable) {
-      LOG.warn("the keys of an issuer cannot be read: {}", unreadable.getMessage());
-      throw new ApiException(UNAVAILABLE, "the keys of the token's issuer cannot be read; try again");
+      LOG.debug("a JWT could not be checked: {}", unreadable.getMessage());
+      throw NO_KEYS;
     }
   }
 

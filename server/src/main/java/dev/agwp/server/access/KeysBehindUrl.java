@@ -4,7 +4,6 @@ import com.nimbusds.jose.KeySourceException;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.source.JWKSetCacheRefreshEvaluator;
 import com.nimbusds.jose.jwk.source.JWKSetSource;
-import com.nimbusds.jose.jwk.source.JWKSetUnavailableException;
 import com.nimbusds.jose.proc.SecurityContext;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -39,7 +38,7 @@ final class KeysBehindUrl implements JWKSetSource<SecurityContext> {
     try {
       return JWKSet.parse(fetch());
     } catch (IOException | ParseException unreadable) {
-      throw new JWKSetUnavailableException(url + ": " + unreadable.getMessage(), unreadable);
+      throw IssuerKeys.unreadable(url, unreadable);
     }
   }
 

@@ -4,7 +4,6 @@ import com.nimbusds.jose.KeySourceException;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.source.JWKSetCacheRefreshEvaluator;
 import com.nimbusds.jose.jwk.source.JWKSetSource;
-import com.nimbusds.jose.jwk.source.JWKSetUnavailableException;
 import com.nimbusds.jose.proc.SecurityContext;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +39,7 @@ final class KeysInFile implements JWKSetSource<SecurityContext> {
     try {
       return read();
     } catch (IOException | ParseException unreadable) {
-      throw new JWKSetUnavailableException(file + ": " + unreadable.getMessage(), unreadable);
+      throw IssuerKeys.unreadable(file, unreadable);
     }
   }
 

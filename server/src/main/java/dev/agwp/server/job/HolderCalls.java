@@ -133,7 +133,11 @@ public final class HolderCalls {
   private ApiException unknown(OfHolder call) {
     ApiException refusal = database.read(tx -> LostClaim.unknown(tx, call.call().jobId()));
     if (call instanceof Completion completion) {
-      recordRefusal(completion, refusal);
+      // Without its queue: who follows that hears nothing of callers that are not for it.
+      database.inTransaction(tx -> {
+        recordRefusal(tx, completion, null, refusal);
+        return refusal;
+      });
     }
     return refusal;
   }

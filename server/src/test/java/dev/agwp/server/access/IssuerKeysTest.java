@@ -6,9 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.KeySourceException;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.agwp.server.testing.Api;
+import dev.agwp.server.testing.LogLines;
 import dev.agwp.server.testing.TestDatabase;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -148,6 +153,40 @@ final class IssuerKeysTest {
         assertThat(answer.status() + " " + answer.code()).as(trouble).isEqualTo("503 unavailable");
         assertThat(answer.text()).doesNotContain("127.0.0.1", "nimbus");
       }
+    }
+  }
+
+  @Test
+  void tokens_that_cannot_be_checked_do_not_fill_the_log() throws IOException {
+    try (KeyServer keys = new KeyServer("no keys"); TestDatabase database = TestDatabase.sqlite()) {
+      Api api = serve(database, keys.url());
+      try (LogLines log = LogLines.of(IssuerKeys.class.getPackageName())) {
+        for (int i = 0; i < 50; i++) {
+          api.as(ISSUER.token(AS_EVER)).get("/v1/queues").refused(503, "unavailable");
+        }
+
+        assertThat(log.lines()).filteredOn(line -> line.getLevel() == Level.WARN && line.getFormattedMessage().contains(keys.url()))
+            .hasSize(keys.asked.get()).hasSizeBetween(1, 2);
+        assertThat(log.lines()).noneMatch(line -> line.getLevel() == Level.WARN && line.getLoggerName().equals(JwtIdentities.class.getName()));
+      }
+    }
+  }
+
+  @Test
+  void keys_that_have_not_been_read_for_too_long_are_missed_by_every_token_and_none_is_called_forged() throws Exception {
+    try (KeyServer server = new KeyServer(ISSUER.jwks())) {
+      IssuerKeys keys = new IssuerKeys(new KeysBehindUrl(server.url()), 1_000, 900, 50, 1);
+      JWSHeader header = new JWSHeader(JWSAlgorithm.RS256);
+      assertThat(keys.of(header)).isNotEmpty();
+
+      server.status = 500;
+
+      await().untilAsserted(() -> assertThatThrownBy(() -> keys.of(header)).isInstanceOf(KeySourceException.class));
+      for (int i = 0; i < 20; i++) {
+        assertThatThrownBy(() -> keys.of(header)).isInstanceOf(KeySourceException.class);
+      }
+      server.status = 200;
+      await().ignoreExceptions().until(() -> !keys.of(header).isEmpty());
     }
   }
 

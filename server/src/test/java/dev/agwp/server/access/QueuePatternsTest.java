@@ -6,8 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.Scope;
 import dev.agwp.server.testing.Api;
+import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.spec.audit.Event.Field;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -71,6 +73,8 @@ final class QueuePatternsTest {
       assertThat(results.get(0).toString().replace(job, unknown)).isEqualTo(results.get(1).toString()).contains("unknown_job");
 
       assertThat(database.everything()).isEqualTo(before);
+      assertThat(AuditRows.events(database)).filteredOn(event -> event.text(Field.KIND).equals("completion_refused"))
+          .extracting(event -> event.text(Field.QUEUE)).containsExactly(null, null);
     }
   }
 

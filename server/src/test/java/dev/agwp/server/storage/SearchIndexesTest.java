@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.server.caller.NamePatterns;
+import dev.agwp.server.caller.Scope;
 import dev.agwp.server.job.HotStatements;
 import dev.agwp.server.job.store.JobSearch.LookUp;
 import dev.agwp.server.testing.AgwpCommand.Ran;
@@ -60,6 +62,20 @@ final class SearchIndexesTest {
       assertLookedUp(database, new LookUp(rare.by(), rare.frequent()), rare.by().equals("text") ? 40_000 : 4 * PAGE);
     }
     assertThat(counted(api, "text=fine")).isEqualTo(JOBS);
+  }
+
+  @EveryDatabase
+  void where_a_page_ends_tells_nothing_of_what_jobs_of_hidden_queues_say(TestDatabase database) {
+    Api api = database.serve();
+    failedThenCompleted(api, "the secret is tulip");
+    // So many that one more fills a page, and one that has neither guess.
+    database.change("with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < 10000) "
+        + "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, payload, summary) "
+        + "select 'j' || n, 'mine', 'succeeded', 1 = 0, 0, n, 5, n, n, '{}', case when n > 1 then 'tulip daisy' end from numbers");
+    index(database);
+    Api mine = api.as(database.aToken("team", new NamePatterns(List.of("mine")), Scope.READ));
+
+    assertThat(mine.get("/v1/job-counts?queue=mine&text=tulip").ok()).isEqualTo(mine.get("/v1/job-counts?queue=mine&text=daisy").ok());
   }
 
   @EveryDatabase

@@ -85,7 +85,8 @@ public final class JobChanges implements AutoCloseable {
       return false;
     }
     JobSearch search = search(change.asked());
-    JobSearch.Found found = search.next(JobMapper.of(tx), change.beforeSeq(), change.isDryRun() ? JobSearch.LOOKED_AT_MAX : JOBS_MAX);
+    // Where a step ends is told to nobody.
+    JobSearch.Found found = search.next(JobMapper.of(tx), change.beforeSeq(), change.isDryRun() ? JobSearch.LOOKED_AT_MAX : JOBS_MAX, true);
     int changed = change.isDryRun() ? 0 : apply(tx, change, JobMapper.of(tx).lockFound(search, found.seqs()));
     int refused = change.isDryRun() ? 0 : found.jobs().size() - changed;
     JobChangeMapper.of(tx).update(change.after(found.lookedTo(), found.jobs().size(), changed, refused));

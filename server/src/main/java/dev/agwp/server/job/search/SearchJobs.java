@@ -82,7 +82,7 @@ public final class SearchJobs {
     long beforeSeq = pageToken == null ? Long.MAX_VALUE : PageToken.readNumber(pageToken, LIST);
     return database.read(tx -> {
       JobMapper jobs = JobMapper.of(tx);
-      JobSearch.Found found = search.isNeeded() ? search.next(jobs, beforeSeq, jobsMax + 1)
+      JobSearch.Found found = search.isNeeded() ? search.next(jobs, beforeSeq, jobsMax + 1, caller.queues().areAll())
           : new JobSearch.Found(newest(jobs, search.queue(), search.states(), beforeSeq, jobsMax + 1), null);
       Page fit = Page.of(LIST, found.jobs(), jobsMax);
       Page page = fit.nextToken() == null && found.lookedTo() != null ? fit.goingOnAfter(LIST, found.lookedTo()) : fit;
@@ -97,7 +97,7 @@ public final class SearchJobs {
     String by = groupBy == null ? "state" : groupBy;
     long beforeSeq = pageToken == null ? Long.MAX_VALUE : PageToken.readNumber(pageToken, COUNTS);
     return database.read(tx -> {
-      JobSearch.Found found = search.next(JobMapper.of(tx), beforeSeq, JobSearch.LOOKED_AT_MAX);
+      JobSearch.Found found = search.next(JobMapper.of(tx), beforeSeq, JobSearch.LOOKED_AT_MAX, caller.queues().areAll());
       Map<String, Long> counts = new TreeMap<>();
       Long[] seqs = found.seqs();
       int counted = 0;

@@ -57,14 +57,19 @@ public record JobSearch(
     }
   }
 
-  /** One step: the newest that are so, below a place, by the index that reaches furthest back. */
-  public Found next(JobMapper jobs, long belowSeq, int foundMax) {
+  /**
+   * One step: the newest that are so, below a place, by the index that reaches furthest back.
+   *
+   * @param mayKnowOfAll whether who is told where the step ends may know of all queues. How far the index of texts reaches depends on their jobs,
+   *     and would let anybody spell out what those say
+   */
+  public Found next(JobMapper jobs, long belowSeq, int foundMax, boolean mayKnowOfAll) {
     long fromSeq = fromSeq(jobs);
     long beforeSeq = Math.min(belowSeq, beforeSeq(jobs));
     // Bounded by a place and not by a number, or jobs that change their state between the two statements would make others be passed over.
     LookUp best = null;
     Long lookedTo = Long.MAX_VALUE;
-    for (Iterator<LookUp> others = lookUps(jobs).iterator(); lookedTo != null && others.hasNext();) {
+    for (Iterator<LookUp> others = lookUps(jobs, mayKnowOfAll).iterator(); lookedTo != null && others.hasNext();) {
       LookUp lookUp = others.next();
       Long reaches = jobs.searchedTo(lookUp, queue, states, fromSeq, beforeSeq, LOOKED_AT_MAX);
       if (reaches == null || reaches < lookedTo) {
@@ -76,10 +81,10 @@ public record JobSearch(
     return new Found(found, found.size() == foundMax ? Long.valueOf(found.get(foundMax - 1).seq()) : lookedTo);
   }
 
-  private List<LookUp> lookUps(JobMapper jobs) {
+  private List<LookUp> lookUps(JobMapper jobs, boolean byText) {
     List<LookUp> all = new ArrayList<>(labels.stream().map(label -> new LookUp("label", label)).toList());
     if (jobs.hasSearchIndexes()) {
-      String longEnough = text != null && text.codePointCount(0, text.length()) >= TRIGRAM ? text : null;
+      String longEnough = byText && text != null && text.codePointCount(0, text.length()) >= TRIGRAM ? text : null;
       Stream.of(new LookUp("error_reason", errorReason), new LookUp("worker", worker), new LookUp("outcome", outcome), new LookUp("text", longEnough))
           .filter(lookUp -> lookUp.value() != null).forEach(all::add);
     }
