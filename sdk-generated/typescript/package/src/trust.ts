@@ -29,7 +29,12 @@ export function fetchTrusting(caFile: string): Fetch {
         answer.on('end', () => {
           const status = answer.statusCode ?? 0;
           const given = Object.entries(answer.headers).flatMap(([name, value]) => [value ?? []].flat().map((one): [string, string] => [name, one]));
-          resolve(new Response(BODILESS.includes(status) ? null : Buffer.concat(chunks), { status, headers: given }));
+          try {
+            resolve(new Response(BODILESS.includes(status) ? null : Buffer.concat(chunks), { status, headers: given }));
+          } catch (noStatus) {
+            // As 999. Thrown here, it would end the process.
+            reject(noStatus);
+          }
         });
       });
       sent.on('error', reject);

@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
         "",
         "COMMAND gets the payload as JSON on standard input, and in its environment AGWP_JOB_ID, AGWP_QUEUE, AGWP_ATTEMPTS, "
             + "AGWP_SUBJECT_DIGEST and TRACEPARENT (when the job has them), AGWP_PAYLOAD (when it is at most 64 KiB) and "
-            + "AGWP_PAYLOAD_<NAME> for each text, number or boolean NAME at the top of the payload, in upper case.",
+            + "AGWP_PAYLOAD_<NAME> for each text, number or boolean NAME at the top of the payload, in upper case, if the locale has its characters.",
         "It says what it found by its exit status: 0 passed, 1 failed, anything else or a signal: no verdict, try again. The last 4,096 "
             + "characters of its output become the summary.",
         "A job with a subject_digest is completed with an in-toto Statement about that digest, which --key signs.",

@@ -1,7 +1,9 @@
 package dev.agwp.sdk.worker;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectWriter;
 import dev.agwp.attestation.DsseEnvelope;
 import dev.agwp.attestation.SigningKey;
 import dev.agwp.attestation.Statement;
@@ -10,6 +12,7 @@ import dev.agwp.sdk.JobHandler;
 import dev.agwp.sdk.Outcome;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -23,6 +26,9 @@ final class CommandHandler implements JobHandler {
   private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]{0,127}");
   /** Linux takes at most 128 KiB for one variable. */
   private static final int VARIABLE_BYTES_MAX = 64 * 1024;
+  /** In which Java hands variables to a process. */
+  private static final Charset ENVIRONMENT =
+      Runtime.version().feature() == 17 ? Charset.defaultCharset() : Charset.forName(System.getProperty("sun.jnu.encoding"));
   private static final int PASSED = 0;
   private static final int FAILED = 1;
   private static final int SIGNALS = 128;
@@ -93,7 +99,7 @@ final class CommandHandler implements JobHandler {
     }
   }
 
-  private static void describe(ClaimedJob job, byte[] payload, Map<String, String> environment) {
+  private void describe(ClaimedJob job, byte[] payload, Map<String, String> environment) {
     // A worker started by another one's command must not pass that job's words on.
     environment.keySet().removeIf(name -> name.startsWith("AGWP_"));
     environment.put("AGWP_JOB_ID", job.id());
@@ -107,21 +113,39 @@ final class CommandHandler implements JobHandler {
       environment.put("TRACEPARENT", job.job().getTraceparent());
     }
     if (payload.length <= VARIABLE_BYTES_MAX) {
-      environment.put("AGWP_PAYLOAD", new String(payload, StandardCharsets.UTF_8));
-      job.payload().forEach((name, value) -> putScalar(environment, name, value));
+      String text = new String(payload, StandardCharsets.UTF_8);
+      String whole = isInLocale(text) ? text : json(JSON.writer().with(JsonWriteFeature.ESCAPE_NON_ASCII), job.payload());
+      if (whole.length() <= VARIABLE_BYTES_MAX) {
+        environment.put("AGWP_PAYLOAD", whole);
+      }
+      job.payload().forEach((name, value) -> putScalar(job, environment, name, value));
     }
   }
 
-  private static void putScalar(Map<String, String> environment, String name, Object value) {
+  private void putScalar(ClaimedJob job, Map<String, String> environment, String name, Object value) {
     boolean scalar = value instanceof String || value instanceof Number || value instanceof Boolean;
     if (scalar && NAME.matcher(name).matches() && value.toString().indexOf('\0') < 0) {
-      environment.put("AGWP_PAYLOAD_" + name.toUpperCase(Locale.ROOT), value.toString());
+      String variable = "AGWP_PAYLOAD_" + name.toUpperCase(Locale.ROOT);
+      if (isInLocale(value.toString())) {
+        environment.put(variable, value.toString());
+      } else {
+        progress.notInLocale(job.job(), variable);
+      }
     }
+  }
+
+  /** Java writes ? for what is not, and the command would judge another path than it was asked to. */
+  private static boolean isInLocale(String text) {
+    return ENVIRONMENT.newEncoder().canEncode(text);
   }
 
   static String json(Object value) {
+    return json(JSON.writer(), value);
+  }
+
+  private static String json(ObjectWriter writer, Object value) {
     try {
-      return JSON.writeValueAsString(value);
+      return writer.writeValueAsString(value);
     } catch (JsonProcessingException impossible) {
       throw new IllegalStateException(impossible);
     }

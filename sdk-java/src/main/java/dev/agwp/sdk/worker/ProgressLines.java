@@ -38,6 +38,11 @@ final class ProgressLines implements WorkerListener {
     say(event("no_attestation", job), job.getJobId() + " has no subject_digest, so nothing is attested");
   }
 
+  void notInLocale(Job job, String variable) {
+    say(event("not_in_locale", job).put("variable", variable),
+        job.getJobId() + " runs without " + variable + ", which holds characters that this locale does not have; set LC_ALL=C.UTF-8");
+  }
+
   @Override
   public void reported(Job job, Outcome outcome) {
     String verdict = outcome.verdictWord();

@@ -18,7 +18,7 @@ final class ServerOptions {
 
   @Option(names = "--token-file", paramLabel = "FILE",
       description = "The file with the token that says who calls. It is read for every request, so that a changed token is used at once. "
-          + "Default: the environment variable " + TOKEN_VARIABLE + ", else none; COMMAND does not get to see it.")
+          + "Default: the environment variable " + TOKEN_VARIABLE + ", else none; COMMAND does not inherit it.")
   private Path tokenFile;
 
   @Option(names = "--allow-insecure-token",
