@@ -1,6 +1,7 @@
 package dev.agwp.attestation;
 
 import java.security.GeneralSecurityException;
+import java.security.InvalidKeyException;
 import java.security.KeyFactory;
 import java.security.PublicKey;
 import java.security.Signature;
@@ -80,7 +81,8 @@ public final class VerificationKey {
       verifier.initVerify(key);
       verifier.update(bytes);
       return verifier.verify(signature);
-    } catch (SignatureException malformed) {
+    } catch (SignatureException | InvalidKeyException malformed) {
+      // Only now does the JDK look whether a key of Ed25519 is on its curve.
       return false;
     } catch (GeneralSecurityException everyJdkHasIt) {
       throw new IllegalStateException(everyJdkHasIt);

@@ -31,6 +31,15 @@ final class KeysTest {
   private static final byte[] TEXT = "what is signed".getBytes(StandardCharsets.UTF_8);
 
   @Test
+  void a_key_that_is_not_on_its_curve_verifies_nothing() {
+    byte[] der = Arrays.copyOf(Arrays.copyOf(VerificationKey.ofPem(ED25519_PUBLIC).der(), 12), 12 + 32);
+    // No point of Ed25519 has this y.
+    der[12] = 2;
+
+    assertThat(VerificationKey.ofDer(der).verifies(TEXT, SigningKey.ofPem(ED25519).sign(TEXT))).isFalse();
+  }
+
+  @Test
   void a_key_of_openssl_signs_and_its_public_half_verifies_under_the_same_id() {
     for (String[] pair : new String[][] {{ED25519, ED25519_PUBLIC, ED25519_ID, "Ed25519"}, {P256, P256_PUBLIC, P256_ID, "ECDSA P-256"}}) {
       SigningKey signing = SigningKey.ofPem(pair[0]);

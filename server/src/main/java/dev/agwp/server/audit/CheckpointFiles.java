@@ -103,10 +103,19 @@ public final class CheckpointFiles implements AutoCloseable {
   private void write(HeadRow head) throws IOException {
     Path file = folder.resolve(name(head.seq()));
     Path draft = folder.resolve(file.getFileName() + ".tmp");
-    Files.writeString(draft, key.sign(head.checkpoint()));
-    Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    if (Files.exists(file) && saysOtherwise(file, head)) {
+      LOG.error("the audit log is not the one of the checkpoint {}, which is kept; `agwp-server audit verify --since` it", file);
+    } else {
+      Files.writeString(draft, key.sign(head.checkpoint()));
+      Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    }
     writtenSeq = head.seq();
     writtenNanos = System.nanoTime();
+  }
+
+  /** It may be the one proof that the log was written anew. */
+  private static boolean saysOtherwise(Path file, HeadRow head) throws IOException {
+    return isOf(head, file) && !Checkpoint.parse(Files.readString(file)).text().equals(head.checkpoint().text());
   }
 
   @Override

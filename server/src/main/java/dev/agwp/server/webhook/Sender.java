@@ -13,17 +13,24 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.hc.client5.http.DnsResolver;
+import org.apache.hc.client5.http.SchemePortResolver;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
 import org.apache.hc.client5.http.config.ConnectionConfig;
+import org.apache.hc.client5.http.impl.DefaultClientConnectionReuseStrategy;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
+import org.apache.hc.client5.http.impl.io.DefaultHttpClientConnectionOperator;
 import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.client5.http.io.HttpClientConnectionOperator;
+import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpHeaders;
 import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.HttpResponse;
+import org.apache.hc.core5.http.URIScheme;
 import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.io.entity.StringEntity;
 import org.apache.hc.core5.io.CloseMode;
@@ -47,17 +54,27 @@ final class Sender implements AutoCloseable {
     }
   }
 
+  private static final class WithCountedSockets extends PoolingHttpClientConnectionManagerBuilder {
+    @Override
+    protected HttpClientConnectionOperator createConnectionOperator(SchemePortResolver ports, DnsResolver names, TlsSocketStrategy tls) {
+      return new DefaultHttpClientConnectionOperator(noProxy -> new ReadLimit.CountedSocket(), ports, names,
+          scheme -> URIScheme.HTTPS.same(scheme) ? tls : null);
+    }
+  }
+
   Sender(Destinations destinations, int atOnce) {
     this.destinations = destinations;
     Http1Config heads = Http1Config.custom().setMaxLineLength(HEADER_BYTES_MAX).setMaxHeaderCount(HEADERS_MAX).build();
     http = HttpClients.custom()
-        .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create()
+        .setConnectionManager(new WithCountedSockets()
             .setConnectionFactory(ManagedHttpClientConnectionFactory.builder().http1Config(heads).build())
             .setDefaultConnectionConfig(ConnectionConfig.custom().setConnectTimeout(ANSWER_SECONDS_MAX, TimeUnit.SECONDS)
                 .setSocketTimeout(ANSWER_SECONDS_MAX, TimeUnit.SECONDS).build())
             .setMaxConnPerRoute(atOnce)
             .setMaxConnTotal(atOnce)
             .build())
+        .setConnectionReuseStrategy((request, response, context) -> ReadLimit.connectionHasRoom()
+            && DefaultClientConnectionReuseStrategy.INSTANCE.keepAlive(request, response, context))
         .setUserAgent("agwp-server")
         .disableRedirectHandling()
         .disableAutomaticRetries()
@@ -92,6 +109,7 @@ final class Sender implements AutoCloseable {
     // With its port: where that is left out, the library makes the host anew, and may look its name up again.
     HttpHost host = new HttpHost(uri.getScheme(), addresses.get(0), uri.getHost(), uri.getPort() > 0 ? uri.getPort() : uri.toURL().getDefaultPort());
     AtomicReference<Answer> head = new AtomicReference<>();
+    ReadLimit.begin();
     try {
       http.execute(host, post, response -> head.getAndSet(Answer.of(response)));
     } catch (IOException failed) {

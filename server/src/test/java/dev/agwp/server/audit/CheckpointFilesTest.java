@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.agwp.server.testing.AuditRows;
+import dev.agwp.server.testing.LogLines;
 import dev.agwp.server.testing.Signer;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.spec.audit.Chain;
 import dev.agwp.spec.audit.CheckpointKey;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,6 +56,21 @@ final class CheckpointFilesTest {
       Files.delete(checkpoint(10_001));
     }
     assertThat(checkpoint(10_001)).as("nor as it stops, where nothing has come since").doesNotExist();
+  }
+
+  @Test
+  void a_checkpoint_is_not_replaced_by_that_of_a_log_that_was_written_anew() throws IOException {
+    String before = key.sign(log.write(1).seal().checkpoint());
+    Files.writeString(checkpoint(1), before);
+    database.change("update audit_head set chain_hash = " + AuditRows.sql(database, Chain.empty()));
+
+    try (LogLines lines = LogLines.of(CheckpointFiles.class)) {
+      try (CheckpointFiles files = new CheckpointFiles(log.database(), key, folder)) {
+        files.start();
+      }
+      assertThat(checkpoint(1)).hasContent(before);
+      assertThat(lines.lines()).anyMatch(line -> line.getFormattedMessage().contains(checkpoint(1) + ", which is kept"));
+    }
   }
 
   @Test

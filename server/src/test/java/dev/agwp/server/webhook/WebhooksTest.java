@@ -18,6 +18,8 @@ import dev.agwp.server.testing.Webhooks;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
@@ -29,6 +31,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -148,6 +151,51 @@ final class WebhooksTest {
     assertThat(waits.get("last_error").asText()).isEqualTo("event 3 was answered with 429");
     assertThat(Duration.between(Instant.now(), Instant.parse(waits.get("next_attempt_at").asText())))
         .isBetween(Duration.ofMinutes(59), Duration.ofHours(1));
+  }
+
+  @Test
+  void a_connection_is_used_again_until_its_receiver_has_sent_64_kib_and_no_event_fails_for_that() {
+    List<Integer> ports = new CopyOnWriteArrayList<>();
+    receiver.createContext("/hook", call -> {
+      call.getRequestBody().readAllBytes();
+      ports.add(call.getRemoteAddress().getPort());
+      call.sendResponseHeaders(200, 25_000);
+      call.getResponseBody().write(new byte[25_000]);
+      call.close();
+    });
+    try (TestDatabase database = TestDatabase.sqlite()) {
+      Api api = database.serve(Webhooks.LOOPBACK);
+      make(api, url("http", "127.0.0.1")).ok();
+
+      IntStream.range(0, 8).forEach(i -> api.aQueuedJob());
+
+      await().until(() -> api.get(PATH).ok().get("after").asInt() == 9);
+      assertThat(ports).hasSize(8);
+      assertThat(ports.stream().distinct()).hasSize(2);
+    }
+  }
+
+  /** With TLS they would be session tickets, which the JDK keeps. */
+  @Test
+  void a_receiver_that_sends_on_and_on_before_its_answer_is_cut_off() throws IOException {
+    byte[] hint = ("HTTP/1.1 103 Early Hints\r\nLink: " + "x".repeat(1_000) + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII);
+    try (TestDatabase database = TestDatabase.sqlite(); ServerSocket talker = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      Api api = database.serve(Webhooks.LOOPBACK);
+      make(api, "http://127.0.0.1:" + talker.getLocalPort()).ok();
+      api.aQueuedJob();
+      talker.setSoTimeout(20_000);
+
+      try (Socket call = talker.accept()) {
+        assertThatThrownBy(() -> {
+          while (true) {
+            call.getOutputStream().write(hint);
+          }
+        }).isInstanceOf(IOException.class);
+      }
+
+      assertThat(await().until(() -> api.get(PATH).ok(), webhook -> webhook.has("last_error")).get("last_error").asText())
+          .endsWith("the receiver sends more than 65536 bytes");
+    }
   }
 
   @Test
