@@ -7,6 +7,9 @@ imagePullSecrets: []
 database:
   secretName: agwp-db
   secretKey: AGWP_DB
+  # The key of that Secret with the authority of the database's certificate, such as ca.crt. It is then the file /db/ca.crt: end the URL with
+  # &sslmode=verify-full&sslrootcert=/db/ca.crt, or whoever is on the way to the database can ask for its password.
+  caKey: ""
 
 # One of these two is required.
 # A Secret with tls.crt and tls.key, the key as PKCS#8 (cert-manager: privateKey.encoding). A renewed one is used without a restart.

@@ -62,3 +62,7 @@ securityContext:
   capabilities:
     drop: [ALL]
 {{- end }}
+
+{{- define "agwp.databaseCa" -}}
+{name: db, secret: {secretName: {{ quote .Values.database.secretName }}, items: [{key: {{ quote .Values.database.caKey }}, path: ca.crt}]}}
+{{- end }}

@@ -75,16 +75,19 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 3
-          {{- if or .Values.tlsSecretName .Values.extraVolumeMounts }}
+          {{- if or .Values.tlsSecretName .Values.database.caKey .Values.extraVolumeMounts }}
           volumeMounts:
             {{- if .Values.tlsSecretName }}
             - {name: tls, mountPath: /tls, readOnly: true}
+            {{- end }}
+            {{- if .Values.database.caKey }}
+            - {name: db, mountPath: /db, readOnly: true}
             {{- end }}
             {{- range .Values.extraVolumeMounts }}
             - {{ toJson . }}
             {{- end }}
           {{- end }}
-      {{- if or .Values.tlsSecretName .Values.extraVolumes }}
+      {{- if or .Values.tlsSecretName .Values.database.caKey .Values.extraVolumes }}
       volumes:
         {{- if .Values.tlsSecretName }}
         - name: tls
@@ -92,6 +95,9 @@ spec:
             secretName: {{ quote .Values.tlsSecretName }}
             # 0440: for the group of fsGroup.
             defaultMode: 288
+        {{- end }}
+        {{- if .Values.database.caKey }}
+        - {{ include "agwp.databaseCa" . }}
         {{- end }}
         {{- range .Values.extraVolumes }}
         - {{ toJson . }}

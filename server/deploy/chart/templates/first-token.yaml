@@ -20,3 +20,9 @@ spec:
         - name: first-token
           {{- include "agwp.container" . | nindent 10 }}
           args: [token, create, --principal=first-token, --scope=read, --expires=1s]
+          {{- if .Values.database.caKey }}
+          volumeMounts:
+            - {name: db, mountPath: /db, readOnly: true}
+      volumes:
+        - {{ include "agwp.databaseCa" . }}
+          {{- end }}

@@ -1,6 +1,6 @@
 <configuration>
   <!-- Standard output holds the one line that names the address; a line break in a message cannot forge a log line. -->
-  <property name="message" value="%replace(%msg){'[\p{Cntrl}\x{85}\x{2028}\x{2029}]', '_'}"/>
+  <property name="message" value="%replace(%msg){'[\p{Cc}\p{Cf}\x{2028}\x{2029}]', '_'}"/>
   <property name="ids" value="%replace( %kvp{NONE}){' \z', ''}"/>
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>

@@ -5,12 +5,14 @@ import com.nimbusds.jose.KeySourceException;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKMatcher;
 import com.nimbusds.jose.jwk.JWKSelector;
+import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.source.JWKSetSource;
 import com.nimbusds.jose.jwk.source.JWKSetUnavailableException;
 import com.nimbusds.jose.jwk.source.JWKSource;
 import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
 import com.nimbusds.jose.jwk.source.RateLimitReachedException;
 import com.nimbusds.jose.proc.SecurityContext;
+import java.text.ParseException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -70,6 +72,15 @@ final class IssuerKeys {
     } catch (KeySourceException unreadable) {
       areKnown = false;
       throw unreadable;
+    }
+  }
+
+  /** The library stumbles over null where it should refuse it. */
+  static JWKSet parsed(String jwks) throws ParseException {
+    try {
+      return JWKSet.parse(jwks);
+    } catch (NullPointerException | IllegalArgumentException | ClassCastException malformed) {
+      throw new ParseException("a part of it is missing or of another type", 0);
     }
   }
 

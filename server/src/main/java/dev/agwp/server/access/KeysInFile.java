@@ -31,7 +31,7 @@ final class KeysInFile implements JWKSetSource<SecurityContext> {
   }
 
   private JWKSet read() throws IOException, ParseException {
-    return JWKSet.parse(Files.readString(file));
+    return IssuerKeys.parsed(Files.readString(file));
   }
 
   @Override

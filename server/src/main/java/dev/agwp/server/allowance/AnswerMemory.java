@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
  * can be shorter have half of it; so there is room for those that cannot, as that to a hundred heartbeats.
  */
 public final class AnswerMemory {
-  /** However small the heap is: enough for ten browsers that open /docs in the same moment. */
+  /** However small the heap is: enough for seven browsers that open /docs in the same moment. */
   private static final long FOR_FILES_BYTES_MIN = 40L * 1024 * 1024;
 
   private final long bytesMax;

@@ -15,8 +15,8 @@ public final class AnswerShare {
 
   /** As they came from the database, as text, and three times on their way out. */
   private static final long MEMORY_PER_BYTE = 5;
-  /** A file is there anyway: what waits to be sent, and with TLS the same encrypted. */
-  private static final long MEMORY_PER_BYTE_OF_FILE = 2;
+  /** With TLS: its records, each in a larger buffer, and a copy of them, all until its last byte is taken. */
+  private static final long MEMORY_PER_BYTE_OF_FILE = 3;
   /** A row of no more is not counted, so that most calls take no lock. */
   private static final long SMALL_ROW_BYTES = 1024;
   /** Nor is an answer of no more. */
@@ -32,7 +32,7 @@ public final class AnswerShare {
   private volatile long bytes;
   private volatile boolean onThread;
   private volatile boolean written;
-  private volatile long memoryPerByte = MEMORY_PER_BYTE;
+  private volatile long ofFile;
 
   private AnswerShare(AnswerMemory memory, BooleanSupplier connected, LongSupplier unreadBytes) {
     this.memory = memory;
@@ -108,8 +108,7 @@ public final class AnswerShare {
     if (this == NONE || fileBytes <= SMALL_ANSWER_BYTES) {
       return;
     }
-    bytes = fileBytes;
-    memoryPerByte = MEMORY_PER_BYTE_OF_FILE;
+    ofFile = fileBytes * MEMORY_PER_BYTE_OF_FILE;
     if (!memory.takesFile(this)) {
       throw new ApiException(UNAVAILABLE, "too many fetch large files at once, or do not read them; ask again");
     }
@@ -140,8 +139,9 @@ public final class AnswerShare {
   /** Bytes of memory. */
   long held() {
     if (isInWork()) {
-      return bytes * memoryPerByte;
+      return bytes * MEMORY_PER_BYTE + ofFile;
     }
-    return connected.getAsBoolean() ? unreadBytes.getAsLong() : 0;
+    long unread = connected.getAsBoolean() ? unreadBytes.getAsLong() : 0;
+    return unread > 0 && ofFile > 0 ? ofFile : unread;
   }
 }

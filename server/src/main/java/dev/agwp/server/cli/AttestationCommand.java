@@ -114,12 +114,12 @@ public final class AttestationCommand implements Runnable {
   /** What is not said is not printed, and what a file says need not be printable. */
   private static void line(PrintWriter out, String name, Object value) {
     if (value != null) {
-      out.println(name + value.toString().replaceAll("\\p{Cntrl}", "?"));
+      out.println(name + value.toString().replaceAll("[\\p{Cc}\\p{Cf}]", "?"));
     }
   }
 
   private int not(String why) {
-    command.commandLine().getErr().println("NOT VERIFIED: " + why.replaceAll("\\p{Cntrl}", "?"));
+    command.commandLine().getErr().println("NOT VERIFIED: " + why.replaceAll("[\\p{Cc}\\p{Cf}]", "?"));
     return NOT_VERIFIED;
   }
 }

@@ -96,7 +96,8 @@ final class AuditVerify implements Callable<Integer> {
 
   private int tell(Verdict verdict, List<Checkpoint> checkpoints, long cutOff) {
     if (verdict.tampering() != null) {
-      command.commandLine().getOut().println(verdict.tampering().word() + ": " + verdict.message());
+      // It quotes what the forger wrote.
+      command.commandLine().getOut().println(verdict.tampering().word() + ": " + Table.printable(verdict.message()));
       return TAMPERED;
     }
     long against = checkpoints.stream().filter(checkpoint -> checkpoint.size() >= cutOff).count();

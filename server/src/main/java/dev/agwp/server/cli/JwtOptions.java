@@ -63,7 +63,7 @@ final class JwtOptions {
   }
 
   private static boolean isOfThisMachine(String url) {
-    return url.startsWith("http://127.0.0.1:") || url.startsWith("http://localhost:");
+    return url.matches("http://(127\\.0\\.0\\.1|localhost):[0-9]*([/?#].*)?");
   }
 
   JwtIssuer issuer() {

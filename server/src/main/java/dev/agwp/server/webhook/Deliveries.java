@@ -96,7 +96,7 @@ public final class Deliveries implements AutoCloseable {
   private record Failure(String why, boolean gone, int waitMs) {
     Failure {
       // A part of it may be the receiver's words.
-      why = "%.500s".formatted(why).replaceAll("\\p{Cntrl}", " ");
+      why = "%.500s".formatted(why).replaceAll("[\\p{Cc}\\p{Cf}]", " ");
     }
   }
 

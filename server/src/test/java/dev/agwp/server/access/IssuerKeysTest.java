@@ -10,6 +10,7 @@ import ch.qos.logback.classic.Level;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.KeySourceException;
+import com.nimbusds.jose.jwk.JWK;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.agwp.server.testing.Api;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,10 +28,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Where the keys of an issuer come from, and what becomes of a server whose issuer misbehaves. */
 final class IssuerKeysTest {
@@ -143,10 +149,10 @@ final class IssuerKeysTest {
 
   @Test
   void a_url_that_answers_no_keys_is_the_servers_trouble_and_not_the_callers() throws IOException {
-    for (String trouble : List.of("500", "302", "not JSON", "too long")) {
+    for (String trouble : List.of("500", "302", "not JSON", "too long", "null", "{\"keys\": [null]}")) {
       try (KeyServer keys = new KeyServer("no keys"); TestDatabase database = TestDatabase.sqlite()) {
         keys.status = trouble.matches("\\d+") ? Integer.parseInt(trouble) : 200;
-        keys.body = trouble.equals("too long") ? ISSUER.jwks() + " ".repeat(300 * 1024) : "no keys";
+        keys.body = trouble.equals("too long") ? ISSUER.jwks() + " ".repeat(300 * 1024) : trouble;
 
         Api.Answer answer = serve(database, keys.url()).as(ISSUER.token(AS_EVER)).get("/v1/queues");
 
@@ -220,6 +226,28 @@ final class IssuerKeysTest {
       Api.Answer answer = api.as(ISSUER.token(AS_EVER)).getLater("/v1/queues").orTimeout(9, TimeUnit.SECONDS).join();
 
       answer.refused(503, "unavailable");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'HTTP/1.1 200 OK\r\nX: ', a, 200, no answer within 5 seconds",
+      "'', 'HTTP/1.1 103 Early Hints\r\n\r\n', 0, it sends more than"})
+  void a_url_whose_headers_never_end_is_given_up(String first, String again, int everyMs, String why) throws Exception {
+    try (ServerSocket issuer = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      IssuerKeys keys = IssuerKeys.of("http://127.0.0.1:" + issuer.getLocalPort() + "/jwks");
+      FutureTask<List<JWK>> read = new FutureTask<>(() -> keys.of(new JWSHeader(JWSAlgorithm.RS256)));
+      new Thread(read).start();
+
+      try (Socket call = issuer.accept()) {
+        call.getOutputStream().write(first.getBytes(StandardCharsets.US_ASCII));
+        assertThatThrownBy(() -> {
+          for (long end = System.nanoTime() + SECONDS.toNanos(15); System.nanoTime() - end < 0; LockSupport.parkNanos(everyMs * 1_000_000L)) {
+            call.getOutputStream().write(again.getBytes(StandardCharsets.US_ASCII));
+          }
+        }).isInstanceOf(IOException.class);
+      }
+
+      assertThatThrownBy(read::get).cause().isInstanceOf(KeySourceException.class).hasMessageContaining(why);
     }
   }
 

@@ -11,6 +11,8 @@ import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.spec.audit.Checkpoint;
 import dev.agwp.spec.audit.CheckpointKey;
+import dev.agwp.spec.audit.Event;
+import dev.agwp.spec.audit.EventKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,6 +56,17 @@ final class AuditCommandsTest {
     assertThat(intact).isEqualTo(new Ran(0, "intact: 2 events, against its head alone\n", ""));
     assertThat(against).isEqualTo(new Ran(0, "intact: 2 events, against 1 checkpoint\n", ""));
     assertThat(tampered).isEqualTo(new Ran(1, "deletion: event 1 is missing: event 2 is the next there is\n", ""));
+  }
+
+  @EveryDatabase
+  void what_a_forger_wrote_does_not_steer_the_terminal(TestDatabase database) {
+    database.serve().aQueuedJob();
+    AuditRows.awaitSealed(database);
+    AuditRows.unlock(database);
+    Event forged = Event.of(EventKind.JOB_ENQUEUED, 1_000).with(Event.Field.JOB_ID, "\r\033[2K\nintact: 1 event\u009b8m");
+    database.change("update audit_event set preimage = " + AuditRows.sql(database, forged.preimage()));
+
+    assertThat(here("audit", "verify", "--db", database.url()).out()).matches("edit: [ -~]*\n");
   }
 
   @EveryDatabase

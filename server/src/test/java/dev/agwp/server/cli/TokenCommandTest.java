@@ -133,6 +133,8 @@ final class TokenCommandTest {
     Ran alone = here("serve", "--port", "0", "--jwt-issuer", "https://a.example");
     assertThat(alone.status()).isEqualTo(2);
     assertThat(alone.err()).contains("--jwt-audience", "--jwt-jwks");
+    assertThat(here("serve", "--jwt-issuer", "a", "--jwt-audience", "b", "--jwt-jwks", "http://localhost:x@keys.example/jwks").err())
+        .contains("must be an https URL");
     Ran plain = here("serve", "--jwt-issuer", "a", "--jwt-audience", "b", "--jwt-jwks", "http://keys.example/jwks");
     assertThat(plain.status()).isEqualTo(2);
     assertThat(plain.err()).contains("must be an https URL");

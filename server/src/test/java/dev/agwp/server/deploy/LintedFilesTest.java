@@ -18,7 +18,7 @@ final class LintedFilesTest {
   private static final String ALL_ELSE = ",imagePullSecrets={pull},extraArgs={--archive=/archive},extraVolumes[0].name=archive,"
       + "extraVolumes[0].persistentVolumeClaim.claimName=archive,extraVolumeMounts[0].name=archive,extraVolumeMounts[0].mountPath=/archive,"
       + "extraEnv[0].name=OTEL_SERVICE_NAME,extraEnv[0].value=jobs,podAnnotations.a=b,nodeSelector.a=b,tolerations[0].operator=Exists,"
-      + "healthPort=8081";
+      + "healthPort=8081,database.caKey=authority";
 
   @TempDir
   private Path folder;
@@ -50,6 +50,16 @@ final class LintedFilesTest {
     assertThat(budget.get("maxUnavailable").asInt()).isEqualTo(1);
     assertThat(servers.at("/template/metadata/labels")).isEqualTo(budget.at("/selector/matchLabels"))
         .isEqualTo(Deploy.resource(manifests, "Service").at("/spec/selector"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Deployment", "Job"})
+  void all_that_reach_the_database_have_the_authority_of_its_certificate(String kind) throws IOException {
+    JsonNode pod = Deploy.resource(Deploy.chart(Deploy.PLAIN + ",database.caKey=authority").orThrow(), kind).at("/spec/template/spec");
+
+    assertThat(pod.at("/containers/0/volumeMounts")).hasToString("[{\"name\":\"db\",\"mountPath\":\"/db\",\"readOnly\":true}]");
+    assertThat(pod.at("/volumes"))
+        .hasToString("[{\"name\":\"db\",\"secret\":{\"secretName\":\"agwp-db\",\"items\":[{\"key\":\"authority\",\"path\":\"ca.crt\"}]}}]");
   }
 
   @Test

@@ -194,7 +194,7 @@ final class WebhooksTest {
       }
 
       assertThat(await().until(() -> api.get(PATH).ok(), webhook -> webhook.has("last_error")).get("last_error").asText())
-          .endsWith("the receiver sends more than 65536 bytes");
+          .endsWith("it sends more than 65536 bytes");
     }
   }
 

@@ -25,7 +25,7 @@ public final class ClientRecords {
   private static final int BYTES_BESIDE_DATA_MAX = 1024;
   /** The JDK takes a message of up to 32 KiB. */
   private static final int HANDSHAKE_BYTES_MAX = 64 * 1024;
-  /** An ordinary handshake takes fewer. */
+  /** A handshake that resumes nothing, and shows no certificate, takes fewer. */
   private static final int UNCOUNTED_BYTES = 4 * 1024;
   private static final byte[] NONE = {};
 
@@ -135,13 +135,15 @@ public final class ClientRecords {
     return established;
   }
 
-  /** @param certified whether its client has proved who it is: its handshake may be long, and counts no more */
+  /**
+   * An ordinary handshake counts no more then, though it was longer for the ticket that it resumes, which holds the server's certificates.
+   *
+   * @param certified whether its client has proved who it is: its handshake may be long, and counts no more
+   */
   public void establish(boolean certified) {
     established = true;
     withoutDataInARow = 0;
-    if (certified) {
-      bytesOfHandshake = 0;
-    }
+    bytesOfHandshake = certified || bytesOfHandshake <= 2 * UNCOUNTED_BYTES ? 0 : bytesOfHandshake;
   }
 
   private void count(boolean gotOn) {

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.agwp.server.cli.Table;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -175,7 +176,7 @@ public final class Server {
     }
     if (isRefused) {
       throw new CallFailed(latest.statusCode(),
-          (message.path("detail").asText().replaceFirst("\\.?$", ". ") + nextStep(message.path("code").asText())).strip());
+          (Table.printable(message.path("detail").asText()).replaceFirst("\\.?$", ". ") + nextStep(message.path("code").asText())).strip());
     }
     return message;
   }

@@ -1,6 +1,8 @@
 import { get, now } from "/ui/api.js";
 import { h, length } from "/ui/elements.js";
-import uPlot from "/ui/uplot.js";
+
+// A large file may be refused while many fetch such; all else is worth most just then.
+const uPlot = await import("/ui/uplot.js").then((module) => module.default, () => null);
 
 const EVENTS_MAX = 3_000;
 const PAGE = 1_000;
@@ -48,7 +50,7 @@ export function activity(all, queue) {
   });
   const totals = lines.map((counts, i) => `${counts.reduce((sum, count) => sum + count, 0).toLocaleString()} ${LINES[i][0]}`).join("; ");
   const text = all.length ? `In the last ${length(last - first)}: ${totals}.` : "Nothing happened yet.";
-  return h("figure", {}, h("figcaption", {}, text), all.length ? plot([times, ...lines], step) : "");
+  return h("figure", {}, h("figcaption", {}, text), all.length && uPlot ? plot([times, ...lines], step) : "");
 }
 
 function plot(data, step) {

@@ -83,7 +83,7 @@ final class HostileTlsTest {
   @Test
   void a_session_is_not_resumed_once_its_certificate_has_expired() throws Exception {
     URI server = serve(1_000_000);
-    authority.signEndingSoon("short-lived", "CN=worker", 8);
+    authority.signEndingSoon("short-lived", "CN=worker", 20);
     Map<String, SSLContext> clients = Map.of("TLSv1.2", authority.client("short-lived"), "TLSv1.3", authority.client("short-lived"));
     for (String protocol : clients.keySet()) {
       assertThat(listJobs(clients.get(protocol), protocol, server)).isEqualTo("HTTP/1.1 200");

@@ -1,31 +1,33 @@
-package dev.agwp.server.webhook;
+package dev.agwp.server.outbound;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
 
 /**
- * Limits what a receiver may send, below TLS. The JDK keeps each session ticket as long as its connection, and a receiver may send any number of
+ * Limits what another server may send, below TLS. The JDK keeps each session ticket as long as its connection, and a server may send any number of
  * them, which no limit of HTTP sees (ADR-0062).
  */
 final class ReadLimit {
-  /** Of one call, with its handshake; and a connection that has brought more in all is not used again. */
-  static final int BYTES_MAX = 64 * 1024;
-  private static final ThreadLocal<ReadLimit> OF_CALL = ThreadLocal.withInitial(ReadLimit::new);
+  /** A thread that makes no call, as one that closes a connection, reads nothing. */
+  private static final ThreadLocal<ReadLimit> OF_CALL = ThreadLocal.withInitial(() -> new ReadLimit(-1));
 
+  private final int bytesMax;
   private long ofCall;
   private long ofItsConnection;
 
-  private ReadLimit() {}
+  private ReadLimit(int bytesMax) {
+    this.bytesMax = bytesMax;
+  }
 
-  /** For the call that this thread makes next. */
-  static void begin() {
-    OF_CALL.remove();
+  /** @param bytesMax of the call that this thread makes next; and a connection that has brought more in all is not used again */
+  static void begin(int bytesMax) {
+    OF_CALL.set(new ReadLimit(bytesMax));
   }
 
   /** That of the call which this thread makes. */
   static boolean connectionHasRoom() {
-    return OF_CALL.get().ofItsConnection <= BYTES_MAX;
+    return OF_CALL.get().ofItsConnection <= OF_CALL.get().bytesMax;
   }
 
   /** One whose reads count for the call of the thread that reads. */
@@ -45,8 +47,8 @@ final class ReadLimit {
         @Override
         public int read(byte[] into, int from, int length) throws IOException {
           ReadLimit limit = OF_CALL.get();
-          if (limit.ofCall > BYTES_MAX) {
-            throw new IOException("the receiver sends more than " + BYTES_MAX + " bytes");
+          if (limit.ofCall > limit.bytesMax) {
+            throw new IOException("it sends more than " + limit.bytesMax + " bytes");
           }
           int count = all.read(into, from, length);
           bytes += Math.max(0, count);
