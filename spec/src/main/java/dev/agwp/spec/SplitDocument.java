@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Puts together a document that is split over files: each other file stands under a key of its own, and references lead there. */
@@ -15,6 +17,7 @@ public final class SplitDocument {
 
   private final ObjectNode document;
   private final Function<String, ObjectNode> read;
+  private final Set<String> joined = new HashSet<>();
 
   private SplitDocument(ObjectNode document, Function<String, ObjectNode> read) {
     this.document = document;
@@ -48,7 +51,8 @@ public final class SplitDocument {
     if (target.isEmpty()) {
       return "#" + pointer;
     }
-    if (!document.path(KEY).has(target)) {
+    // Not by what stands under the key: the document may have brought that itself.
+    if (joined.add(target)) {
       ObjectNode content = read.apply(target);
       document.withObject("/" + KEY).set(target, content);
       rewrite(content, target);

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -80,8 +81,13 @@ public final class Trees {
         YAMLFactory.builder().loaderOptions(limits()).enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
 
     private static JsonNode read(String text, Listener listener) throws IOException {
-      JsonNode asWritten = Trees.read(FORMAT, text, listener);
-      String writtenOut = YamlAliases.writtenOut(text, limits());
+      boolean[] hasAlias = {false};
+      JsonNode asWritten = Trees.read(FORMAT, text, parser -> {
+        hasAlias[0] |= ((YAMLParser) parser).isCurrentAlias();
+        listener.at(parser);
+      });
+      // Most documents have none of these, and reading them twice takes time.
+      String writtenOut = hasAlias[0] || YamlAliases.mayMerge(text) ? YamlAliases.writtenOut(text, limits()) : text;
       JsonNode tree = writtenOut.equals(text) ? asWritten : Trees.read(FORMAT, writtenOut, Listener.NONE);
       if (text.contains(YamlAliases.MERGE)) {
         YamlAliases.merge(tree);

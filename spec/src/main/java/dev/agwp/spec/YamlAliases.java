@@ -5,12 +5,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -24,25 +24,25 @@ import org.yaml.snakeyaml.events.MappingStartEvent;
 import org.yaml.snakeyaml.events.NodeEvent;
 import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.events.SequenceStartEvent;
+import org.yaml.snakeyaml.nodes.Tag;
 
 /** Writes out what YAML says once and points to elsewhere: the reader of the contract takes a pointer for plain text. */
 final class YamlAliases {
-  private static final Pattern POINTER = Pattern.compile("(?m)(?:^|[\\s,\\[{])\\*[^\\s,\\[\\]{}*]+\\s*(?:[,\\]}:#]|$)");
   static final String MERGE = "<<";
   /** A few lines can stand for more than any memory holds. */
   private static final int EVENTS_MAX = 5_000_000;
+  private static final int MORE_CHARACTERS_MAX = 32_000_000;
 
   private final Map<String, List<Event>> named = new HashMap<>();
   private final List<Event> written = new ArrayList<>();
+  private long charactersLeft;
 
-  private YamlAliases() {}
+  private YamlAliases(int characters) {
+    charactersLeft = (long) characters + MORE_CHARACTERS_MAX;
+  }
 
   /** @throws IllegalArgumentException when a pointer is within what it stands for, or all together would be too much */
   static String writtenOut(String yaml, LoaderOptions limits) throws IOException {
-    // Most documents have none, and reading them twice takes time.
-    if (!mayHavePointers(yaml)) {
-      return yaml;
-    }
     List<Event> events = new ArrayList<>();
     try {
       new Yaml(limits).parse(new StringReader(yaml)).forEach(events::add);
@@ -50,10 +50,11 @@ final class YamlAliases {
       // The reader after this one says on which line.
       return yaml;
     }
+    checkMerges(events);
     if (events.stream().noneMatch(AliasEvent.class::isInstance)) {
       return yaml;
     }
-    YamlAliases aliases = new YamlAliases();
+    YamlAliases aliases = new YamlAliases(yaml.length());
     aliases.write(events);
     DumperOptions options = new DumperOptions();
     options.setSplitLines(false);
@@ -65,45 +66,85 @@ final class YamlAliases {
     return text.toString();
   }
 
-  /** Tries the pattern only around each star: over the whole text it takes as long as the parser. */
-  private static boolean mayHavePointers(String yaml) {
-    Matcher pointer = POINTER.matcher(yaml);
-    for (int star = yaml.indexOf('*'); star >= 0; star = yaml.indexOf('*', star + 1)) {
-      if (pointer.region(Math.max(0, star - 1), yaml.length()).lookingAt()) {
+  /** By its key, or by a tag, which begins with an exclamation mark behind no letter. */
+  static boolean mayMerge(String yaml) {
+    for (int mark = yaml.indexOf('!'); mark >= 0; mark = yaml.indexOf('!', mark + 1)) {
+      if (mark == 0 || !Character.isLetter(yaml.charAt(mark - 1))) {
         return true;
       }
     }
-    return false;
+    return yaml.contains(MERGE);
   }
 
+  /** {@link #merge} goes by the text of a key, and generators by its tag: where those differ, a change could pass unseen. */
+  private static void checkMerges(List<Event> events) {
+    Deque<Boolean> inMaps = new ArrayDeque<>();
+    Deque<Integer> placesAround = new ArrayDeque<>();
+    int place = 0;
+    for (int i = 0; i < events.size(); i++) {
+      if (events.get(i) instanceof ScalarEvent key && Boolean.TRUE.equals(inMaps.peek()) && place % 2 == 0
+          && !(events.get(i + 1) instanceof ScalarEvent) && isMerge(key) != key.getValue().equals(MERGE)) {
+        throw new IllegalArgumentException("a key that merges must be written as <<, without quotes or a tag, and no other may be (line "
+            + (key.getStartMark().getLine() + 1) + ")");
+      }
+      if (events.get(i) instanceof CollectionStartEvent) {
+        inMaps.push(events.get(i) instanceof MappingStartEvent);
+        placesAround.push(place);
+        place = 0;
+      } else if (events.get(i) instanceof CollectionEndEvent) {
+        inMaps.pop();
+        place = placesAround.pop() + 1;
+      } else {
+        place++;
+      }
+    }
+  }
+
+  private static boolean isMerge(ScalarEvent key) {
+    return key.getTag() == null ? key.isPlain() && key.getValue().equals(MERGE) : key.getTag().equals(Tag.MERGE.getValue());
+  }
+
+  /** A collection that has begun at this place of what is written; its name may be null. */
+  private record Open(String name, int from) {}
+
   private void write(List<Event> events) {
-    Map<String, Integer> open = new HashMap<>();
-    List<String> names = new ArrayList<>();
+    Deque<Open> open = new ArrayDeque<>();
+    // Of two with one name the one that begins later counts, though it is within the other.
+    Map<String, Integer> latest = new HashMap<>();
     for (Event event : events) {
       String name = event instanceof NodeEvent node && !(event instanceof AliasEvent) ? node.getAnchor() : null;
-      if (event instanceof AliasEvent alias) {
-        List<Event> meant = named.get(alias.getAnchor());
-        if (meant == null) {
-          throw new IllegalArgumentException("the YAML alias *" + alias.getAnchor() + " stands within what it stands for");
-        }
-        written.addAll(meant);
-      } else {
-        written.add(withoutName(event));
-      }
-      if (written.size() > EVENTS_MAX) {
-        throw new IllegalArgumentException("the YAML aliases stand for more than can be read");
+      int from = written.size();
+      add(event instanceof AliasEvent alias ? meantBy(alias) : List.of(withoutName(event)));
+      if (name != null) {
+        latest.put(name, from);
+        named.put(name, event instanceof ScalarEvent ? List.of(written.get(from)) : null);
       }
       if (event instanceof CollectionStartEvent) {
-        names.add(name);
-        open.put(name, written.size() - 1);
+        open.push(new Open(name, from));
       } else if (event instanceof CollectionEndEvent) {
-        String ended = names.remove(names.size() - 1);
-        if (ended != null) {
-          named.put(ended, List.copyOf(written.subList(open.get(ended), written.size())));
+        Open ended = open.pop();
+        if (ended.name() != null && latest.get(ended.name()) == ended.from()) {
+          named.put(ended.name(), List.copyOf(written.subList(ended.from(), written.size())));
         }
-      } else if (name != null) {
-        named.put(name, List.of(written.get(written.size() - 1)));
       }
+    }
+  }
+
+  private List<Event> meantBy(AliasEvent alias) {
+    List<Event> meant = named.get(alias.getAnchor());
+    if (meant == null) {
+      throw new IllegalArgumentException("the YAML alias *" + alias.getAnchor() + " stands within what it stands for");
+    }
+    return meant;
+  }
+
+  private void add(List<Event> events) {
+    for (Event event : events) {
+      written.add(event);
+      charactersLeft -= event instanceof ScalarEvent text ? text.getValue().length() : 0;
+    }
+    if (written.size() > EVENTS_MAX || charactersLeft < 0) {
+      throw new IllegalArgumentException("the YAML aliases stand for more than can be read");
     }
   }
 

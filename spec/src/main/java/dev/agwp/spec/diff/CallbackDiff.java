@@ -42,7 +42,7 @@ final class CallbackDiff {
     messages.headers(place, parameters(before, old), parameters(after, now), Direction.RESPONSE);
     JsonNode was = before.follow(old.node().path("requestBody"));
     JsonNode is = after.follow(now.node().path("requestBody"));
-    if (was.path("required").asBoolean() && is.isObject() && !is.path("required").asBoolean()) {
+    if (Document.isRequired(was) && is.isObject() && !Document.isRequired(is)) {
       changes.add(Rule.RESPONSE_PROPERTY_OPTIONAL, place + " request", "required", "optional");
     }
     messages.content(place + " request", was.path("content"), is.path("content"), Direction.RESPONSE);

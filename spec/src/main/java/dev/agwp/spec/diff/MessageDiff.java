@@ -35,7 +35,7 @@ final class MessageDiff {
     String where = place(place + " request", writtenBefore, writtenAfter);
     JsonNode old = before.follow(writtenBefore);
     JsonNode now = after.follow(writtenAfter);
-    boolean required = now.path("required").asBoolean();
+    boolean required = Document.isRequired(now);
     if (old.isMissingNode() && now.isMissingNode()) {
       return;
     }
@@ -47,7 +47,7 @@ final class MessageDiff {
       changes.added(required ? Rule.REQUEST_BODY_REQUIRED : Rule.REQUEST_BODY_ADDED, where, "body");
       return;
     }
-    if (old.path("required").asBoolean() != required) {
+    if (Document.isRequired(old) != required) {
       changes.add(required ? Rule.REQUEST_BODY_REQUIRED : Rule.REQUEST_BODY_OPTIONAL, where, word(!required), word(required));
     }
     content(where, old.path("content"), now.path("content"), Direction.REQUEST);
@@ -171,8 +171,8 @@ final class MessageDiff {
   }
 
   private void header(String place, JsonNode old, JsonNode now, Direction direction) {
-    boolean required = now.path("required").asBoolean();
-    if (old.path("required").asBoolean() != required) {
+    boolean required = Document.isRequired(now);
+    if (Document.isRequired(old) != required) {
       changes.add(required ? Rule.RESPONSE_HEADER_REQUIRED : Rule.RESPONSE_HEADER_OPTIONAL, place, word(!required), word(required));
     }
     boolean exploded = now.path("explode").asBoolean();

@@ -64,7 +64,7 @@ final class ParameterDiff {
   }
 
   private void added(String place, JsonNode parameter, boolean beforeOthers) {
-    Rule rule = parameter.path("required").asBoolean() ? Rule.PARAMETER_REQUIRED
+    Rule rule = Document.isRequired(parameter) ? Rule.PARAMETER_REQUIRED
         : beforeOthers ? Rule.PARAMETER_ADDED_BEFORE_OTHERS : Rule.PARAMETER_ADDED;
     changes.added(rule, place + " " + name(parameter), parameter.path("in").asText());
     lifetimes.added(place + " " + name(parameter), parameter);
@@ -74,8 +74,8 @@ final class ParameterDiff {
     if (!name(old).equals(name(now))) {
       changes.add(Rule.PATH_PARAMETER_RENAMED, where, name(old), name(now));
     }
-    boolean required = now.path("required").asBoolean();
-    if (old.path("required").asBoolean() != required) {
+    boolean required = Document.isRequired(now);
+    if (Document.isRequired(old) != required) {
       changes.add(required ? Rule.PARAMETER_REQUIRED : Rule.PARAMETER_OPTIONAL, where, "", required ? "required" : "optional");
     }
     for (String keyword : List.of("style", "explode", "allowReserved")) {

@@ -1,6 +1,7 @@
 package dev.agwp.spec.diff.document;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -23,6 +24,7 @@ import java.util.stream.Collectors;
 /** An OpenAPI document 3.0 or 3.1 as the comparison sees it: references followed, and one form for what can be written in several. */
 public final class Document {
   private static final int REFERENCES_MAX = 50;
+  private static final int CIRCLES_MAX = 200_000;
   private static final Set<String> METHODS = Set.of("get", "put", "post", "delete", "options", "head", "patch", "trace");
   private static final String SCHEMAS = "#/components/schemas/";
   private static final Pattern PATH_PARAMETER = Pattern.compile("\\{[^}]*}");
@@ -33,6 +35,7 @@ public final class Document {
   private final Map<String, JsonNode> targets = new HashMap<>();
   private final Set<String> flattening = new HashSet<>();
   private int circles;
+  private int circlesOfOthers;
 
   public Document(Contract contract) {
     this.contract = contract;
@@ -151,9 +154,31 @@ public final class Document {
   }
 
   private void operations(String path, JsonNode written, BiConsumer<String, Operation> found) {
-    JsonNode item = follow(written);
+    JsonNode item = withWhatIsBeside(written);
     item.properties().stream().filter(member -> METHODS.contains(member.getKey())).forEach(
-        member -> found.accept(member.getKey(), new Operation(member.getKey(), path, item, follow(member.getValue()))));
+        member -> found.accept(member.getKey(), new Operation(member.getKey(), path, item, withWhatIsBeside(member.getValue()))));
+  }
+
+  /** What a path or an operation refers to, and over that what stands beside the reference; parameters are added. */
+  private JsonNode withWhatIsBeside(JsonNode written) {
+    JsonNode end = follow(written);
+    if (end == written || !end.isObject()) {
+      return end;
+    }
+    JsonNode referred = withWhatIsBeside(target(written.get("$ref").asText()));
+    if (written.size() == 1) {
+      return referred;
+    }
+    ObjectNode both = JsonNodeFactory.instance.objectNode().<ObjectNode>setAll((ObjectNode) referred).setAll((ObjectNode) written);
+    if (referred.path("parameters") instanceof ArrayNode first && written.path("parameters") instanceof ArrayNode more) {
+      both.putArray("parameters").addAll(first).addAll(more);
+    }
+    return both.without("$ref");
+  }
+
+  /** Of a parameter, a header or a body, as generators read it: also from a text such as True. */
+  public static boolean isRequired(JsonNode part) {
+    return part.path("required").asBoolean() || Boolean.parseBoolean(part.path("required").asText());
   }
 
   /** A path without the names of its parameters. */
@@ -237,8 +262,14 @@ public final class Document {
 
   /** A variant brings what its base says, and the base may name its variants: the second time a schema adds nothing. */
   private ObjectNode flattenedReference(JsonNode given, String reference, int depth) {
+    if (flattening.isEmpty()) {
+      circlesOfOthers = circles;
+    }
     if (!flattening.add(reference)) {
-      circles++;
+      // Nothing is kept of what is in a circle, so a dozen schemas that each are all the others would take days.
+      if (++circles - circlesOfOthers > CIRCLES_MAX) {
+        throw new IllegalArgumentException("too many schemas are made of each other, as " + reference + "; take some out of their allOf");
+      }
       return JsonNodeFactory.instance.objectNode();
     }
     int before = circles;

@@ -141,7 +141,8 @@ public final class ContractDiffCommand implements Callable<Integer> {
         .registerConverter(Rule.class, converter(Rule::of))
         .registerConverter(LintRule.class, converter(LintRule::of))
         .setOut(new PrintWriter(out, true, StandardCharsets.UTF_8))
-        .setErr(new PrintWriter(err, true, StandardCharsets.UTF_8))
+        .setErr(oneLineEach(err))
+        .setExitCodeExceptionMapper(unforeseen -> CommandLine.ExitCode.USAGE)
         .setExecutionExceptionHandler((failed, command, parsed) -> {
           if (!(failed instanceof IllegalArgumentException || failed instanceof IOException)) {
             throw failed;
@@ -161,6 +162,16 @@ public final class ContractDiffCommand implements Callable<Integer> {
       return CommandLine.ExitCode.USAGE;
     }
     return line.execute(chosen instanceof ContractDiffCommand ? args : Arrays.copyOfRange(args, 1, args.length));
+  }
+
+  /** Errors quote documents, which may be a stranger's. */
+  private static PrintWriter oneLineEach(PrintStream err) {
+    return new PrintWriter(err, true, StandardCharsets.UTF_8) {
+      @Override
+      public void println(String line) {
+        super.println(Finding.line(String.valueOf(line)));
+      }
+    };
   }
 
   private static <T> ITypeConverter<T> converter(Function<String, T> parse) {

@@ -28,6 +28,16 @@ final class Git {
     return content;
   }
 
+  /** False too where there is no git, or no repository. */
+  static boolean has(Path folder, String revisionAndPath) {
+    try {
+      run(folder, "cat-file", "-e", revisionAndPath);
+      return true;
+    } catch (IOException none) {
+      return false;
+    }
+  }
+
   static List<String> lines(Path folder, String... arguments) throws IOException {
     return new String(run(folder, arguments), StandardCharsets.UTF_8).lines().filter(line -> !line.isEmpty()).toList();
   }

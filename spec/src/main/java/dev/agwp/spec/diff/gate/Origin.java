@@ -56,7 +56,14 @@ record Origin(Path folder, String name) {
     if (name.matches("https?://.*")) {
       throw new IOException("give - for it, and pipe it in with curl");
     }
-    return isOfGit() ? Git.run(folder, "cat-file", "blob", name) : Files.readAllBytes(file());
+    if (isOfGit()) {
+      return Git.run(folder, "cat-file", "blob", name);
+    }
+    if (OF_GIT.matcher(name).matches() && Git.has(folder, name)) {
+      // A pull request could bring its own base.
+      throw new IOException("git has it, and there is a file of that very name; remove that, or write ./ before it");
+    }
+    return Files.readAllBytes(file());
   }
 
   boolean isStandardInput() {
@@ -88,14 +95,19 @@ record Origin(Path folder, String name) {
   Origin sibling(String path) {
     Matcher ofGit = OF_GIT.matcher(name);
     if (isStandardInput()) {
-      return new Origin(folder, path);
+      return plain(path);
     }
     if (!isOfGit() || !ofGit.matches()) {
-      return new Origin(folder, Path.of(name).resolveSibling(path).toString());
+      return plain(Path.of(name).resolveSibling(path).toString());
     }
     // Git counts a path from the folder in which it runs only when it begins with a dot.
     String dot = ofGit.group(2).startsWith(".") ? "./" : "";
     return new Origin(folder, ofGit.group(1) + dot + Path.of(ofGit.group(2)).resolveSibling(path).normalize());
+  }
+
+  /** What a document names is no option of git, and not standard input. */
+  private Origin plain(String path) {
+    return new Origin(folder, path.startsWith("-") ? "./" + path : path);
   }
 
   /** @param location in a file by its path from the folder of this one; this one itself has an empty path */

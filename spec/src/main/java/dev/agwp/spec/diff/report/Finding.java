@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
 public record Finding(Change change, Severity severity, String accepted, Lines lines, Impact impact) {
   /** Reports for programs tell all. */
   private static final int TEXT_CHARS_MAX = 40;
-  private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\x{FFFE}\\x{FFFF}]");
+  /** The last two begin a command to the runner of a workflow. */
+  private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\x{FFFE}\\x{FFFF}]|^\\s*::|##\\[");
 
   public boolean fails() {
     return severity == Severity.error;
@@ -78,7 +79,7 @@ public record Finding(Change change, Severity severity, String accepted, Lines l
   }
 
   /** A name may hold what would look like a line of its own, move a terminal's cursor, or be refused in XML. */
-  static String line(String text) {
+  public static String line(String text) {
     return CONTROL.matcher(text).replaceAll("?");
   }
 }

@@ -1,13 +1,21 @@
 package dev.agwp.spec.diff.gate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.agwp.testing.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.Timeout.ThreadMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the author of a pull request can put before the gate. */
@@ -35,6 +43,78 @@ final class HostileInputTest {
 
     assertThat(run.status()).isEqualTo(2);
     assertThat(run.errors()).contains("regular file");
+  }
+
+  /** Each as openapi-generator reads it. */
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+      1 | x-r: &r true        | {get: {parameters: [{name: q, in: query, "required":*r}]}}
+      1 | x-r: &r [&r true]   | {get: {parameters: [{name: q, in: query, required: *r }]}}
+      1 | x-r: none           | {get: {parameters: [{name: q, in: query, required: 'True'}]}}
+      2 | x-r: none           | {get: {parameters: [{name: q, in: query, !!merge x-note: {required: true}}]}}
+      2 | x-r: none           | {get: {parameters: [{name: q, in: query, <<: [{"<<": {required: false}}, {required: true}]}]}}
+      1 | x-r: none           | {get: {parameters: [{name: q, in: query, <<: {required: true}}]}}
+      0 | x-r: ['<<', {a: b}] | {get: {x-note: {"<<": shifts}}}
+      1 | x-r: {get: {}}      | {$ref: '#/x-r', parameters: [{name: q, in: query, required: true}]}
+      0 | x-r: {get: {}}      | {$ref: '#/x-r', parameters: [{name: q, in: query}]}
+      1 | x-r: {}             | {get: {$ref: '#/x-r', parameters: [{name: q, in: query, required: true}]}}
+      1 | x-files: {p.yaml: {name: q, in: query}} | {get: {parameters: [{$ref: p.yaml}]}}
+      """)
+  void no_way_to_write_it_lets_a_required_parameter_pass(int status, String beside, String path) throws IOException {
+    Files.writeString(folder.resolve("p.yaml"), "{name: q, in: query, required: true}");
+
+    Run run = compareWith(beside + "\npaths: {/x: " + path + "}", "--breaks=old-clients");
+
+    assertThat(run.status()).as(run.toString()).isEqualTo(status);
+  }
+
+  @Test
+  void a_file_that_is_named_as_the_base_does_not_stand_in_for_it() throws IOException {
+    assumeTrue(Command.isInstalled("git") || Command.inCi(), "git is not installed");
+    compareWith("paths: {/y: {get: {}}}", "--format=table");
+    Command.run(folder, List.of("git", "init", "-q")).orThrow();
+    Command.run(folder, List.of("git", "add", "old.yaml")).orThrow();
+    Files.copy(folder.resolve("new.yaml"), folder.resolve(":old.yaml"));
+
+    Run run = Run.in(folder, ":old.yaml", "new.yaml");
+
+    assertThat(run.status()).isEqualTo(2);
+    assertThat(run.errors()).contains("there is a file of that very name");
+    assertThat(Run.in(folder, "./:old.yaml", "new.yaml").status()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-", "--batch=a:b"})
+  void a_reference_is_no_word_of_a_command_line(String reference) throws IOException {
+    assertThat(compareWith("paths: {/x: {$ref: '" + reference + "'}}", "--format=table").errors()).contains("./" + reference + ": ");
+  }
+
+  @Test
+  void an_error_that_quotes_a_document_is_one_line_and_no_command() throws IOException {
+    Run run = compareWith("paths: {/x: {$ref: \"#/x\\n::error::forged \\e[2J ##[error]too\"}}", "--format=table");
+
+    assertThat(run.errors()).matches("[ -~]*forged[ -~]*\\R").doesNotContain("##[");
+  }
+
+  @Test
+  @Timeout(value = 60, threadMode = ThreadMode.SEPARATE_THREAD)
+  void schemas_that_each_are_all_the_others_are_refused() throws IOException {
+    String all = IntStream.range(0, 14).mapToObj(i -> "{$ref: '#/components/schemas/S" + i + "'}").collect(Collectors.joining(", "));
+    String schemas = IntStream.range(0, 14).mapToObj(i -> "S" + i + ": {allOf: [" + all + "]}").collect(Collectors.joining(", "));
+    Files.writeString(folder.resolve("a.yaml"), "openapi: 3.1.0\ncomponents: {schemas: {" + schemas + "}}");
+    Files.writeString(folder.resolve("b.yaml"), "openapi: 3.1.0\ncomponents: {schemas: {" + schemas.replace("]}", "], maxLength: 1}") + "}}");
+
+    assertThat(Run.in(folder, "a.yaml", "b.yaml").errors()).contains("too many schemas are made of each other");
+  }
+
+  @Test
+  void aliases_of_a_long_text_are_refused_before_they_take_the_memory() throws IOException {
+    StringBuilder aliases = new StringBuilder("x-0: &a0 " + "x".repeat(2_000));
+    for (int level = 1; level <= 6; level++) {
+      aliases.append("\nx-%d: &a%d [%s]".formatted(level, level, ("*a" + (level - 1) + ", ").repeat(10)));
+    }
+
+    assertThat(compareWith(aliases + "\npaths: {}", "--format=table").errors()).contains("stand for more than can be read");
   }
 
   @ParameterizedTest
