@@ -84,7 +84,7 @@ final class YamlAliases {
     for (int i = 0; i < events.size(); i++) {
       if (events.get(i) instanceof ScalarEvent key && Boolean.TRUE.equals(inMaps.peek()) && place % 2 == 0
           && !(events.get(i + 1) instanceof ScalarEvent) && isMerge(key) != key.getValue().equals(MERGE)) {
-        throw new IllegalArgumentException("a key that merges must be written as <<, without quotes or a tag, and no other may be (line "
+        throw new IllegalArgumentException("a key that merges must be <<, without quotes; a document in which that is a name must be JSON (line "
             + (key.getStartMark().getLine() + 1) + ")");
       }
       if (events.get(i) instanceof CollectionStartEvent) {

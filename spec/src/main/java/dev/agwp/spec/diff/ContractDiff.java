@@ -19,7 +19,7 @@ import java.util.Set;
 public final class ContractDiff {
   private final Document before;
   private final Document after;
-  private final Changes changes = new Changes();
+  private final Changes changes;
   private final Alike alike;
   private final SchemaDiff schemas;
   private final MessageDiff messages;
@@ -30,9 +30,10 @@ public final class ContractDiff {
   private final Lifetimes lifetimes;
   private final ExtensionDiff extensions;
 
-  private ContractDiff(Contract before, Contract after, Policy policy) {
-    this.before = new Document(before);
-    this.after = new Document(after);
+  private ContractDiff(Contract before, Contract after, Policy policy, boolean readsBeside, Changes changes) {
+    this.before = new Document(before, readsBeside);
+    this.after = new Document(after, readsBeside);
+    this.changes = changes;
     lifetimes = new Lifetimes(changes, policy.deprecationDays());
     extensions = new ExtensionDiff(this.before, this.after, changes, policy.extensions());
     alike = new Alike(this.before, this.after);
@@ -55,18 +56,27 @@ public final class ContractDiff {
 
   /** As {@link #between(Contract, Contract)}, with what a team promises beyond OpenAPI. */
   public static List<Change> between(Contract before, Contract after, Policy policy) {
-    ContractDiff diff = new ContractDiff(before, after, policy);
-    diff.before.requireContent();
-    diff.after.requireContent();
-    diff.servers.ofAll();
-    diff.access.schemes();
-    diff.operations();
-    diff.callbacks.compare("webhook ", diff.before.webhooks(), diff.after.webhooks(), Rule.WEBHOOK_ADDED, Rule.WEBHOOK_REMOVED);
-    diff.extensions.outsideOfOperations();
-    diff.components();
-    diff.schemasThatNothingUses();
-    new FieldNumbers(diff.before, diff.after, diff.changes).compare(diff.alike);
-    return diff.changes.list();
+    Changes changes = new Changes();
+    ContractDiff diff = new ContractDiff(before, after, policy, false, changes);
+    diff.compare();
+    // Some read what stands beside the reference of a path, and some do not. A break for either is one.
+    if (diff.before.hasBeside() || diff.after.hasBeside()) {
+      new ContractDiff(before, after, policy, true, changes).compare();
+    }
+    return changes.list();
+  }
+
+  private void compare() {
+    before.requireContent();
+    after.requireContent();
+    servers.ofAll();
+    access.schemes();
+    operations();
+    callbacks.compare("webhook ", before.webhooks(), after.webhooks(), Rule.WEBHOOK_ADDED, Rule.WEBHOOK_REMOVED);
+    extensions.outsideOfOperations();
+    components();
+    schemasThatNothingUses();
+    new FieldNumbers(before, after, changes).compare(alike);
   }
 
   private void operations() {

@@ -34,11 +34,20 @@ public final class Document {
   private final Map<String, ObjectNode> flattenedReferences = new HashMap<>();
   private final Map<String, JsonNode> targets = new HashMap<>();
   private final Set<String> flattening = new HashSet<>();
+  private final boolean readsBeside;
+  private boolean hasBeside;
   private int circles;
   private int circlesOfOthers;
 
+  /** With nothing of what stands beside the reference of a path or an operation, as most generators read it. */
   public Document(Contract contract) {
+    this(contract, false);
+  }
+
+  /** @param readsBeside whether what stands beside the reference of a path or an operation counts too, as OpenAPI has it for paths */
+  public Document(Contract contract, boolean readsBeside) {
     this.contract = contract;
+    this.readsBeside = readsBeside;
     root().at("/components/schemas").forEachEntry(schemas::put);
   }
 
@@ -98,7 +107,9 @@ public final class Document {
 
   private void reach(JsonNode from, Set<String> reached) {
     if (from.path("$ref").isTextual() && reached.add(from.get("$ref").asText())) {
-      reach(follow(from), reached);
+      // For its errors: each step on the way may have something beside it.
+      follow(from);
+      reach(target(from.get("$ref").asText()), reached);
     }
     for (JsonNode each : from) {
       reach(each, reached);
@@ -154,26 +165,37 @@ public final class Document {
   }
 
   private void operations(String path, JsonNode written, BiConsumer<String, Operation> found) {
-    JsonNode item = withWhatIsBeside(written);
+    JsonNode item = withWhatIsBeside(written, false);
     item.properties().stream().filter(member -> METHODS.contains(member.getKey())).forEach(
-        member -> found.accept(member.getKey(), new Operation(member.getKey(), path, item, withWhatIsBeside(member.getValue()))));
+        member -> found.accept(member.getKey(), new Operation(member.getKey(), path, item, withWhatIsBeside(member.getValue(), true))));
   }
 
-  /** What a path or an operation refers to, and over that what stands beside the reference; parameters are added. */
-  private JsonNode withWhatIsBeside(JsonNode written) {
+  /**
+   * What a path or an operation refers to, with what stands beside the reference if that is read; parameters are added.
+   *
+   * @param besideGoesFirst where both say something
+   */
+  private JsonNode withWhatIsBeside(JsonNode written, boolean besideGoesFirst) {
     JsonNode end = follow(written);
     if (end == written || !end.isObject()) {
       return end;
     }
-    JsonNode referred = withWhatIsBeside(target(written.get("$ref").asText()));
-    if (written.size() == 1) {
+    JsonNode referred = withWhatIsBeside(target(written.get("$ref").asText()), besideGoesFirst);
+    hasBeside |= written.size() > 1;
+    if (written.size() == 1 || !readsBeside) {
       return referred;
     }
-    ObjectNode both = JsonNodeFactory.instance.objectNode().<ObjectNode>setAll((ObjectNode) referred).setAll((ObjectNode) written);
+    ObjectNode both = JsonNodeFactory.instance.objectNode();
+    (besideGoesFirst ? List.of(referred, written) : List.of(written, referred)).forEach(part -> both.setAll((ObjectNode) part));
     if (referred.path("parameters") instanceof ArrayNode first && written.path("parameters") instanceof ArrayNode more) {
       both.putArray("parameters").addAll(first).addAll(more);
     }
     return both.without("$ref");
+  }
+
+  /** Whether something stands beside the reference of a path or an operation, of those that were asked for. */
+  public boolean hasBeside() {
+    return hasBeside;
   }
 
   /** Of a parameter, a header or a body, as generators read it: also from a text such as True. */

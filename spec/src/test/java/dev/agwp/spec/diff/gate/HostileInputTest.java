@@ -45,7 +45,7 @@ final class HostileInputTest {
     assertThat(run.errors()).contains("regular file");
   }
 
-  /** Each as openapi-generator reads it. */
+  /** Each as openapi-generator reads it, or OpenAPI. */
   @ParameterizedTest
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
       1 | x-r: &r true        | {get: {parameters: [{name: q, in: query, "required":*r}]}}
@@ -58,9 +58,13 @@ final class HostileInputTest {
       1 | x-r: {get: {}}      | {$ref: '#/x-r', parameters: [{name: q, in: query, required: true}]}
       0 | x-r: {get: {}}      | {$ref: '#/x-r', parameters: [{name: q, in: query}]}
       1 | x-r: {}             | {get: {$ref: '#/x-r', parameters: [{name: q, in: query, required: true}]}}
+      1 | x-r: {get: {parameters: [$ref: p.yaml]}}     | {$ref: '#/x-r', get: {}}
+      1 | x-r: {get: {}, parameters: [$ref: p.yaml]}   | {$ref: '#/x-r', parameters: [{name: q, in: query}]}
+      1 | x-r: {parameters: [{name: q, in: query}]}    | {$ref: '#/x-r', get: {}}
+      0 | x-r: {get: {}}      | {$ref: '#/x-r', get: {tags: [t]}}
       1 | x-files: {p.yaml: {name: q, in: query}} | {get: {parameters: [{$ref: p.yaml}]}}
       """)
-  void no_way_to_write_it_lets_a_required_parameter_pass(int status, String beside, String path) throws IOException {
+  void no_way_to_write_it_lets_a_break_pass(int status, String beside, String path) throws IOException {
     Files.writeString(folder.resolve("p.yaml"), "{name: q, in: query, required: true}");
 
     Run run = compareWith(beside + "\npaths: {/x: " + path + "}", "--breaks=old-clients");
