@@ -35,19 +35,6 @@ survivors:
     - line: known.put(hash, caller);
       change: removed call
       why: The signature is then checked at each call, which costs time and changes no answer.
-  access.KeysBehindUrl:
-    - line: setConnectTimeout
-      change: removed call
-      why: For a host that swallows the first packet, which no test on loopback has.
-    - line: connection.disconnect();
-      change: removed call
-      why: The connection would be kept for the next fetch, or closed as garbage.
-    - line: count >= 0
-      change: boundary
-      why: A read into a buffer that is not empty never gives 0 bytes.
-    - line: System.nanoTime() - deadlineNanos > 0
-      change: boundary
-      why: It differs in one nanosecond.
   access.OneCaller:
     - line: caller.makes(request, () -> false);
       change: return with true

@@ -41,7 +41,8 @@ final class KeysBehindUrl implements JWKSetSource<SecurityContext> {
   }
 
   private String fetch() throws IOException {
-    HttpGet get = new HttpGet(url);
+    // Releases before 1.8.0 took a bar, and a user, which they did not send.
+    HttpGet get = new HttpGet(url.replaceFirst("^(https?://)[^/?#]*@", "$1").replace("|", "%7C"));
     get.setHeader(HttpHeaders.ACCEPT, "application/jwk-set+json, application/json");
     try (CloseableHttpClient http = Outbound.client(1, SILENT_SECONDS_MAX, true)) {
       // As much again for its handshake, its headers and its chunks.

@@ -219,6 +219,13 @@ final class IssuerKeysTest {
   }
 
   @Test
+  void a_url_may_have_a_user_and_a_bar_as_ever() throws IOException {
+    try (KeyServer keys = new KeyServer(ISSUER.jwks()); TestDatabase database = TestDatabase.sqlite()) {
+      serve(database, keys.url().replace("//", "//me:secret@") + "?of=a|b").as(ISSUER.token(AS_EVER)).get("/v1/queues").ok();
+    }
+  }
+
+  @Test
   void a_url_that_says_nothing_holds_a_caller_only_for_seconds() throws IOException {
     try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress()); TestDatabase database = TestDatabase.sqlite()) {
       Api api = serve(database, "http://127.0.0.1:" + silent.getLocalPort() + "/jwks");
