@@ -140,7 +140,8 @@ func lostClaimTold(err error) error {
 	if !errors.As(err, &refused) || (refused.Status != http.StatusNotFound && refused.Status != http.StatusConflict) {
 		return err
 	}
-	if !isLoss(refused.Reason) {
+	// Without a code it is the page of a proxy, which knows of no claim.
+	if refused.Code == CodeInternal || !isLoss(refused.Reason) {
 		return err
 	}
 	return &LostClaimError{refused}

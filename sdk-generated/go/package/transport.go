@@ -44,6 +44,12 @@ func newTransport(server string, options clientOptions, trust *tls.Config) *tran
 	if trust != nil {
 		carrier.TLSClientConfig = trust
 	}
+	// HTTP/1.1, though a proxy offers more: with HTTP/2 a call that times out leaves its connection in use, and each heartbeat would take the dead one.
+	carrier.ForceAttemptHTTP2 = false
+	carrier.TLSNextProto = map[string]func(string, *tls.Conn) http.RoundTripper{}
+	if carrier.TLSClientConfig != nil {
+		carrier.TLSClientConfig.NextProtos = nil
+	}
 	carrier.MaxIdleConns = 0
 	carrier.MaxIdleConnsPerHost = idleConnectionsMax
 	return &transport{

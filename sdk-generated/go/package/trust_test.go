@@ -2,7 +2,11 @@ package agwp_test
 
 import (
 	"context"
+	"crypto/tls"
+	"encoding/pem"
 	"errors"
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"strings"
@@ -26,6 +30,26 @@ func TestACAFileSaysWhomToTrust(t *testing.T) {
 	if !errors.As(err, &noAnswer) || !strings.Contains(err.Error(), "certificate") {
 		t.Errorf("got %v", err)
 	}
+}
+
+func TestHTTP2IsNotTakenThoughAProxyOffersIt(t *testing.T) {
+	spoken := make(chan string, 1)
+	proxy := httptest.NewUnstartedServer(http.HandlerFunc(func(_ http.ResponseWriter, request *http.Request) { spoken <- request.Proto }))
+	proxy.EnableHTTP2 = true
+	proxy.TLS = &tls.Config{NextProtos: []string{"h2", "http/1.1"}}
+	proxy.StartTLS()
+	defer proxy.Close()
+	file := filepath.Join(t.TempDir(), "ca.pem")
+	if err := os.WriteFile(file, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: proxy.Certificate().Raw}), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	_, err := aClient(t, proxy.URL, agwp.WithCAFile(file), agwp.WithTriesMax(1)).GetQueue(context.Background(), "q")
+
+	if len(spoken) == 0 {
+		t.Fatal(err)
+	}
+	equal(t, "protocol", <-spoken, "HTTP/1.1")
 }
 
 func TestACAFileWithoutCertificatesIsRefusedByName(t *testing.T) {

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import json
+import os
 import random
 import ssl
 import threading
-from typing import Any, Dict, Optional, Protocol, Type, TypeVar, cast
+from typing import Any, Callable, Dict, NamedTuple, Optional, Protocol, Type, TypeVar, cast
 from urllib.parse import quote, urlencode
 
 import urllib3
@@ -44,8 +45,14 @@ class _Failed(Exception):
         self.maybe_done = maybe_done
 
 
+class _OfProcess(NamedTuple):
+    pid: int
+    alarms: Alarms
+    connections: urllib3.PoolManager
+
+
 class Transport:
-    """The way to one server. Threads share it."""
+    """The way to one server. Threads share it, and processes that are forked may."""
 
     def __init__(
         self,
@@ -64,13 +71,23 @@ class Transport:
         self._request_timeout = request_timeout
         self._tries_max = tries_max
         self._closed = threading.Event()
-        self.alarms = Alarms()
-        self._connections = pools_for(server, authorities, direct)
+        self._pools: Callable[[], urllib3.PoolManager] = lambda: pools_for(server, authorities, direct)
+        self._of_process = _OfProcess(os.getpid(), Alarms(), self._pools())
         self._headers = {"User-Agent": "agwp-python/@VERSION@"}
+
+    def _own(self) -> _OfProcess:
+        """After a fork the sockets are the parent's too, so that each would read answers of the other, and the thread of the alarms is gone."""
+        if self._of_process.pid != os.getpid():
+            self._of_process = _OfProcess(os.getpid(), Alarms(), self._pools())
+        return self._of_process
+
+    @property
+    def alarms(self) -> Alarms:
+        return self._own().alarms
 
     def close(self) -> None:
         self._closed.set()
-        self._connections.clear()
+        self._own().connections.clear()
 
     def carry(self, call: Call[A], breaker: Optional[Breaker] = None) -> A:
         """Tries the call until it is answered, or may not be repeated, or is broken off."""
@@ -111,7 +128,7 @@ class Transport:
             raise _Failed(NoAnswer(f"not sent to {self._server}: {none}")) from none
         with call_within(within, self.alarms, breaker) as underway:
             try:
-                response = self._connections.request(
+                response = self._own().connections.request(
                     call.method, self._server + target, body=body, headers=headers, timeout=timeout, redirect=False
                 )
                 content: bytes = response.data
@@ -178,7 +195,8 @@ def _target(path: str, parameters: Dict[str, Any]) -> str:
 
 def _lost_claim(error: AgwpError) -> AgwpError:
     """The error for a holder: a claim that is gone, or as it was."""
-    if error.status not in (404, 409) or not is_loss(error.reason):
+    # Without a code it is the page of a proxy, which knows of no claim.
+    if error.status not in (404, 409) or error.code == "internal" or not is_loss(error.reason):
         return error
     return LostClaim(
         str(error),

@@ -3,11 +3,15 @@
 from __future__ import annotations
 
 import copy
+import os
 import pickle
+import threading
 import unittest
+import warnings
+from http.server import BaseHTTPRequestHandler
 
 import agwp
-from support import JOB, Stub, answer
+from support import JOB, Stub, answer, send
 
 
 class CopiesTest(unittest.TestCase):
@@ -23,6 +27,29 @@ class CopiesTest(unittest.TestCase):
         with Stub(answer(200, {"jobs": [JOB], "next_page_token": "more"}), last, last) as server, agwp.Client(server.url) as client:
             page = client.list_jobs()
             self.assertEqual([2, 2], [len(list(copy.copy(page))), len(list(copy.deepcopy(page)))])
+
+    @unittest.skipUnless(hasattr(os, "fork"), "this system has no fork")
+    def test_a_client_that_was_used_before_a_fork_has_connections_and_alarms_of_its_own_after_it(self) -> None:
+        ports: list[int] = []
+
+        def note_the_port(handler: BaseHTTPRequestHandler) -> None:
+            ports.append(handler.client_address[1])
+            send(handler, answer(200, JOB))
+
+        with Stub(note_the_port) as server, agwp.Client(server.url) as client, warnings.catch_warnings():
+            warnings.simplefilter("ignore", DeprecationWarning)
+            client.get_job("j1")
+            child = os.fork()
+            if child == 0:
+                try:
+                    client.get_job("j1")
+                finally:
+                    # It is what sends heartbeats.
+                    os._exit(0 if any(thread.name == "agwp-alarms" for thread in threading.enumerate()) else 1)
+            status = os.waitpid(child, 0)[1]
+            client.get_job("j1")
+
+        self.assertEqual((0, [True, False, True]), (status, [port == ports[0] for port in ports]))
 
     def test_a_password_in_the_url_is_in_no_error(self) -> None:
         with self.assertRaises(agwp.NoAnswer) as silent, agwp.Client("http://me:secret@127.0.0.1:1", tries_max=1) as client:

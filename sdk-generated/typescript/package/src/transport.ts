@@ -92,12 +92,6 @@ export class Transport {
 
   private async once(request: RequestOpts, sent: string | null, headers: Record<string, string>, plan: Plan): Promise<Answer | Failed> {
     const query = querystring(request.query ?? {});
-    let authorization: Record<string, string>;
-    try {
-      authorization = await this.bearer.headers();
-    } catch (noToken) {
-      return new Failed(new NoAnswer(`not sent to ${this.base}: ${(noToken as Error).message}`, noToken), 'never');
-    }
     const stop = new AbortController();
     const timer = setTimeout(() => stop.abort(new Error('it did not come within the time allowed')), plan.timeoutMs);
     const abort = () => stop.abort(new Error('the caller gave up'));
@@ -105,7 +99,10 @@ export class Transport {
     if (plan.signal?.aborted) {
       abort();
     }
+    let authorization: Record<string, string> | undefined;
     try {
+      // In the time of the call: a function that never gives its token would end all heartbeats unnoticed.
+      authorization = await Promise.race([this.bearer.headers(), rejectedBy(stop.signal)]);
       const response = await this.send(this.base + request.path + (query === '' ? '' : `?${query}`), {
         method: request.method,
         headers: { ...request.headers, ...headers, ...authorization },
@@ -117,6 +114,9 @@ export class Transport {
       const body = new Uint8Array(await response.arrayBuffer());
       return response.status >= OK && response.status < REDIRECT ? { headers: response.headers, body } : this.refused(response, body, plan);
     } catch (noAnswer) {
+      if (authorization === undefined) {
+        return new Failed(new NoAnswer(`not sent to ${this.base}: ${(noAnswer as Error).message}`, noAnswer), 'never');
+      }
       const why = stop.signal.aborted ? (stop.signal.reason as Error).message : reasonOf(noAnswer);
       const problem = new NoAnswer(`no answer from ${this.base}: ${why}`, noAnswer);
       return new Failed(problem, plan.signal?.aborted ? 'never' : neverSent(noAnswer) ? 'always' : 'if safe');
@@ -144,7 +144,8 @@ export class Transport {
       retryAfterMs: retryAfterMs(response.headers),
       ...(requestId === null ? {} : { requestId }),
     };
-    const lost = plan.ofHolder && (status === NOT_FOUND || status === CONFLICT) && isLoss(reason);
+    // Without a code it is the page of a proxy, which knows of no claim.
+    const lost = plan.ofHolder && (status === NOT_FOUND || status === CONFLICT) && refusal.code !== 'internal' && isLoss(reason);
     // Of a 429 the server says that it did nothing; before a 503 the database may have committed and lost its answer.
     const repeat = status === TOO_MANY_REQUESTS ? 'always' : status === SERVICE_UNAVAILABLE ? 'if safe' : 'never';
     const told = lost
@@ -154,6 +155,12 @@ export class Transport {
         : new AgwpError(refusal);
     return new Failed(told, repeat);
   }
+}
+
+function rejectedBy(signal: AbortSignal): Promise<never> {
+  return new Promise((_, reject) =>
+    signal.addEventListener('abort', () => reject(new Error(`no token: ${(signal.reason as Error).message}`)), { once: true }),
+  );
 }
 
 function fetchOfRuntime(): Fetch {

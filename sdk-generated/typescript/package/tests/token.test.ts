@@ -33,6 +33,16 @@ test('the_token_goes_with_every_request', async (t) => {
   );
 });
 
+test('a_function_that_never_gives_its_token_ends_the_call_in_its_time', { timeout: 20_000 }, async (t) => {
+  const { url, seen } = await aStub(t, (_seen, response) => answerJson(response, JOB));
+  const client = new AgwpClient(url, { token: () => new Promise<string>(() => {}) });
+
+  const error = await refused(client.getJob('j1', { requestTimeoutSeconds: 0.05 }));
+
+  assert.match(error.message, /^not sent .* no token: it did not come within the time allowed/);
+  assert.equal(seen.length, 0);
+});
+
 test('without_a_token_none_is_sent', async (t) => {
   const { url, seen } = await aStub(t, (_seen, response) => answerJson(response, JOB));
 

@@ -74,6 +74,32 @@ final class KeptLeasesConformanceTest extends DrivenWorker {
   }
 
   @Test
+  void a_heartbeat_whose_answer_stalls_in_its_body_is_sent_again() {
+    assertKeptThough(Fault.STALLED_BODY);
+  }
+
+  @Test
+  void an_answer_that_is_no_http_ends_no_heartbeats() {
+    assertKeptThough(Fault.TWO_LENGTHS);
+  }
+
+  @Test
+  void a_page_of_a_proxy_that_says_404_is_no_lost_claim() {
+    assertKeptThough(Fault.PAGE_404);
+  }
+
+  private void assertKeptThough(Fault ofFirstHeartbeat) {
+    faults("/heartbeat ", ofFirstHeartbeat);
+    String jobId = enqueue();
+    // Long enough to wait in vain for a third of it, and to be heard after that on a busy machine.
+    start(3 * LEASE_SECONDS);
+
+    awaitHeartbeats(jobId, 2);
+
+    assertKeptToItsEnd(jobId);
+  }
+
+  @Test
   void a_worker_that_closes_sends_heartbeats_through_its_grace() {
     String jobId = enqueue();
     start(startAt(proxy.uri(), LEASE_SECONDS).put("grace_seconds", 20));

@@ -95,7 +95,8 @@ public final class AgwpClient extends Operations implements AutoCloseable {
 
     /**
      * Where the token comes from, asked before each request, so that a changed token is used from then on; it may be asked by several
-     * threads at once. Whatever it throws ends that request as if the server could not be reached.
+     * threads at once. Whatever it throws ends that request as if the server could not be reached. It must answer soon: no timeout ends it,
+     * and a worker sends no heartbeat meanwhile.
      */
     public Builder token(@Nullable Supplier<String> source) {
       token = source;

@@ -85,6 +85,10 @@ final class Heartbeats implements AutoCloseable {
     long sentNanos = System.nanoTime();
     try {
       List<JobResult> results = client.once(Duration.ofNanos(timeoutNanos)).heartbeatJobs(heartbeats);
+      if (results.size() != claims.size()) {
+        claims.forEach(this::sendAlone);
+        return;
+      }
       for (int i = 0; i < claims.size(); i++) {
         tell(claims.get(i), results.get(i), sentNanos);
       }

@@ -16,7 +16,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
@@ -26,6 +25,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** Carries calls: typed errors, and repeats where they are safe. */
 final class Transport {
@@ -37,6 +37,7 @@ final class Transport {
   private static final int CONFLICT = 409;
   private static final int REDIRECT = 300;
   private static final int ERROR = 400;
+  private static final String NO_CODE = "internal";
   private static final String NOT_TRUSTED =
       "its certificate is not trusted, or is for another host; check the URL, or give the client the CA file of its authority";
   private static final String BROKE =
@@ -118,7 +119,7 @@ final class Transport {
     HttpRequest.Builder request = call.request(base()).timeout(timeout);
     bearer.authorize(request);
     try {
-      HttpResponse<byte[]> answer = http.send(request.build(), BodyHandlers.ofByteArray());
+      HttpResponse<byte[]> answer = send(request.build(), System.nanoTime() + TimeUnit.NANOSECONDS.convert(timeout));
       int status = answer.statusCode();
       if (status >= REDIRECT) {
         throw new ApiException(status, "status " + status, answer.headers(), new String(answer.body(), StandardCharsets.UTF_8));
@@ -129,6 +130,15 @@ final class Transport {
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new ApiException(interrupted);
+    }
+  }
+
+  private HttpResponse<byte[]> send(HttpRequest request, long untilNanos) throws IOException, InterruptedException {
+    try {
+      return http.send(request, head -> new TimedBody(untilNanos - System.nanoTime()));
+    } catch (IllegalArgumentException unreadable) {
+      // So the JDK tells of an answer with a Content-Length that is no number.
+      throw new IOException(unreadable.getMessage(), unreadable);
     }
   }
 
@@ -183,7 +193,9 @@ final class Transport {
     try {
       return call.get();
     } catch (AgwpException refused) {
-      if (LostClaimException.isReason(refused.reason()) && (refused.status() == NOT_FOUND || refused.status() == CONFLICT)) {
+      // Without a code it is the page of a proxy, which knows of no claim.
+      if (LostClaimException.isReason(refused.reason()) && (refused.status() == NOT_FOUND || refused.status() == CONFLICT)
+          && !NO_CODE.equals(refused.code())) {
         throw new LostClaimException(new Refusal(refused.status(), refused.code(), refused.reason(), refused.getMessage(),
             refused.fieldErrors(), refused.requestId()), refused);
       }
@@ -211,7 +223,7 @@ final class Transport {
     problem.path("errors").forEach(error -> errors.add(new FieldError(error.path("field").asText(), error.path("message").asText())));
     // A proxy on the way may answer with a page of its own.
     String detail = problem.path("detail").asText(server + " answered " + failed.getCode() + CHECK_THE_URL);
-    Refusal refusal = new Refusal(failed.getCode(), problem.path("code").asText("internal"),
+    Refusal refusal = new Refusal(failed.getCode(), problem.path("code").asText(NO_CODE),
         problem.path("reason").asText(null), detail, errors, requestId);
     return AccessRefusedException.isStatus(failed.getCode()) ? new AccessRefusedException(refusal, failed) : new AgwpException(refusal, failed);
   }
@@ -227,7 +239,7 @@ final class Transport {
     if (causedBy(failed, ConnectException.class)) {
       return "the connection was refused, or the host is not known; check the URL, and that the server runs";
     }
-    if (causedBy(failed, HttpTimeoutException.class)) {
+    if (causedBy(failed, HttpTimeoutException.class) || causedBy(failed, TimeoutException.class)) {
       return "it did not come within the time allowed";
     }
     if (causedBy(failed, InterruptedException.class)) {

@@ -20,7 +20,11 @@ class Agwp(server: String, http: OkHttpClient.Builder = http()) : Tags(ApiClient
     /** To build on, for a proxy or an interceptor. OkHttp would send a call again on a new connection, which is not safe for all of them. */
     @JvmStatic
     fun http(): OkHttpClient.Builder =
-      OkHttpClient.Builder().readTimeout(ANSWER_SECONDS, TimeUnit.SECONDS).retryOnConnectionFailure(false)
+      OkHttpClient.Builder().readTimeout(ANSWER_SECONDS, TimeUnit.SECONDS).retryOnConnectionFailure(false).addNetworkInterceptor { chain ->
+        // After a 503 that names no time to wait it would do so all the same.
+        val answer = chain.proceed(chain.request())
+        if (answer.header("Retry-After")?.toIntOrNull() == 0) answer.newBuilder().header("Retry-After", "1").build() else answer
+      }
   }
 }
 

@@ -40,6 +40,15 @@ class AgwpTest {
   fun closeTheStubs() = stubs.forEach { it.stop(0) }
 
   @Test
+  fun a_call_is_sent_once_though_503_names_no_time_to_wait() {
+    Stub(Stub.Answer(503, retryAfterSeconds = 0)).use { proxy ->
+      assertThrows(AgwpException::class.java) { Agwp(proxy.url).jobs.releaseJob("j1", ReleaseJobRequest(worker = "w1")).answer() }
+
+      assertEquals(1, proxy.seen.size)
+    }
+  }
+
+  @Test
   fun a_stale_fencing_token_is_refused_and_the_current_one_completes() {
     aJob()
     val stale = aClaim()
