@@ -134,14 +134,20 @@ func isOfNoOperation(err error) bool {
 		(refused.Status == http.StatusNotFound || refused.Status == http.StatusMethodNotAllowed)
 }
 
+// isPageOfProxy is true for a 404 or 409 without a code: the page of a proxy, which knows of no claim and says nothing of the call.
+func isPageOfProxy(err error) bool {
+	var refused *Error
+	return errors.As(err, &refused) && refused.Code == CodeInternal &&
+		(refused.Status == http.StatusNotFound || refused.Status == http.StatusConflict)
+}
+
 // lostClaimTold turns the refusal of a holder's call into a [LostClaimError].
 func lostClaimTold(err error) error {
 	var refused *Error
 	if !errors.As(err, &refused) || (refused.Status != http.StatusNotFound && refused.Status != http.StatusConflict) {
 		return err
 	}
-	// Without a code it is the page of a proxy, which knows of no claim.
-	if refused.Code == CodeInternal || !isLoss(refused.Reason) {
+	if isPageOfProxy(err) || !isLoss(refused.Reason) {
 		return err
 	}
 	return &LostClaimError{refused}

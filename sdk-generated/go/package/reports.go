@@ -151,7 +151,7 @@ func (r *reports) untilKnown(
 			}
 			return reportLost, nil, nil
 		}
-		if !mayPass(err) {
+		if !mayPass(err) && !isPageOfProxy(err) {
 			return reportUnknown, nil, err
 		}
 		if known, taken := r.lookUp(ctx, c, wasTaken); known {

@@ -49,6 +49,8 @@ class AsyncClient(AsyncOperations):
             allow_insecure_token=allow_insecure_token,
             ca_file=ca_file,
         )
+        self._concurrency = concurrency
+        self._pid = os.getpid()
         self._threads = ThreadPoolExecutor(concurrency, "agwp-call")
 
     async def close(self) -> None:
@@ -65,6 +67,10 @@ class AsyncClient(AsyncOperations):
         await self.close()
 
     async def _run(self, work: Callable[[Operations], A]) -> A:
+        if self._pid != os.getpid():
+            # After a fork the pool counts on threads that are gone.
+            self._pid = os.getpid()
+            self._threads = ThreadPoolExecutor(self._concurrency, "agwp-call")
         breaker = Breaker()
         try:
             return await asyncio.get_running_loop().run_in_executor(self._threads, work, BreakableCalls(self._client, breaker))

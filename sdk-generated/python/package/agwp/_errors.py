@@ -98,6 +98,11 @@ def may_pass(error: AgwpError) -> bool:
     return error.status in (0, 429) or error.status >= 500
 
 
+def is_page_of_proxy(error: AgwpError) -> bool:
+    """Whether it is a 404 or 409 without a code: the page of a proxy, which knows of no claim and says nothing of the call."""
+    return error.status in (404, 409) and error.code == "internal"
+
+
 def is_of_no_operation(error: AgwpError) -> bool:
     """Whether the server has no such operation: there is none of this path, or none but those of a job with that name as its id."""
     return error.status in (404, 405) and error.reason is None

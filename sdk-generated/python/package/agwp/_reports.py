@@ -14,7 +14,7 @@ from typing import Callable, Optional, Tuple
 
 from agwp._claim import Claim
 from agwp._client import Client
-from agwp._errors import AccessRefused, AgwpError, LostClaim, may_pass, retry_after
+from agwp._errors import AccessRefused, AgwpError, LostClaim, is_page_of_proxy, may_pass, retry_after
 from agwp._generated.messages import (
     ClaimNext,
     CompleteJobRequest,
@@ -162,7 +162,7 @@ class Reports:
                 # An earlier try may have been taken, and a server of 1.0.0 refuses the repeat.
                 return Result.TAKEN if self._look_up(claim, was_taken) else Result.LOST, None
             except AgwpError as failed:
-                if not may_pass(failed):
+                if not may_pass(failed) and not is_page_of_proxy(failed):
                     raise
                 asked = retry_after(failed)
             taken = self._look_up(claim, was_taken)

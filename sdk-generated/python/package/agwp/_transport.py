@@ -15,7 +15,7 @@ from urllib3.exceptions import ConnectTimeoutError, HTTPError, NewConnectionErro
 
 from agwp._call import Call
 from agwp._connection import Alarms, Breaker, call_within
-from agwp._errors import AccessRefused, AgwpError, LostClaim, NoAnswer, field_errors_in, is_loss, retry_after, with_retry_after
+from agwp._errors import AccessRefused, AgwpError, LostClaim, NoAnswer, field_errors_in, is_loss, is_page_of_proxy, retry_after, with_retry_after
 from agwp._pools import pools_for
 from agwp._token import Bearer, NoToken
 
@@ -195,8 +195,7 @@ def _target(path: str, parameters: Dict[str, Any]) -> str:
 
 def _lost_claim(error: AgwpError) -> AgwpError:
     """The error for a holder: a claim that is gone, or as it was."""
-    # Without a code it is the page of a proxy, which knows of no claim.
-    if error.status not in (404, 409) or error.code == "internal" or not is_loss(error.reason):
+    if error.status not in (404, 409) or is_page_of_proxy(error) or not is_loss(error.reason):
         return error
     return LostClaim(
         str(error),

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import copy
 import os
 import pickle
@@ -50,6 +51,23 @@ class CopiesTest(unittest.TestCase):
             client.get_job("j1")
 
         self.assertEqual((0, [True, False, True]), (status, [port == ports[0] for port in ports]))
+
+    @unittest.skipUnless(hasattr(os, "fork"), "this system has no fork")
+    def test_a_client_for_asyncio_has_threads_of_its_own_after_a_fork(self) -> None:
+        with Stub(answer(200, JOB)) as server, warnings.catch_warnings():
+            warnings.simplefilter("ignore", DeprecationWarning)
+            client = agwp.AsyncClient(server.url, concurrency=1)
+            asyncio.run(client.get_job("j1"))
+            child = os.fork()
+            if child == 0:
+                try:
+                    asyncio.run(asyncio.wait_for(client.get_job("j1"), 20))
+                finally:
+                    os._exit(0)
+            os.waitpid(child, 0)
+            asyncio.run(client.close())
+
+        self.assertEqual(2, len(server.requests))
 
     def test_a_password_in_the_url_is_in_no_error(self) -> None:
         with self.assertRaises(agwp.NoAnswer) as silent, agwp.Client("http://me:secret@127.0.0.1:1", tries_max=1) as client:

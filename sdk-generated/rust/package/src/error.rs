@@ -115,6 +115,11 @@ impl Error {
 }
 
 impl Refusal {
+    /// Whether it is a 404 or 409 without a code: the page of a proxy, which knows of no claim and says nothing of the call.
+    pub(crate) fn is_page_of_proxy(&self) -> bool {
+        matches!(self.status, 404 | 409) && self.code == Code::Internal
+    }
+
     /// Whether the reason means that the claim is gone. A missing token, or an attestation that the queue does not take, is no loss.
     pub(crate) fn is_loss(&self) -> bool {
         self.reason.as_ref().is_none_or(|reason| *reason != Reason::FencingTokenRequired && !reason.as_str().starts_with("attestation_"))

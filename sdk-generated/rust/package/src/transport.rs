@@ -146,8 +146,7 @@ impl Transport {
         let error = match (status, Box::new(self.refusal(answer))) {
             _ if status < 400 => self.not_of_the_contract(&format_args!("status {status}")),
             (401 | 403, refusal) => Error::AccessRefused(refusal),
-            // Without a code it is the page of a proxy, which knows of no claim.
-            (404 | 409, refusal) if call.of_holder && refusal.code != Code::Internal && refusal.is_loss() => Error::LostClaim(refusal),
+            (404 | 409, refusal) if call.of_holder && !refusal.is_page_of_proxy() && refusal.is_loss() => Error::LostClaim(refusal),
             (_, refusal) => Error::Refused(refusal),
         };
         let fate = match answer.status() {

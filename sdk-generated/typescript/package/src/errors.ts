@@ -105,6 +105,11 @@ export function mayPass(failed: unknown): failed is AgwpError {
   return failed instanceof AgwpError && (failed.status === 0 || failed.status === TOO_MANY_REQUESTS || failed.status >= SERVER_ERROR);
 }
 
+/** Whether it is a 404 or 409 without a code: the page of a proxy, which knows of no claim and says nothing of the call. */
+export function isPageOfProxy(failed: { readonly status: number; readonly code: string }): boolean {
+  return [404, 409].includes(failed.status) && failed.code === 'internal';
+}
+
 /** The time that the server asked for; 0 where it did not. */
 export function askedMs(failed: unknown): number {
   return failed instanceof AgwpError ? failed.retryAfterMs : 0;

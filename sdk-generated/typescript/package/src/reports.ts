@@ -2,7 +2,7 @@ import { Buffer } from 'node:buffer';
 import { createHash } from 'node:crypto';
 import type { Claim } from './claim.js';
 import type { AgwpClient } from './client.js';
-import { AccessRefused, AgwpError, LostClaim, mayPass } from './errors.js';
+import { AccessRefused, AgwpError, isPageOfProxy, LostClaim, mayPass } from './errors.js';
 import { writeJson } from './json.js';
 import type { ClaimNext } from './models/ClaimNext.js';
 import type { Job } from './models/Job.js';
@@ -116,7 +116,7 @@ export class Reports {
           // An earlier try may have been taken, and a server of 1.0.0 refuses the repeat.
           return { result: (await this.#lookUp(claim, wasTaken)) === true ? 'taken' : 'lost' };
         }
-        if (!mayPass(failed)) {
+        if (!(failed instanceof AgwpError && (isPageOfProxy(failed) || mayPass(failed)))) {
           throw failed;
         }
         const taken = await this.#lookUp(claim, wasTaken);

@@ -1,4 +1,4 @@
-import { AccessRefused, AgwpError, LostClaim, NoAnswer } from './errors.js';
+import { AccessRefused, AgwpError, isPageOfProxy, LostClaim, NoAnswer } from './errors.js';
 import type { FieldError } from './errors.js';
 import { parseJson, writeJson } from './json.js';
 import { pause } from './pause.js';
@@ -144,8 +144,7 @@ export class Transport {
       retryAfterMs: retryAfterMs(response.headers),
       ...(requestId === null ? {} : { requestId }),
     };
-    // Without a code it is the page of a proxy, which knows of no claim.
-    const lost = plan.ofHolder && (status === NOT_FOUND || status === CONFLICT) && refusal.code !== 'internal' && isLoss(reason);
+    const lost = plan.ofHolder && (status === NOT_FOUND || status === CONFLICT) && !isPageOfProxy(refusal) && isLoss(reason);
     // Of a 429 the server says that it did nothing; before a 503 the database may have committed and lost its answer.
     const repeat = status === TOO_MANY_REQUESTS ? 'always' : status === SERVICE_UNAVAILABLE ? 'if safe' : 'never';
     const told = lost
@@ -158,9 +157,14 @@ export class Transport {
 }
 
 function rejectedBy(signal: AbortSignal): Promise<never> {
-  return new Promise((_, reject) =>
-    signal.addEventListener('abort', () => reject(new Error(`no token: ${(signal.reason as Error).message}`)), { once: true }),
-  );
+  return new Promise((_, reject) => {
+    const end = () => reject(new Error(`no token: ${(signal.reason as Error).message}`));
+    if (signal.aborted) {
+      // Not before a token that is at hand: such a call is told as given up.
+      setTimeout(end);
+    }
+    signal.addEventListener('abort', end, { once: true });
+  });
 }
 
 function fetchOfRuntime(): Fetch {

@@ -10,7 +10,7 @@ use super::outcome::{Outcome, Report, cut};
 use super::shared::{Shareable, SharedCalls};
 use crate::models::{ClaimNext, CompleteJobRequest, FailJobRequest, Job, JobCompletion, JobFailure, JobState, ReleaseJobRequest};
 use crate::transport::up_to;
-use crate::{Client, Error};
+use crate::{Client, Error, Refusal};
 
 /// The most evidence of a report that others wait for; 100 with less fit in a call.
 const SHARED_BYTES_MAX: usize = 16 << 10;
@@ -113,14 +113,14 @@ impl Reports {
         loop {
             let error = match send().await {
                 Ok(job) => return Ok(Fate::Answered(job.next_job)),
-                Err(error) if error.is_transient() || matches!(error, Error::LostClaim(_)) => error,
+                Err(error) if may_pass(&error) || matches!(error, Error::LostClaim(_)) => error,
                 Err(refused) => return Err(refused),
             };
             // Also after a refusal: an earlier try may have been taken, and a server of 1.0.0 refuses the repeat.
             match self.look_up(claim).await {
                 Some(now) if was_taken(&now) => return Ok(Fate::Taken),
                 Some(_) => return Ok(Fate::Lost),
-                None if !error.is_transient() => return Ok(Fate::Lost),
+                None if !may_pass(&error) => return Ok(Fate::Lost),
                 None if Instant::now() > give_up => return Ok(Fate::Unknown),
                 None => sleep(error.pause() + up_to(PAUSE_MAX)).await,
             }
@@ -137,6 +137,11 @@ impl Reports {
         let label = now.claimed_by.as_ref().and_then(|holder| holder.rsplit_once('|')).map(|(_, label)| label);
         now.attempts == claim.job.attempts && label == Some(&self.label)
     }
+}
+
+/// Whether the same report may be taken later.
+fn may_pass(error: &Error) -> bool {
+    error.is_transient() || error.refusal().is_some_and(Refusal::is_page_of_proxy)
 }
 
 fn sha256(bytes: &[u8]) -> String {

@@ -73,6 +73,20 @@ final class RuntimeConformanceTest extends DrivenWorker {
   }
 
   @Test
+  void a_completion_that_meets_the_404_of_a_proxy_is_sent_again_as_it_was() {
+    faults("/complete", Fault.PAGE_404);
+    String jobId = enqueue();
+    start(60);
+    claimed(jobId, 1);
+
+    finish(jobId, "passed");
+
+    reported(jobId);
+    assertThat(client.getJob(jobId).getOutcome()).isEqualTo("passed");
+    assertThat(driver.told("lost")).isFalse();
+  }
+
+  @Test
   void a_fail_whose_answer_was_lost_is_not_repeated() {
     faults("/fail", Fault.DROP_ANSWER);
     String jobId = enqueue();

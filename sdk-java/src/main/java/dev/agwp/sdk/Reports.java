@@ -64,9 +64,18 @@ final class Reports {
       return reportAsIs(claim, outcome, next);
     } catch (AgwpException refused) {
       // The outcome itself was refused, for example a summary that is too long. Silence would leave the job to its lease.
-      return reportAsIs(claim, Outcome.retry("outcome_refused", Outcome.cut("the outcome was refused: " + refused.getMessage()), null), next);
+      return reportRefusal(claim, Outcome.retry("outcome_refused", Outcome.cut("the outcome was refused: " + refused.getMessage()), null), next);
     } finally {
       claim.end();
+    }
+  }
+
+  private Report reportRefusal(Claim claim, Outcome refusal, ClaimNext next) {
+    try {
+      return reportAsIs(claim, refusal, next);
+    } catch (AgwpException refusedToo) {
+      LOG.warn("job {}: {}; its lease will run out: {}", claim.job().getJobId(), refusal.text(), refusedToo.getMessage());
+      return new Report(Result.UNKNOWN, refusal, null);
     }
   }
 
@@ -109,6 +118,9 @@ final class Reports {
     try {
       return untilKnown(claim, () -> client.releaseJob(claim.job().getJobId(), request),
           now -> JobState.QUEUED.equals(now.getState()) && now.getAttempts().equals(claim.job().getAttempts())).result();
+    } catch (AgwpException refused) {
+      LOG.warn("job {}: its release was refused: {}", claim.job().getJobId(), refused.getMessage());
+      return Result.UNKNOWN;
     } finally {
       claim.end();
     }
@@ -127,7 +139,7 @@ final class Reports {
         LOG.warn("job {}: the server refuses this worker, its lease will run out: {}", claim.job().getJobId(), refused.getMessage());
         return new Known(Result.UNKNOWN, null);
       } catch (AgwpException failed) {
-        if (!failed.mayPass()) {
+        if (!failed.mayPass() && !Transport.isPageOfProxy(failed)) {
           throw failed;
         }
         Boolean taken = lookUp(claim, wasTaken);

@@ -193,14 +193,18 @@ final class Transport {
     try {
       return call.get();
     } catch (AgwpException refused) {
-      // Without a code it is the page of a proxy, which knows of no claim.
       if (LostClaimException.isReason(refused.reason()) && (refused.status() == NOT_FOUND || refused.status() == CONFLICT)
-          && !NO_CODE.equals(refused.code())) {
+          && !isPageOfProxy(refused)) {
         throw new LostClaimException(new Refusal(refused.status(), refused.code(), refused.reason(), refused.getMessage(),
             refused.fieldErrors(), refused.requestId()), refused);
       }
       throw refused;
     }
+  }
+
+  /** Whether it is a 404 or 409 without a code: the page of a proxy, which knows of no claim and says nothing of the call. */
+  static boolean isPageOfProxy(AgwpException refused) {
+    return (refused.status() == NOT_FOUND || refused.status() == CONFLICT) && NO_CODE.equals(refused.code());
   }
 
   private AgwpException problem(ApiException failed) {

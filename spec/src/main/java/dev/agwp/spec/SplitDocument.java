@@ -53,6 +53,9 @@ public final class SplitDocument {
     }
     // Not by what stands under the key: the document may have brought that itself.
     if (joined.add(target)) {
+      if (document.has(KEY) && !document.get(KEY).isObject()) {
+        throw new IllegalArgumentException("a document that refers to other files cannot have an " + KEY + " of its own; rename that");
+      }
       ObjectNode content = read.apply(target);
       document.withObject("/" + KEY).set(target, content);
       rewrite(content, target);

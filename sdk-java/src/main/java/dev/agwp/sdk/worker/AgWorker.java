@@ -124,12 +124,15 @@ final class AgWorker implements Callable<Integer> {
         }
       }, "ag-worker-stop"));
       progress.ready(server.uri(), queues, label());
-      int status = run(worker);
-      if (!ended.compareAndSet(false, true)) {
-        // The hook is at work and ends the process when claims are handed back.
-        new CountDownLatch(1).await();
+      try {
+        return run(worker);
+      } finally {
+        // After a failure too, or the hook would take it for a signal and end with 0.
+        if (!ended.compareAndSet(false, true)) {
+          // The hook is at work and ends the process when claims are handed back.
+          new CountDownLatch(1).await();
+        }
       }
-      return status;
     }
   }
 

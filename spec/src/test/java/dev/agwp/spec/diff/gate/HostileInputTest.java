@@ -94,6 +94,11 @@ final class HostileInputTest {
   }
 
   @Test
+  void a_list_where_other_files_are_to_stand_is_refused_by_name() throws IOException {
+    assertThat(compareWith("x-files: [a]\npaths: {/x: {$ref: old.yaml}}", "--format=table").errors()).hasLineCount(1).contains("x-files of its own");
+  }
+
+  @Test
   void an_error_that_quotes_a_document_is_one_line_and_no_command() throws IOException {
     Run run = compareWith("paths: {/x: {$ref: \"#/x\\n::error::forged \\e[2J ##[error]too\"}}", "--format=table");
 
