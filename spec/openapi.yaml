@@ -165,7 +165,7 @@ paths:
         A job is listed when all parameters that are given say so. `queue` with `state`, `labels` and the times are looked up, and so are
         `worker`, `outcome`, `error_reason` and a `text` of 3 characters or more where the operator has had them indexed. Among what the rarest of
         these leaves, a page looks for the others in 10,000 jobs at most: it may hold few jobs, or none, and still have a `next_page_token`.
-        For a credential that is not for all queues a `text` is not looked up (since 1.8.0).
+        For a credential that is not for all queues `text` counts all the same, but no index is asked for it (since 1.8.0).
       x-error-codes:
         unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
         permission_denied: The credential is without the scope `read`, or is not for a queue that the call names (since 1.4.0).

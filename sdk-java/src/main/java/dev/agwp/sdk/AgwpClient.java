@@ -75,7 +75,7 @@ public final class AgwpClient extends Operations implements AutoCloseable {
       return this;
     }
 
-    /** How long to wait for an answer, beside what the call asks the server to wait. More than 0. Defaults to 30 seconds. */
+    /** How long to wait for all of an answer, beside what the call asks the server to wait. More than 0. Defaults to 30 seconds. */
     public Builder requestTimeout(Duration timeout) {
       requestTimeout = ClientOptions.positive("requestTimeout", timeout);
       return this;

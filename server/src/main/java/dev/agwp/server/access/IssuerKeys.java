@@ -86,7 +86,7 @@ final class IssuerKeys {
 
   /** For a read that has failed. It is logged here and not with each token, since anybody can send those. */
   static KeySourceException unreadable(Object place, Exception why) {
-    LOG.warn("the keys of an issuer cannot be read, and those read last are good for an hour: {}: {}", place, why.getMessage());
+    LOG.warn("the keys of an issuer cannot be read, and any that were read before are good for an hour: {}: {}", place, why.getMessage());
     return new JWKSetUnavailableException(place + ": " + why.getMessage(), why);
   }
 }

@@ -24,7 +24,8 @@ final class KeysBehindUrl implements JWKSetSource<SecurityContext> {
   private final String url;
 
   KeysBehindUrl(String url) {
-    this.url = url;
+    // Releases before 1.8.0 took a bar, and a user, which they did not send. Nor is its password for the log.
+    this.url = url.replaceFirst("^(https?://)[^/?#]*@", "$1").replace("|", "%7C");
   }
 
   static boolean isUrl(String jwks) {
@@ -41,8 +42,7 @@ final class KeysBehindUrl implements JWKSetSource<SecurityContext> {
   }
 
   private String fetch() throws IOException {
-    // Releases before 1.8.0 took a bar, and a user, which they did not send.
-    HttpGet get = new HttpGet(url.replaceFirst("^(https?://)[^/?#]*@", "$1").replace("|", "%7C"));
+    HttpGet get = new HttpGet(url);
     get.setHeader(HttpHeaders.ACCEPT, "application/jwk-set+json, application/json");
     try (CloseableHttpClient http = Outbound.client(1, SILENT_SECONDS_MAX, true)) {
       // As much again for its handshake, its headers and its chunks.
