@@ -8,6 +8,7 @@ import dev.agwp.spec.diff.document.SchemaForm;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds where a value may newly fit two members of oneOf, which refuses it then. */
 final class OverlapDiff {
@@ -111,13 +112,14 @@ final class OverlapDiff {
     }).toList();
   }
 
-  /** The schema's own members, else those of the first part of its allOf that has any. */
+  /** The schema's own members, else those of what it refers to, or of the first part of its allOf that has any. */
   private static List<JsonNode> asWritten(Document document, JsonNode written, String keyword, int depth) {
-    JsonNode schema = document.follow(written);
+    JsonNode schema = document.followSchema(written);
     if (schema.has(keyword) || depth == DEPTH_MAX) {
       return schema.path(keyword).valueStream().toList();
     }
-    return schema.path("allOf").valueStream().map(part -> asWritten(document, part, keyword, depth + 1))
+    Stream<JsonNode> referred = Stream.ofNullable(schema.get("$ref")).map(reference -> document.target(reference.asText()));
+    return Stream.concat(referred, schema.path("allOf").valueStream()).map(part -> asWritten(document, part, keyword, depth + 1))
         .filter(members -> !members.isEmpty()).findFirst().orElse(List.of());
   }
 }

@@ -66,7 +66,7 @@ final class VariantDiff {
   /** By its name, if it has one of its own. */
   private static JsonNode one(Document document, JsonNode written, ObjectNode schema) {
     Reference reference = document.reference(written);
-    Reference further = reference == null ? null : document.reference(document.follow(reference.alone()));
+    Reference further = reference == null ? null : document.reference(document.followSchema(reference.alone()));
     return reference == null ? schema.deepCopy().without("nullable") : further == null ? reference.alone() : further.alone();
   }
 

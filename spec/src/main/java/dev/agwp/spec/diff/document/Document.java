@@ -247,15 +247,30 @@ public final class Document {
     return found;
   }
 
+  /** As {@link #follow}, but no further than a schema that says more than words beside its reference: in 3.1 both hold. */
+  public JsonNode followSchema(JsonNode schema) {
+    JsonNode end = follow(schema);
+    JsonNode found = schema;
+    while (found != end && (ignoresBeside() || SchemaForm.onlyRefers(found))) {
+      found = target(found.get("$ref").asText());
+    }
+    return found;
+  }
+
+  /** 3.1 lets keywords stand beside the reference of a schema; 3.0 ignores them. */
+  private boolean ignoresBeside() {
+    return root().path("openapi").asText().startsWith("3.0");
+  }
+
   /** What a reference names in this document; a missing node where that is nothing. */
-  JsonNode target(String reference) {
+  public JsonNode target(String reference) {
     return targets.computeIfAbsent(reference, to -> to.startsWith("#/")
         ? root().at(URLDecoder.decode(to.substring(1).replace("+", "%2B"), StandardCharsets.UTF_8)) : MissingNode.getInstance());
   }
 
   /** What a schema refers to and what it says beside that; null when it is written in its place. */
   public Reference reference(JsonNode schema) {
-    Reference reference = Reference.of(schema, root().path("openapi").asText().startsWith("3.0"));
+    Reference reference = Reference.of(schema, ignoresBeside());
     return reference == null || !reference.to().startsWith(SCHEMAS) && !reference.to().startsWith(SplitDocument.FILES) ? null : reference;
   }
 
@@ -273,10 +288,9 @@ public final class Document {
     if (target == null) {
       target = flattenedReference(given, reference, depth);
     }
-    if (given.size() == 1 || root().path("openapi").asText().startsWith("3.0")) {
+    if (given.size() == 1 || ignoresBeside()) {
       return target;
     }
-    // 3.1 lets keywords stand beside a reference; 3.0 ignores them.
     ObjectNode beside = given.deepCopy();
     beside.remove("$ref");
     return Intersection.of(List.of(target, flattened(beside, depth)));
@@ -295,7 +309,9 @@ public final class Document {
       return JsonNodeFactory.instance.objectNode();
     }
     int before = circles;
-    ObjectNode target = flattened(follow(given), depth);
+    // For its errors.
+    follow(given);
+    ObjectNode target = schema(followSchema(target(reference)), depth);
     flattening.remove(reference);
     if (circles == before || flattening.isEmpty()) {
       flattenedReferences.put(reference, target);
@@ -317,7 +333,7 @@ public final class Document {
     ObjectNode rest = SchemaForm.of(own);
     for (String keyword : List.of("oneOf", "anyOf")) {
       if (own.path(keyword).isArray()) {
-        Alternatives alternatives = Alternatives.of(own.get(keyword), keyword, this::follow);
+        Alternatives alternatives = Alternatives.of(own.get(keyword), keyword, this::followSchema);
         if (alternatives.only() != null) {
           parts.add(schema(alternatives.only(), depth + 1));
         }

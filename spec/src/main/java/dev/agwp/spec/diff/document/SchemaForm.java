@@ -44,6 +44,11 @@ public final class SchemaForm {
     return isWords(keyword) || NOTES.contains(keyword) || keyword.startsWith("x-");
   }
 
+  /** Whether a schema has nothing but words beside its reference. */
+  static boolean onlyRefers(JsonNode schema) {
+    return schema.propertyStream().allMatch(member -> member.getKey().equals("$ref") || isWords(member.getKey()));
+  }
+
   /** All that is no words, at every depth. */
   public static JsonNode withoutWords(JsonNode schema) {
     JsonNode copy = schema.deepCopy();

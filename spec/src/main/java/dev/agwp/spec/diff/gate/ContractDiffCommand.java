@@ -161,7 +161,13 @@ public final class ContractDiffCommand implements Callable<Integer> {
       line.getErr().println(malformed.getMessage());
       return CommandLine.ExitCode.USAGE;
     }
-    return line.execute(chosen instanceof ContractDiffCommand ? args : Arrays.copyOfRange(args, 1, args.length));
+    try {
+      return line.execute(chosen instanceof ContractDiffCommand ? args : Arrays.copyOfRange(args, 1, args.length));
+    } catch (OutOfMemoryError | StackOverflowError exhausted) {
+      // The JVM would end with 1, which says that something breaks.
+      line.getErr().println("the documents are too large or too deep for this JVM (" + exhausted + "): give java more, as -Xmx2g -Xss16m");
+      return CommandLine.ExitCode.USAGE;
+    }
   }
 
   /** Errors quote documents, which may be a stranger's. */

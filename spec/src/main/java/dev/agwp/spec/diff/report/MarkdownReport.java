@@ -16,7 +16,9 @@ public final class MarkdownReport {
   /** Of each section: GitHub refuses comments of more than 65536 characters. */
   private static final int ROWS_MAX = 60;
   private static final Set<Rule> UNTOLD = Set.of(Rule.DESCRIPTION_CHANGED, Rule.SCHEMA_ADDED);
-  private static final Pattern MARKUP = Pattern.compile("[^\\p{L}\\p{N} .,;():→…+/-]|:(?=[^ \\d])");
+  private static final Pattern MARKUP = Pattern.compile("[^\\p{L}\\p{N} .,;():→…+/-]|:(?=[^ \\d])|(?i)(?<=www)\\.");
+  /** GitHub finds names and issues in the rendered text, so that only something between the sign and the rest keeps it from that. */
+  private static final Pattern CALLS = Pattern.compile("&#(?:35|64);");
 
   private MarkdownReport() {}
 
@@ -112,6 +114,7 @@ public final class MarkdownReport {
 
   /** Nothing that stands in a document is read as markup, a link or a name to call. */
   private static String text(String text) {
-    return MARKUP.matcher(Finding.line(text)).replaceAll(sign -> "&#" + sign.group().codePointAt(0) + ";");
+    String escaped = MARKUP.matcher(Finding.line(text)).replaceAll(sign -> "&#" + sign.group().codePointAt(0) + ";");
+    return CALLS.matcher(escaped).replaceAll("$0&#8203;");
   }
 }

@@ -15,6 +15,9 @@ public final class Background {
       try {
         return result.join();
       } catch (CompletionException failed) {
+        if (failed.getCause() instanceof Error error) {
+          throw error;
+        }
         throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
       }
     };

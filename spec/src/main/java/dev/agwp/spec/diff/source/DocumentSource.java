@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The text of an OpenAPI document, in which operations, parameters and schemas are found with all that they refer to. */
 final class DocumentSource {
@@ -21,18 +22,37 @@ final class DocumentSource {
   private final SourceFiles source;
   private final Map<String, SourceNode> files = new HashMap<>();
   private final SourceNode root;
-  private final Map<String, SourceNode> operations = new LinkedHashMap<>();
+  private final Map<String, Operation> operations = new LinkedHashMap<>();
   private Map<SourceNode, List<SourceNode>> references;
 
   DocumentSource(SourceFiles source) {
     this.source = source;
     root = file("");
-    members(root.get("paths")).forEach(path -> members(follow(path)).forEach(operation -> {
-      if (METHODS.contains(operation.key())) {
+    members(root.get("paths")).forEach(this::gatherOperations);
+  }
+
+  /**
+   * A call as the text has it.
+   *
+   * @param path under {@code paths}: the operation stands in it, or in what it refers to
+   */
+  record Operation(SourceNode path, SourceNode node) {
+    /** Method and path, where names of path parameters do not tell paths apart. */
+    String key() {
+      return node.key() + " " + Document.shape(path.key());
+    }
+
+    String methodAndPath() {
+      return node.key() + " " + path.key();
+    }
+  }
+
+  private void gatherOperations(SourceNode path) {
+    Map<String, SourceNode> methods = new LinkedHashMap<>();
+    chain(path).forEach(item -> methods.putAll(item.members()));
+    methods.values().stream().filter(node -> METHODS.contains(node.key())).map(node -> new Operation(path, node)).forEach(
         // Paths that differ only in the names of their parameters each keep their lines.
-        operations.put(operations.containsKey(keyOf(operation)) ? operation.key() + " " + path.key() : keyOf(operation), operation);
-      }
-    }));
+        operation -> operations.put(operations.containsKey(operation.key()) ? operation.methodAndPath() : operation.key(), operation));
   }
 
   private SourceNode file(String path) {
@@ -43,19 +63,15 @@ final class DocumentSource {
     return root;
   }
 
-  /** By method and path, where names of path parameters do not tell paths apart. */
-  Map<String, SourceNode> operations() {
+  /** By {@link Operation#key()}. */
+  Map<String, Operation> operations() {
     return operations;
   }
 
-  static String keyOf(SourceNode operation) {
-    return operation.key() + " " + Document.shape(operation.parent().key());
-  }
-
   /** As reports call it: its operationId, or the method and path of one that has none. */
-  static String nameOf(SourceNode operation) {
-    String id = operation.text("operationId");
-    return id.isEmpty() ? operation.key() + " " + operation.parent().key() : id;
+  String nameOf(Operation operation) {
+    return chain(operation.node()).stream().map(node -> node.text("operationId")).filter(id -> !id.isEmpty()).findFirst()
+        .orElse(operation.methodAndPath());
   }
 
   Map<String, SourceNode> schemas() {
@@ -64,11 +80,18 @@ final class DocumentSource {
   }
 
   /** The parameters of the path and of the operation, references followed. */
-  List<SourceNode> parameters(SourceNode operation) {
-    List<SourceNode> parameters = new ArrayList<>();
-    members(operation.get("parameters")).forEach(parameter -> parameters.add(follow(parameter)));
-    members(operation.parent().get("parameters")).forEach(parameter -> parameters.add(follow(parameter)));
-    return parameters;
+  List<SourceNode> parameters(Operation operation) {
+    return Stream.of(operation.node(), operation.path()).flatMap(part -> chain(part).stream())
+        .flatMap(part -> members(part.get("parameters")).stream()).map(this::chain).map(chain -> chain.get(chain.size() - 1)).toList();
+  }
+
+  /** The node, what it refers to, and so on. */
+  private List<SourceNode> chain(SourceNode node) {
+    List<SourceNode> chain = new ArrayList<>();
+    for (SourceNode next = node; !chain.contains(next); next = follow(next)) {
+      chain.add(next);
+    }
+    return chain;
   }
 
   /** The node itself where its reference leads nowhere. */

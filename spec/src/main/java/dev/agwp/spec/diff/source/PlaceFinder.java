@@ -2,6 +2,7 @@ package dev.agwp.spec.diff.source;
 
 import static dev.agwp.spec.diff.source.DocumentSource.members;
 
+import dev.agwp.spec.diff.source.DocumentSource.Operation;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -80,11 +81,14 @@ final class PlaceFinder {
   private Map<String, SourceNode> calls() {
     Map<String, SourceNode> calls = new LinkedHashMap<>();
     document.operations().forEach((key, operation) -> {
-      calls.put(operation.key() + " " + operation.parent().key(), operation);
-      calls.put(DocumentSource.nameOf(operation), operation);
+      calls.put(operation.methodAndPath(), operation.node());
+      calls.put(document.nameOf(operation), operation.node());
     });
-    other.operations().forEach((key, operation) -> calls.putIfAbsent(DocumentSource.nameOf(operation), document.operations().get(key)));
-    calls.values().removeIf(Objects::isNull);
+    other.operations().forEach((key, operation) -> {
+      if (document.operations().containsKey(key)) {
+        calls.putIfAbsent(other.nameOf(operation), document.operations().get(key).node());
+      }
+    });
     for (String section : List.of("webhooks", "x-webhooks")) {
       members(document.root().get(section)).forEach(webhook -> members(webhook)
           .forEach(operation -> calls.put("webhook " + webhook.key() + " " + operation.key(), operation)));
@@ -104,9 +108,7 @@ final class PlaceFinder {
 
   private Map<String, SourceNode> steps(SourceNode node) {
     Map<String, SourceNode> steps = new LinkedHashMap<>();
-    if (document.operations().containsValue(node)) {
-      parameters(node, steps);
-    }
+    document.operations().values().stream().filter(operation -> operation.node() == node).forEach(operation -> parameters(operation, steps));
     List<SourceNode> layers = document.layers(node);
     for (String variants : List.of("oneOf", "anyOf")) {
       List.copyOf(layers).forEach(layer -> members(layer.get(variants)).forEach(variant -> layers.addAll(document.layers(variant))));
@@ -136,12 +138,12 @@ final class PlaceFinder {
   }
 
   /** Path parameters are the same when they stand at the same place, whatever their name. */
-  private void parameters(SourceNode operation, Map<String, SourceNode> steps) {
+  private void parameters(Operation operation, Map<String, SourceNode> steps) {
     document.parameters(operation).forEach(parameter -> add(steps, " " + parameter.text("name"), parameter));
-    SourceNode counterpart = other.operations().get(DocumentSource.keyOf(operation));
+    Operation counterpart = other.operations().get(operation.key());
     if (counterpart != null) {
-      List<String> here = names(operation.parent().key());
-      List<String> there = names(counterpart.parent().key());
+      List<String> here = names(operation.path().key());
+      List<String> there = names(counterpart.path().key());
       IntStream.range(0, there.size()).forEach(i -> add(steps, " " + there.get(i), steps.get(" " + here.get(i))));
     }
   }

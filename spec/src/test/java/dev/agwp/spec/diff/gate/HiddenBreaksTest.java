@@ -48,6 +48,34 @@ final class HiddenBreaksTest {
     assertThat(run.status()).as(form + run).isEqualTo(status);
   }
 
+  /** A request takes A. The question mark stands for what is added, an arrow for a reference to the schema of that name. */
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      3.1.0 | A: {→B}, B: {→C, ?}, C: {type: object}                                       | required: [a]                            | 1
+      3.0.3 | A: {→B}, B: {→C, ?}, C: {type: object}                                       | required: [a]                            | 0
+      3.1.0 | A: {→B}, B: {→C, ?}, C: {type: object}                                       | description: Words                       | 0
+      3.1.0 | A: {→B, ?}, B: {type: object}                                                | required: [a]                            | 1
+      3.1.0 | A: {allOf: [{→B}]}, B: {→C, ?}, C: {type: string}                            | maxLength: 2                             | 1
+      3.1.0 | A: {properties: {a: {→B}}}, B: {→C, ?}, C: {type: string}                    | maxLength: 2                             | 1
+      3.1.0 | A: {anyOf: [{→B, ?}, {type: integer}]}, B: {type: string}                    | maxLength: 2                             | 1
+      3.1.0 | A: {anyOf: [{→B}, {type: integer}]}, B: {→C, ?}, C: {type: string}           | maxLength: 2                             | 1
+      3.1.0 | A: {anyOf: [{→B, ?}, {type: integer}]}, B: {}                                | type: string                             | 1
+      3.1.0 | A: {anyOf: [{→B, ?}, {type: string, enum: [a]}]}, B: {type: string}          | maxLength: 2                             | 1
+      3.1.0 | A: {→B, ?}, B: {type: object}                                                | oneOf: [{required: [a]}, {maxItems: 1}]  | 1
+      3.1.0 | A: {→B, minimum: 0}, B: {oneOf: [{type: integer}, {type: string}, ?]}        | {type: number}                           | 1
+      3.1.0 | A: {→B}, B: {→C, properties: {b: {→B}}, ?}, C: {properties: {a: {→A}}}       | required: [b]                            | 1
+      """)
+  void what_stands_beside_a_reference_counts_at_every_step(String version, String schemas, String added, int status) throws IOException {
+    String document = "openapi: %s\npaths: {/x: {post: {requestBody: {content: {a/b: {schema: {→A}}}}}}}\ncomponents: {schemas: {%s}}"
+        .formatted(version, schemas).replaceAll("→(\\w)", "\\$ref: '#/components/schemas/$1'");
+    Files.writeString(folder.resolve("old.yaml"), document.replace("?", ""));
+    Files.writeString(folder.resolve("new.yaml"), document.replace("?", added));
+
+    Run run = Run.in(folder, "old.yaml", "new.yaml", "--breaks", "old-clients");
+
+    assertThat(run.status()).as(schemas + run).isEqualTo(status);
+  }
+
   private static String document(String where, String text) {
     String operation = switch (where) {
       case "sent" -> "requestBody: {content: {application/json: {schema: {%s}}}}";

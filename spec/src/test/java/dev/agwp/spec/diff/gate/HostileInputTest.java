@@ -126,6 +126,24 @@ final class HostileInputTest {
     assertThat(compareWith(aliases + "\npaths: {}", "--format=table").errors()).contains("stand for more than can be read");
   }
 
+  @Test
+  void a_heap_that_is_too_small_does_not_pass_for_a_break() throws IOException {
+    Files.writeString(folder.resolve("a.json"), "{\"openapi\": \"3.1.0\", \"paths\": {}, \"x-a\": [" + "[],".repeat(1_000_000) + "[]]}");
+
+    Command.Finished run = Command.run(folder,
+        Command.java("-Xmx32m", "-cp", System.getProperty("java.class.path"), ContractDiffCommand.class.getName(), "a.json", "a.json"));
+
+    assertThat(run.status()).as(run.output()).isEqualTo(2);
+    assertThat(run.output()).hasLineCount(1).contains("give java more");
+  }
+
+  @Test
+  void a_title_makes_no_link_and_calls_nobody_in_a_comment() throws IOException {
+    Run run = compareWith("info: {title: 'WWW.agwp.example @team #7', version: '1'}\npaths: {/y: {get: {}}}", "--format=markdown");
+
+    assertThat(run.output()).startsWith("### WWW&#46;agwp.example &#64;&#8203;team &#35;&#8203;7:");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"table", "junit"})
   void a_document_cannot_forge_a_line_or_spoil_xml(String format) throws IOException {

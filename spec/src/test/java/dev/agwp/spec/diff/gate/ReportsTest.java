@@ -95,6 +95,29 @@ final class ReportsTest {
   }
 
   @Test
+  void a_path_that_refers_has_lines_beside_the_reference_and_behind_it() throws IOException {
+    String shop = """
+        openapi: 3.1.0
+        paths:
+          /orders/{id}:
+            $ref: parts/path.yaml
+            parameters:
+            - {name: city, in: query, schema: {maxLength: 9}}
+            put:
+              parameters:
+              - {name: note, in: query, schema: {maxLength: 9}}
+        """;
+    String path = "summary: An order\nget:\n  parameters:\n  - {name: sort, in: query, schema: {maxLength: 9}}\n";
+    write("old/shop.yaml", shop);
+    write("old/parts/path.yaml", path);
+    write("new.yaml", shop.replace("9", "5"));
+    write("parts/path.yaml", path.replace("9", "5"));
+
+    assertThat(report("oneline")).contains("new.yaml:6: error: get /orders/{id} city", "new.yaml:9: error: put /orders/{id} note",
+        "parts/path.yaml:4: error: get /orders/{id} sort");
+  }
+
+  @Test
   void html_shows_the_lines_of_both_documents_side_by_side() throws IOException {
     write("contract-diff.yaml", "consumers: consumers.txt");
     write("consumers.txt", "<script> listOrders");
