@@ -1,5 +1,8 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, writeFileSync } from 'node:fs';
+import { once } from 'node:events';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:https';
+import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
@@ -7,7 +10,7 @@ import { AgwpClient, NoAnswer, Outcome } from '@agwp/sdk';
 import type { ClaimedJob } from '@agwp/sdk';
 import { aQueue, aWorker, eventually, refused } from './support.js';
 
-const { AGWP_TLS_SERVER: tlsServer = '', AGWP_TLS_CA: caFile = '' } = process.env;
+const { AGWP_TLS_SERVER: tlsServer = '', AGWP_TLS_CA: caFile = '', AGWP_TLS_CERT: certificate = '', AGWP_TLS_KEY: key = '' } = process.env;
 
 test('a_ca_file_says_whom_to_trust', async () => {
   const trusting = new AgwpClient(tlsServer, { caFile });
@@ -45,6 +48,17 @@ test('a_handler_that_blocks_the_event_loop_hears_of_its_loss_by_a_thread_with_th
   const { heard } = aWorker(t, client, { queues: [queue], leaseSeconds: 3, handler });
 
   assert.match(await eventually('the loss is heard', () => heard.lost[0]), /cancelled/);
+});
+
+test('a_status_that_http_does_not_have_is_an_error_and_ends_no_process', async (t) => {
+  const odd = createServer({ cert: readFileSync(certificate), key: readFileSync(key) }, (_, answer) => {
+    answer.writeHead(999, { connection: 'close' }).end();
+  });
+  t.after(() => odd.close());
+  await once(odd.listen(0, '127.0.0.1'), 'listening');
+  const client = new AgwpClient(`https://127.0.0.1:${(odd.address() as AddressInfo).port}`, { caFile, triesMax: 1 });
+
+  assert.match((await refused(client.getJob('j1'))).message, /999|range/);
 });
 
 test('a_ca_file_without_certificates_is_refused_by_name', () => {

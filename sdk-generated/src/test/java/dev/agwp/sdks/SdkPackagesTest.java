@@ -65,7 +65,8 @@ final class SdkPackagesTest {
             "--tls-cert", authority.certificate().toString(), "--tls-key", authority.key().toString())) {
       Finished tests = sdk.toolchain().run(command, Map.of("AGWP_SERVER", server.uri().toString(),
           "AGWP_SERVER_JAR", MODULE.resolveSibling("server/target/agwp-server.jar").toString(),
-          "AGWP_TLS_SERVER", tlsServer.uri().toString(), "AGWP_TLS_CA", authority.ca().toString()));
+          "AGWP_TLS_SERVER", tlsServer.uri().toString(), "AGWP_TLS_CA", authority.ca().toString(),
+          "AGWP_TLS_CERT", authority.certificate().toString(), "AGWP_TLS_KEY", authority.key().toString()));
 
       assertThat(tests.status()).as(tests.output()).isZero();
     }

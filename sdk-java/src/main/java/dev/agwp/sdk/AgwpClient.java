@@ -96,7 +96,7 @@ public final class AgwpClient extends Operations implements AutoCloseable {
     /**
      * Where the token comes from, asked before each request, so that a changed token is used from then on; it may be asked by several
      * threads at once. Whatever it throws ends that request as if the server could not be reached. It must answer soon: no timeout ends it,
-     * and a worker sends no heartbeat meanwhile.
+     * and a worker whose heartbeat waits for it until the lease has run out has lost its claim.
      */
     public Builder token(@Nullable Supplier<String> source) {
       token = source;

@@ -25,6 +25,7 @@ final class Claim {
   private final String label;
   private final long leaseNanos;
   private final Heartbeats heartbeats;
+  private final LeaseWatch watch = new LeaseWatch(this::runOut);
   private State state = State.HELD;
   private String whyLost;
   private Thread runner;
@@ -104,6 +105,7 @@ final class Claim {
   synchronized void end() {
     state = State.ENDED;
     next.cancel(false);
+    watch.end();
     heartbeats.forget(this);
   }
 
@@ -120,9 +122,13 @@ final class Claim {
     return Math.max(AGAIN_NANOS_MIN, Math.min(leaseNanos / 3, leaseEndsNanos - System.nanoTime()));
   }
 
-  /** What is to be sent; nothing once the claim has ended. */
+  /** What is to be sent now; nothing once the claim has ended. */
   synchronized Optional<HeartbeatJobRequest> heartbeat() {
-    return !isKept() ? Optional.empty() : Optional.of(new HeartbeatJobRequest().worker(label).fencingToken(fencingToken())
+    if (!isKept()) {
+      return Optional.empty();
+    }
+    watch.begin(Math.max(AGAIN_NANOS_MIN, leaseEndsNanos - System.nanoTime()));
+    return Optional.of(new HeartbeatJobRequest().worker(label).fencingToken(fencingToken())
         .leaseSeconds((int) TimeUnit.NANOSECONDS.toSeconds(leaseNanos)).progress(percent).statusMessage(message));
   }
 
@@ -158,10 +164,15 @@ final class Claim {
         return;
       }
     }
+    runOut();
+  }
+
+  private void runOut() {
     lose("its lease ran out while the server could not be reached");
   }
 
   void lose(String why) {
+    watch.end();
     synchronized (this) {
       // A heartbeat that was under way when the claim ended finds it ended: that is no loss.
       if (state != State.HELD) {
@@ -175,6 +186,7 @@ final class Claim {
 
   // Called with the monitor held.
   private void schedule(long nanos) {
+    watch.end();
     if (!isKept()) {
       return;
     }

@@ -40,6 +40,7 @@ public final class FileLease implements AutoCloseable {
   private final Consumer<String> onLost;
   private final Lease lease;
   private final ScheduledThreadPoolExecutor renewals = new ScheduledThreadPoolExecutor(1, Worker.named("agwp-file-lease"));
+  private final LeaseWatch watch = new LeaseWatch(() -> lose("it expired and could not be renewed: the call did not end"));
   private final Object closing = new Object();
   private State state = State.HELD;
   private long endsNanos;
@@ -95,7 +96,7 @@ public final class FileLease implements AutoCloseable {
       return this;
     }
 
-    /** Told once, in words why, when the lease is lost; called on the renewing thread. Defaults to nobody. */
+    /** Told once, in words why, when the lease is lost; called on a thread of the SDK. Defaults to nobody. */
     public Builder onLost(Consumer<String> listener) {
       onLost = listener;
       return this;
@@ -205,6 +206,7 @@ public final class FileLease implements AutoCloseable {
   private void renew() {
     long sentNanos = System.nanoTime();
     long timeoutNanos = Math.max(AGAIN_NANOS_MIN, Math.min(ttlNanos() / 3, leftNanos()));
+    watch.begin(Math.max(AGAIN_NANOS_MIN, leftNanos()));
     try {
       client.once(Duration.ofNanos(timeoutNanos)).renewLease(lease.getLeaseId(), renewal());
     } catch (AgwpException failed) {
@@ -214,6 +216,8 @@ public final class FileLease implements AutoCloseable {
         unanswered(failed.getMessage());
       }
       return;
+    } finally {
+      watch.end();
     }
     synchronized (this) {
       // From before the call: the server's time began later, so this one ends first.
@@ -246,6 +250,9 @@ public final class FileLease implements AutoCloseable {
   }
 
   private void renewIn(long nanos) {
+    if (!isHeld()) {
+      return;
+    }
     try {
       renewals.schedule(this::renew, Math.max(0, nanos), TimeUnit.NANOSECONDS);
     } catch (RejectedExecutionException closed) {

@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -102,6 +103,21 @@ final class FileLeaseTest {
 
       assertThat(losses.poll(60, TimeUnit.SECONDS)).contains("could not be renewed");
       assertThat(Duration.ofNanos(System.nanoTime() - held)).isBetween(Duration.ofMillis(1900), Duration.ofSeconds(20));
+      assertThat(lease.isLost()).isTrue();
+    }
+  }
+
+  @Test
+  void a_lease_is_lost_once_it_has_expired_while_the_source_of_the_token_hangs() throws InterruptedException {
+    AtomicReference<CompletableFuture<String>> token = new AtomicReference<>(CompletableFuture.completedFuture("any"));
+    try (AgwpClient waiting = AgwpClient.builder(proxy.uri()).token(() -> token.get().join()).build();
+        FileLease lease = FileLease.builder(waiting, repo, "alice", List.of("a")).ttlSeconds(2).onLost(losses::add).acquire()) {
+      token.set(new CompletableFuture<>());
+
+      String why = losses.poll(30, TimeUnit.SECONDS);
+      token.get().complete("any");
+
+      assertThat(why).contains("could not be renewed");
       assertThat(lease.isLost()).isTrue();
     }
   }

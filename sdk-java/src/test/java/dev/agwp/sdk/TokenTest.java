@@ -21,7 +21,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -124,6 +127,32 @@ final class TokenTest {
         assertThatThrownBy(() -> client.getAttestation("j")).isInstanceOf(NoAnswerException.class);
       }
       assertThat(server.seen()).isEmpty();
+    }
+  }
+
+  @Test
+  void a_claim_is_lost_when_its_lease_runs_out_while_the_source_of_the_token_hangs() throws Exception {
+    CompletableFuture<String> why = new CompletableFuture<>();
+    WorkerListener listener = new WorkerListener() {
+      @Override
+      public void lost(Job job, String words) {
+        why.complete(words);
+      }
+    };
+    AtomicReference<CompletableFuture<String>> token = new AtomicReference<>(CompletableFuture.completedFuture(SECRET));
+    try (RecordingServer server = new RecordingServer(request -> new Answer(200, CLAIMED));
+        AgwpClient client = AgwpClient.builder(server.uri()).token(() -> token.get().join()).build();
+        Worker worker = Worker.builder(client, "w", List.of("q")).leaseSeconds(1).listener(listener).handler(job -> {
+          token.set(new CompletableFuture<>());
+          new CountDownLatch(1).await();
+          return Outcome.passed("done");
+        })) {
+      CompletableFuture.runAsync(worker::runOne);
+      try {
+        assertThat(why.get(30, TimeUnit.SECONDS)).contains("its lease ran out");
+      } finally {
+        token.get().complete(SECRET);
+      }
     }
   }
 

@@ -38,8 +38,8 @@ import picocli.CommandLine.Spec;
     footer = {
         "",
         "Exit status: that of COMMAND, 128 and the number of the signal that killed it. 2 wrong usage, 69 the server cannot be reached or "
-            + "refused the call, 75 (-E) the paths are leased by others, 76 the lease was lost and COMMAND killed, 126 COMMAND is no program, "
-            + "127 it was not found."})
+            + "refused the call, 70 a fault of ag-lease, 75 (-E) the paths are leased by others, 76 the lease was lost and COMMAND killed, "
+            + "126 COMMAND is no program, 127 it was not found."})
 final class AgLease implements Callable<Integer> {
   private static final int UNAVAILABLE = 69;
   private static final int LOST = 76;

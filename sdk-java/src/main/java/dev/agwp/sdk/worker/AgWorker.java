@@ -48,7 +48,8 @@ import picocli.CommandLine.Spec;
     footer = {
         "",
         "Exit status: 0 stopped by a signal, or with --once: 0 passed, 1 failed, 3 no verdict reported. 2 wrong usage, 4 the "
-            + "server refused the claims or the token, or does not check the fencing tokens that --require-fencing asks for."})
+            + "server refused the claims or the token, or does not check the fencing tokens that --require-fencing asks for, "
+            + "70 a fault of ag-worker."})
 final class AgWorker implements Callable<Integer> {
   private static final int PASSED = 0;
   private static final int FAILED = 1;

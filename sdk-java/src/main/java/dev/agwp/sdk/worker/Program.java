@@ -10,6 +10,8 @@ import picocli.CommandLine.ParameterException;
 final class Program {
   /** What Java puts for bytes that are no characters in the locale's encoding. */
   private static final String UNREADABLE = "\uFFFD";
+  /** EX_SOFTWARE of sysexits.h. The usual 1 would pass for the verdict of the other program. */
+  private static final int UNFORESEEN = 70;
 
   private Program() {}
 
@@ -19,13 +21,19 @@ final class Program {
         .setStopAtPositional(true)
         // Of the program that is run: curl has -d @FILE.
         .setExpandAtFiles(false)
+        .setExitCodeExceptionMapper(failure -> UNFORESEEN)
         .setParameterExceptionHandler(Program::wrongUsage);
     Optional<String> unreadable = unreadable(args);
     if (unreadable.isPresent()) {
       program.getErr().println("'" + unreadable.get() + "' holds characters that this locale does not have; set LC_ALL=C.UTF-8.");
       return CommandLine.ExitCode.USAGE;
     }
-    return program.execute(args);
+    try {
+      return program.execute(args);
+    } catch (Error failure) {
+      failure.printStackTrace(program.getErr());
+      return UNFORESEEN;
+    }
   }
 
   private static Optional<String> unreadable(String... args) {

@@ -1,0 +1,29 @@
+package dev.agwp.sdk;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Watches a lease from outside the call that is to keep it: no timeout ends the source of a token, or the look-up of a host. */
+final class LeaseWatch {
+  /** A call that ends in its time tells better what became of it. */
+  private static final long LATER_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+  private final Runnable runOut;
+  private CompletableFuture<Void> late = new CompletableFuture<>();
+
+  /** @param runOut called on a thread of its own */
+  LeaseWatch(Runnable runOut) {
+    this.runOut = runOut;
+  }
+
+  /** A call begins. The lease runs out unless {@link #end} or another call comes within this time. */
+  synchronized void begin(long nanos) {
+    end();
+    late = new CompletableFuture<>();
+    late.completeOnTimeout(null, nanos + LATER_NANOS, TimeUnit.NANOSECONDS).thenRunAsync(runOut, RunningCall.THREADS);
+  }
+
+  synchronized void end() {
+    late.cancel(false);
+  }
+}
