@@ -35,6 +35,7 @@ import dev.agwp.server.operations.DocsResource;
 import dev.agwp.server.operations.HealthResource;
 import dev.agwp.server.operations.MetricsResource;
 import dev.agwp.server.operations.RootResource;
+import dev.agwp.server.operations.StoredSeries;
 import dev.agwp.server.queue.EndedCounts;
 import dev.agwp.server.queue.LimitedQueues;
 import dev.agwp.server.queue.QueueResource;
@@ -122,7 +123,7 @@ public final class AgwpServer implements RunningServer {
     ReadAudit readAudit = new ReadAudit(database, options.audit().key());
     endedJobs = new EndedJobs(database, options.retention(), archive,
         counter(metrics, "agwp.jobs.removed", "Ended jobs that this server removed"));
-    gauges(metrics, readAudit);
+    gauges(metrics);
     oldRecords = new OldRecords(database, options.retention(), archive);
     cutLog = new CutLog(database, options.retention().audit(), options.audit().key(), archive);
     checkpoints = options.audit().folder() == null ? null
@@ -149,7 +150,7 @@ public final class AgwpServer implements RunningServer {
         new StreamedAnswers(),
         new WebhookResource(database, options.webhooks()),
         health,
-        new MetricsResource(metrics, readQueues, database),
+        new MetricsResource(metrics, new StoredSeries(readQueues, readAudit, database)),
         new DocsResource(contract),
         new DashboardResource(),
         new RootResource(contract)));
@@ -160,17 +161,13 @@ public final class AgwpServer implements RunningServer {
     startWork(only, options.relaxedOrder());
   }
 
-  private void gauges(PrometheusMeterRegistry metrics, ReadAudit readAudit) {
+  private void gauges(PrometheusMeterRegistry metrics) {
     gauge(metrics, "agwp.claims.waiting", "Claims that wait for a job", waiters::waiting);
     gauge(metrics, "agwp.queues.relaxed", "Queues that are claimed from in relaxed order, since a snapshot is held", queueHeads::relaxed);
     gauge(metrics, "agwp.jobs.waited", "Calls that wait for a job to end", jobWaiters::waiting);
     gauge(metrics, "agwp.leases.waiting", "Acquires that wait for a file lease", leaseWaiters::waiting);
     gauge(metrics, "agwp.events.waited", "Calls and streams that wait for events", eventWaiters::waiting);
     gauge(metrics, "agwp.retention.overdue.seconds", "For how long the oldest job should have been removed", endedJobs::overdueSeconds);
-    Gauge.builder("agwp.audit.unsealed.age", readAudit, ReadAudit::unsealedAgeSeconds)
-        .description("How long the oldest event that is not sealed yet has waited")
-        .baseUnit("seconds")
-        .register(metrics);
     FunctionCounter.builder("agwp.log.lines.dropped", LogBuffer.class, ofProcess -> LogBuffer.dropped())
         .description("Lines of the log that were dropped, since standard error did not take them")
         .register(metrics);

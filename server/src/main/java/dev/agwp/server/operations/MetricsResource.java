@@ -1,91 +1,43 @@
 package dev.agwp.server.operations;
 
-import dev.agwp.server.attestation.FaultRow;
-import dev.agwp.server.problem.ApiException;
-import dev.agwp.server.queue.ReadQueues;
-import dev.agwp.server.queue.UnfencedRow;
-import dev.agwp.server.storage.Database;
+import dev.agwp.server.allowance.Deadline;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.prometheus.metrics.model.registry.MultiCollector;
-import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
-import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
-import io.prometheus.metrics.model.snapshots.Labels;
-import io.prometheus.metrics.model.snapshots.MetricMetadata;
-import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
-/** /metrics in the Prometheus text format. Queues are read when somebody scrapes. */
+/** /metrics in the Prometheus text format. What the server knows by itself is answered in time, whatever the database does. */
 @Path("metrics")
 public final class MetricsResource {
   private static final String PROMETHEUS_TEXT = "text/plain; version=0.0.4; charset=utf-8";
-  /** One series for each queue and state: more queues than this would swamp the scraper. */
-  private static final int QUEUES_MAX = 1000;
-  private static final double MS_PER_SECOND = 1000;
+  private static final Pattern SECONDS = Pattern.compile("\\d+(\\.\\d+)?");
+  /** The rest is for the answer to be written and to arrive. */
+  private static final double SHARE_OF_THE_DATABASE = 0.8;
 
   private final PrometheusMeterRegistry metrics;
-  private final ReadQueues queues;
-  private final Database database;
+  private final StoredSeries stored;
 
-  public MetricsResource(PrometheusMeterRegistry metrics, ReadQueues queues, Database database) {
+  public MetricsResource(PrometheusMeterRegistry metrics, StoredSeries stored) {
     this.metrics = metrics;
-    this.queues = queues;
-    this.database = database;
-    // Series that are never the same: as meters of the registry each would be made, named and looked up for every scrape.
-    for (MultiCollector series : List.<MultiCollector>of(this::ofCallers, new DatabaseMetrics(database))) {
-      metrics.getPrometheusRegistry().register((MultiCollector) () -> fromDatabase(series::collect, MetricSnapshots.of()));
-    }
+    this.stored = stored;
   }
 
+  /** @param timeoutSeconds after which Prometheus gives up, as it tells; null of other scrapers */
   @GET
   @Produces(PROMETHEUS_TEXT)
-  public byte[] scrape() {
-    StringBuilder text = new StringBuilder(metrics.scrape());
-    QueueSeries.write(fromDatabase(() -> queues.loads(QUEUES_MAX), List.of()), text);
-    return text.toString().getBytes(StandardCharsets.UTF_8);
+  public byte[] scrape(@HeaderParam("X-Prometheus-Scrape-Timeout-Seconds") String timeoutSeconds) {
+    long waitMs = (long) (SHARE_OF_THE_DATABASE * Deadline.leftMs(timeoutMs(timeoutSeconds)));
+    CompletableFuture<String> ofDatabase = stored.read().completeOnTimeout("", waitMs, TimeUnit.MILLISECONDS);
+    return (metrics.scrape() + ofDatabase.join()).getBytes(StandardCharsets.UTF_8);
   }
 
-  /** None while the database is away: the others are worth most just then. */
-  private <T> T fromDatabase(Supplier<T> series, T none) {
-    try {
-      return database.isConnected() ? series.get() : none;
-    } catch (ApiException away) {
-      return none;
-    }
-  }
-
-  private MetricSnapshots ofCallers() {
-    List<UnfencedRow> unfenced = queues.unfenced();
-    List<FaultRow> faults = queues.attestationFaults();
-    return MetricSnapshots.of(
-        gauge("agwp_unfenced_calls", "Calls of holders without a fencing token, by whom",
-            unfenced.stream().map(row -> point(row.calls(), who(row)))),
-        gauge("agwp_unfenced_last_call_timestamp_seconds", "When the latest call without a fencing token was, in seconds since 1970",
-            unfenced.stream().map(row -> point(row.lastAt() / MS_PER_SECOND, who(row)))),
-        gauge("agwp_attestation_faults", "Completions whose evidence would be refused where attestations are required, by whom and why",
-            faults.stream().map(row -> point(row.completions(), who(row)))),
-        gauge("agwp_attestation_faults_last_timestamp_seconds", "When the latest completion with such evidence was, in seconds since 1970",
-            faults.stream().map(row -> point(row.lastAt() / MS_PER_SECOND, who(row)))));
-  }
-
-  private static GaugeSnapshot gauge(String name, String help, Stream<GaugeDataPointSnapshot> points) {
-    return new GaugeSnapshot(new MetricMetadata(name, help), points.toList());
-  }
-
-  private static GaugeDataPointSnapshot point(double value, Labels labels) {
-    return new GaugeDataPointSnapshot(value, labels, null);
-  }
-
-  private static Labels who(UnfencedRow row) {
-    return Labels.of("queue", row.queue(), "principal", row.principal(), "worker", row.worker());
-  }
-
-  private static Labels who(FaultRow row) {
-    return Labels.of("queue", row.queue(), "principal", row.principal(), "worker", row.worker(), "kind", row.kind());
+  private static long timeoutMs(String seconds) {
+    long ms = seconds != null && SECONDS.matcher(seconds).matches() ? (long) (Double.parseDouble(seconds) * TimeUnit.SECONDS.toMillis(1)) : 0;
+    return ms > 0 ? ms : Long.MAX_VALUE;
   }
 }

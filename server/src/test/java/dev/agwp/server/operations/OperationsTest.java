@@ -40,6 +40,28 @@ final class OperationsTest {
   }
 
   @Test
+  void a_scrape_is_answered_in_its_time_while_the_database_blocks() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      Api api = database.serve();
+      api.aQueuedJob();
+      assertThat(metrics(api)).contains("agwp_queue_depth{");
+      try (Connection other = database.connect(); Statement locks = other.createStatement()) {
+        locks.execute("begin; lock table job in access exclusive mode");
+
+        // Sooner than PostgreSQL gives up a lock.
+        Api.Answer scraped =
+            api.send(api.request("/metrics").header("X-Prometheus-Scrape-Timeout-Seconds", "0.5").timeout(Duration.ofSeconds(4)).build());
+
+        assertThat(text(scraped)).contains("agwp_claims_waiting 0").doesNotContain("agwp_queue_depth{");
+      }
+      for (String noLimit : List.of("0", "soon", "-1", "9".repeat(400))) {
+        assertThat(text(api.send(api.request("/metrics").header("X-Prometheus-Scrape-Timeout-Seconds", noLimit).build())))
+            .contains("agwp_queue_depth{");
+      }
+    }
+  }
+
+  @Test
   void the_port_for_probes_serves_nothing_else_and_ends_with_its_server() throws IOException {
     try (TestDatabase database = TestDatabase.sqlite()) {
       Api api = database.serve();

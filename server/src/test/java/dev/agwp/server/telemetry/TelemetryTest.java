@@ -34,6 +34,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a server in a process of its own sends to a collector, and writes to its log. */
@@ -203,6 +204,16 @@ final class TelemetryTest {
 
     assertThat(refused.status()).isEqualTo(1);
     assertThat(refused.output()).contains("OTEL_*", "otel.traces.sampler", "sometimes").doesNotContain("\tat ");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"OTEL_EXPORTER_OTLP_HEADERS, x-api-key=tulip%0A", "OTEL_EXPORTER_OTLP_TRACES_HEADERS, Authorization: Basic tulip=x",
+      "OTEL_EXPORTER_OTLP_METRICS_HEADERS, tulip"})
+  void a_credential_for_the_collector_that_is_no_header_is_refused_and_not_repeated(String variable, String value) {
+    Finished refused = Command.run(command(folder, Map.of(variable, value), "--otlp-endpoint", collector.endpoint()));
+
+    assertThat(refused.status()).isEqualTo(1);
+    assertThat(refused.output()).contains(variable + " must be name=value").doesNotContain("tulip");
   }
 
   private static String enqueueWithHeader(String traceparent) {
