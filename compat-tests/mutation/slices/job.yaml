@@ -90,10 +90,6 @@ survivors:
       change: 'False'
       why: They are then made anew though they are there.
   job.store.JobSearch:
-    - line: rule -> rule != null
-      change: with true
-      times: 2
-      why: A plain list is then made as a search is, of the same jobs.
     - line: reaches < lookedTo
       change: boundary
       why: Of two indexes that reach as far it takes the other.
@@ -106,9 +102,6 @@ survivors:
     - line: '>= TRIGRAM'
       change: boundary
       why: A text of three characters is then searched without the index.
-    - line: queue != null || all.isEmpty()
-      change: negated
-      why: It says which indexes are tried; each finds the same jobs.
   job.write.CoalescedCalls:
     - line: first.waiting() + second.waiting()
       change: addition

@@ -1,10 +1,10 @@
 package dev.agwp.server.job;
 
+import static dev.agwp.server.testing.AnswerRoom.ALL;
+import static dev.agwp.server.testing.AnswerRoom.roomOfOthers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agwp.server.AgwpDatabase;
-import dev.agwp.server.allowance.AnswerMemory;
-import dev.agwp.server.allowance.AnswerShare;
 import dev.agwp.server.caller.Caller;
 import dev.agwp.server.job.claim.ClaimWaiters;
 import dev.agwp.server.job.write.DueJobs;
@@ -32,7 +32,6 @@ import org.junit.jupiter.api.Test;
 /** ADR-0058: whichever call is answered with a large job holds memory for it, so that the answers of others are shorter. */
 final class LargeAnswersTest {
   private static final Map<String, Object> LARGE = Map.of("a", "x".repeat(40_000));
-  private static final long ALL = Long.MAX_VALUE;
 
   @Test
   void each_answer_with_a_large_job_holds_memory() {
@@ -60,25 +59,14 @@ final class LargeAnswersTest {
   void a_page_of_jobs_ends_at_8_mib_of_their_other_texts_too(TestDatabase database) {
     Api api = database.serve();
     api.post("/v1/jobs/batch", "{\"jobs\": " + Collections.nCopies(1_000, "{\"queue\": \"q\"}") + "}").ok();
-    database.change(
-        "update job set error_reason = 'r', error_at = 1, error_message = '" + "é".repeat(4_096) + "', summary = '" + "s".repeat(1_000) + "'");
+    database.change("""
+        update job set error_reason = 'r', error_at = 1, error_message = '%s', summary = '%2$s', status_message = '%2$s', log_url = '%2$s',
+          result = '%3$s', options = '%3$s', labels = '%2$s'"""
+        .formatted("é".repeat(4_096), "s".repeat(200), "{\"a\": \"" + "s".repeat(191) + "\"}"));
 
     for (String query : List.of("", "&error_reason=r")) {
-      assertThat(api.get("/v1/jobs?page_size=1000" + query).ok().get("jobs").size()).isBetween(900, 920);
+      assertThat(api.get("/v1/jobs?page_size=1000" + query).ok().get("jobs").size()).isBetween(885, 900);
     }
-  }
-
-  private static long roomOfOthers(Runnable call) {
-    AnswerMemory memory = new AnswerMemory(10_000_000);
-    AnswerShare share = memory.begin(() -> true, () -> 0);
-    try {
-      call.run();
-    } finally {
-      share.leaveThread();
-    }
-    AnswerShare other = memory.begin(() -> true, () -> 0);
-    other.leaveThread();
-    return other.room(ALL) > 10_000_000 ? ALL : other.room(ALL);
   }
 
   private static JobOperations operations(Database database, ClaimWaiters waiters) {

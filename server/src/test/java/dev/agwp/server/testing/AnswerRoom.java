@@ -1,0 +1,25 @@
+package dev.agwp.server.testing;
+
+import dev.agwp.server.allowance.AnswerMemory;
+import dev.agwp.server.allowance.AnswerShare;
+
+/** How many bytes the answers of others may have, while that to one call is not taken. */
+public final class AnswerRoom {
+  /** As many as they like. */
+  public static final long ALL = Long.MAX_VALUE;
+
+  private AnswerRoom() {}
+
+  public static long roomOfOthers(Runnable call) {
+    AnswerMemory memory = new AnswerMemory(10_000_000);
+    AnswerShare share = memory.begin(() -> true, () -> 0);
+    try {
+      call.run();
+    } finally {
+      share.leaveThread();
+    }
+    AnswerShare other = memory.begin(() -> true, () -> 0);
+    other.leaveThread();
+    return other.room(ALL) > 10_000_000 ? ALL : other.room(ALL);
+  }
+}
