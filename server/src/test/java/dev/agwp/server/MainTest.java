@@ -13,6 +13,7 @@ import dev.agwp.server.testing.Signer;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
+import java.io.File;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -34,6 +35,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -287,6 +290,18 @@ final class MainTest {
         "--allow-origin", "AGWP_ALLOW_ORIGIN", "--health-port", "--relaxed-order",
         "--bad-credentials-max", "--log-level", "--log-format", "--otlp-endpoint", "/metrics", "Exit status");
     assertThat(here("--version").status()).isZero();
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void output_that_a_full_disk_lost_is_a_failure_and_what_a_pipe_did_not_read_is_none() throws IOException, InterruptedException {
+    Process toAFullDisk = agwp.command("--version").redirectOutput(new File("/dev/full")).start();
+    Process toAPipe = agwp.command("--version").start();
+    toAPipe.getInputStream().close();
+
+    assertThat(toAFullDisk.errorReader().lines()).anyMatch(line -> line.contains("could not be written"));
+    assertThat(toAFullDisk.waitFor()).isEqualTo(74);
+    assertThat(toAPipe.waitFor()).isZero();
   }
 
   @Test

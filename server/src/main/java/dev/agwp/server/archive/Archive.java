@@ -52,7 +52,8 @@ public final class Archive {
 
   /** The files whose names begin so, of all days, in the order of their names. */
   public List<Path> files(String prefix) throws IOException {
-    try (Stream<Path> files = Files.walk(folder, DEPTH)) {
+    // A walk follows no link, not even where it begins.
+    try (Stream<Path> files = Files.walk(Files.isSymbolicLink(folder) ? folder.toRealPath() : folder, DEPTH)) {
       return files.filter(file -> file.getFileName().toString().startsWith(prefix) && file.getFileName().toString().endsWith(SUFFIX))
           .sorted(Comparator.comparing(Path::getFileName)).toList();
     }

@@ -104,7 +104,7 @@ public final class CheckpointFiles implements AutoCloseable {
     Path file = folder.resolve(name(head.seq()));
     Path draft = folder.resolve(file.getFileName() + ".tmp");
     if (Files.exists(file) && saysOtherwise(file, head)) {
-      LOG.error("the audit log is not the one of the checkpoint {}, which is kept; `agwp-server audit verify --since` it", file);
+      LOG.error("the audit log is not the one of the checkpoint {}, which is kept; is --db right? Then `agwp-server audit verify --since` it", file);
     } else {
       Files.writeString(draft, key.sign(head.checkpoint()));
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
@@ -113,9 +113,13 @@ public final class CheckpointFiles implements AutoCloseable {
     writtenNanos = System.nanoTime();
   }
 
-  /** It may be the one proof that the log was written anew. */
+  /** It may be the one proof that the log was written anew, or be of the right database while this server has the wrong one. */
   private static boolean saysOtherwise(Path file, HeadRow head) throws IOException {
-    return isOf(head, file) && !Checkpoint.parse(Files.readString(file)).text().equals(head.checkpoint().text());
+    try {
+      return !Checkpoint.parse(Files.readString(file)).text().equals(head.checkpoint().text());
+    } catch (IllegalArgumentException noCheckpoint) {
+      return false;
+    }
   }
 
   @Override

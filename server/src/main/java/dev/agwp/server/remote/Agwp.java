@@ -1,6 +1,9 @@
 package dev.agwp.server.remote;
 
 import dev.agwp.server.cli.Version;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
@@ -18,6 +21,8 @@ import picocli.CommandLine.ParameterException;
     footer = {"", "What needs the database is in agwp-server: --db, token, key, audit verify."})
 public final class Agwp {
   private static final Pattern DATABASE = Pattern.compile("postgres(ql)?:");
+  /** EX_IOERR of sysexits.h: 1 would say of an audit log that it is forged. */
+  private static final int OUTPUT_LOST = 74;
 
   private Agwp() {}
 
@@ -29,7 +34,20 @@ public final class Agwp {
     int status = commandLine.execute(args);
     // Only println flushes by itself.
     commandLine.getOut().flush();
+    if (status == 0 && System.out.checkError() && writesToAFile()) {
+      commandLine.getErr().println("Done, but the output could not be written and is lost: is its disk full?");
+      status = OUTPUT_LOST;
+    }
     System.exit(status);
+  }
+
+  /** Not to a pipe, whose reader may have had enough, as head. */
+  private static boolean writesToAFile() {
+    try {
+      return new FileOutputStream(FileDescriptor.out).getChannel().position() >= 0;
+    } catch (IOException hasNoPosition) {
+      return false;
+    }
   }
 
   /** The whole help text would push the one line that matters off the screen. */

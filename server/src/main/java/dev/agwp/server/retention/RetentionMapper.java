@@ -26,6 +26,10 @@ public interface RetentionMapper {
   /** The first jobs of a shelf behind a place, in the order in which they were enqueued. */
   List<EndedRow> ended(@Param("shelf") Shelf shelf, @Param("afterSeq") long afterSeq, @Param("jobsMax") int jobsMax);
 
+  /** The places of the first jobs behind a place that had ended by then, whatever is kept how long, and whoever needs them. */
+  List<Long> everyEnded(@Param("queue") String queue, @Param("state") String state, @Param("until") long untilMs, @Param("afterSeq") long afterSeq,
+      @Param("jobsMax") int jobsMax);
+
   /** Since when the first old job of a shelf that no integration needs could have been removed; 0 or less where none could. */
   long overdueMs(@Param("shelf") Shelf shelf);
 

@@ -34,16 +34,16 @@ public final class WholeArchive {
     while (!shelves.isEmpty()) {
       try (ArchiveFile file = archive.begin(now)) {
         while (!shelves.isEmpty() && file.lines() < JOBS_A_FILE) {
-          // Whatever is kept how long.
-          Shelf shelf = new Shelf(shelves.get(0).queue(), shelves.get(0).state(), 0, now.toEpochMilli(), false, null);
+          Shelf shelf = shelves.get(0);
           long after = lastSeq;
-          List<EndedRow> jobs = database.read(tx -> RetentionMapper.of(tx).ended(shelf, after, JOBS_AT_ONCE));
-          ArchivedJobs.write(database, file, jobs.stream().filter(EndedRow::isOld).map(EndedRow::seq).toArray(Long[]::new));
-          if (jobs.size() < JOBS_AT_ONCE) {
+          List<Long> seqs =
+              database.read(tx -> RetentionMapper.of(tx).everyEnded(shelf.queue(), shelf.state(), now.toEpochMilli(), after, JOBS_AT_ONCE));
+          ArchivedJobs.write(database, file, seqs.toArray(Long[]::new));
+          if (seqs.size() < JOBS_AT_ONCE) {
             shelves.remove(0);
             lastSeq = 0;
           } else {
-            lastSeq = jobs.get(jobs.size() - 1).seq();
+            lastSeq = seqs.get(seqs.size() - 1);
           }
         }
         if (file.lines() > 0) {

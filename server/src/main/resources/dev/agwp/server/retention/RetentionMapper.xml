@@ -59,6 +59,17 @@
      limit #{jobsMax}
   </select>
 
+  <select id="everyEnded" resultType="long">
+    select seq
+      from job
+     where queue = #{queue}
+       and <include refid="dialect.is_in_state"/>
+       and seq &gt; #{afterSeq}
+       and finished_at &lt;= #{until}
+     order by state, seq
+     limit #{jobsMax}
+  </select>
+
   <!-- The walk of ended, up to the first job that is old or young: one that was retried and ended of late tells nothing. -->
   <select id="overdueMs" resultType="long">
     <bind name="state" value="shelf.state"/>

@@ -65,11 +65,42 @@ final class CheckpointFilesTest {
     database.change("update audit_head set chain_hash = " + AuditRows.sql(database, Chain.empty()));
 
     try (LogLines lines = LogLines.of(CheckpointFiles.class)) {
-      try (CheckpointFiles files = new CheckpointFiles(log.database(), key, folder)) {
-        files.start();
-      }
+      startAndStop();
       assertThat(checkpoint(1)).hasContent(before);
       assertThat(lines.lines()).anyMatch(line -> line.getFormattedMessage().contains(checkpoint(1) + ", which is kept"));
+    }
+  }
+
+  @Test
+  void nor_by_that_of_another_database() throws IOException {
+    log.write(1).seal();
+    try (TestDatabase another = database.empty(); ALog right = new ALog(another)) {
+      String before = key.sign(right.write(1).seal().checkpoint());
+      Files.writeString(checkpoint(1), before);
+
+      startAndStop();
+
+      assertThat(checkpoint(1)).hasContent(before);
+    }
+  }
+
+  @Test
+  void what_is_no_checkpoint_is_replaced() throws IOException {
+    String expected = key.sign(log.write(1).seal().checkpoint());
+    Files.writeString(checkpoint(1), "");
+
+    startAndStop();
+
+    assertThat(checkpoint(1)).hasContent(expected);
+  }
+
+  @Test
+  void the_same_checkpoint_once_more_is_no_error() throws IOException {
+    Files.writeString(checkpoint(1), key.sign(log.write(1).seal().checkpoint()));
+
+    try (LogLines lines = LogLines.of(CheckpointFiles.class)) {
+      startAndStop();
+      assertThat(lines.lines()).noneMatch(line -> line.getFormattedMessage().contains(folder.toString()));
     }
   }
 
@@ -87,6 +118,12 @@ final class CheckpointFilesTest {
 
     Files.writeString(checkpoint(4), ours);
     assertThatThrownBy(() -> new CheckpointFiles(log.database(), key, folder)).hasMessageContaining("older than the checkpoint " + checkpoint(4));
+  }
+
+  private void startAndStop() throws IOException {
+    try (CheckpointFiles files = new CheckpointFiles(log.database(), key, folder)) {
+      files.start();
+    }
   }
 
   private Path checkpoint(long seq) {

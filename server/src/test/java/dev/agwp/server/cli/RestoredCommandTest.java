@@ -82,6 +82,24 @@ final class RestoredCommandTest {
     }
   }
 
+  @EveryDatabase
+  void a_newer_backup_that_turns_up_goes_on_above_the_older_once_it_is_told_its_lift(TestDatabase database) {
+    Api api = database.serve();
+    api.aQueuedJob();
+    AuditRows.awaitSealed(database);
+    api.server().close();
+    try (TestDatabase older = database.restoredBackup(); TestDatabase newer = database.restoredBackup()) {
+      older.change("update audit_head set sealed_at = sealed_at - " + Duration.ofDays(365).toMillis());
+      Matcher note = Pattern.compile("Note (\\d+) beside your backups.* add it to --by").matcher(here("restored", "--db", older.url()).err());
+      assertThat(note.find()).isTrue();
+      long given = older.serve().claim("w").get(0).get("attempts").asLong();
+
+      assertThat(here("restored", "--db", newer.url(), "--by", String.valueOf(1_000_000 + Long.parseLong(note.group(1)))).status()).isZero();
+
+      assertThat(newer.serve().claim("w").get(0).get("attempts").asLong()).isGreaterThan(given);
+    }
+  }
+
   /** @return by how much the numbers were lifted */
   private static int restored(TestDatabase backup, String... told) {
     Ran restored = here("restored", "--db", backup.url());
@@ -117,7 +135,7 @@ final class RestoredCommandTest {
 
   @Test
   void wrong_usage_and_a_missing_database_say_so_and_change_nothing() {
-    assertThat(here("restored", "--by", "0").err()).contains("--by must be 1..100000000, got 0");
+    assertThat(here("restored", "--by", "0").err()).contains("--by must be 1..1000000000, got 0");
     assertThat(here("restored", "--by", "x").status()).isEqualTo(2);
     Ran down = here("restored", "--db", "jdbc:postgresql://127.0.0.1:1/agwp?user=u&password=secret");
     assertThat(down.status()).isEqualTo(1);

@@ -9,6 +9,7 @@ import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.archive.Archive;
 import dev.agwp.server.lease.Leases;
 import dev.agwp.server.storage.Database;
+import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
@@ -97,6 +98,18 @@ final class EndedJobsTest {
     assertThat(leases.state(integration)).isEqualTo("validated");
     assertThat(ArchiveTest.lines(archive, "jobs-v1-")).extracting(job -> job.get("job_id").asText()).containsExactly(other);
     assertThat(Archive.toRead(archive).files("jobs-v1-")).singleElement().asString().contains("jobs-v1-20");
+  }
+
+  @EveryDatabase
+  void an_archive_that_is_asked_for_has_the_job_that_validated_an_integration(TestDatabase database) throws IOException {
+    Api api = database.serve();
+    Leases leases = Leases.of(api);
+    leases.integrate(leases.given("alice", "a"), List.of("a"), "\"validation\": {\"queue\": \"q\"}").ok();
+    String validates = api.claim("w").get(0).get("job_id").asText();
+    api.call("complete", validates, "w").ok();
+
+    assertThat(AgwpCommand.here("archive", "--db", database.url(), archive.toString()).out()).startsWith("Wrote 1 jobs");
+    assertThat(ArchiveTest.lines(archive, "jobs-v1-")).extracting(job -> job.get("job_id").asText()).containsExactly(validates);
   }
 
   @EveryDatabase

@@ -31,14 +31,14 @@ import picocli.CommandLine.Spec;
 public final class RestoredCommand implements Callable<Integer> {
   private static final int DONE = 0;
   private static final int NOT_DONE = 1;
-  private static final long BY_MAX = 100_000_000;
+  private static final long BY_MAX = 1_000_000_000;
 
   @Mixin
   private DatabaseOption db;
 
   @Option(names = "--by", paramLabel = "NUMBER", defaultValue = "1000000",
-      description = "How far to lift at least, 1..100000000, and 10 more for each second since the backup: above what any one job was claimed "
-          + "since, and any one repo had leases (default: ${DEFAULT-VALUE}).")
+      description = "How far to lift at least, 1..1000000000, and 10 more for each second since the backup: above what any one job was claimed "
+          + "since, and any one repo had leases (default: ${DEFAULT-VALUE}). Add what each restore since this backup was made has lifted by.")
   private long by;
 
   @Spec
@@ -56,6 +56,8 @@ public final class RestoredCommand implements Callable<Integer> {
       Lifted lifted = new RestoredDatabase(database).lift(by);
       command.commandLine().getOut().println("Lifted by " + lifted.by() + ": the next claims of " + lifted.jobs() + " jobs and the next leases of "
           + lifted.repos() + " repos. Ended " + lifted.leases() + " leases. Servers may start now.");
+      command.commandLine().getErr().println("Note " + lifted.by() + " beside your backups: no older one knows of it. To restore one of them later, "
+          + "add it to --by.");
       return DONE;
     } catch (CannotOpenDatabase | ApiException | PersistenceException | IllegalStateException failed) {
       command.commandLine().getErr().println("not done, or a part of it; run it again: " + DatabaseOption.why(failed));
