@@ -217,7 +217,9 @@ paths:
           example: commit=9f86d08,nightly
         - name: worker
           in: query
-          description: 'Only jobs that this worker claimed last, by the label that it gave, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.'
+          description: |
+            Only jobs whose `claimed_by` is this worker, so none that was queued again or cancelled since. By the label that it gave, 1 to 128
+            characters of `A-Z a-z 0-9 . _ : / @ -`.
           x-since: 1.7.0
           schema:
             type: string
@@ -899,7 +901,9 @@ paths:
           example: commit=9f86d08,nightly
         - name: worker
           in: query
-          description: 'Only jobs that this worker claimed last, by the label that it gave, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.'
+          description: |
+            Only jobs whose `claimed_by` is this worker, so none that was queued again or cancelled since. By the label that it gave, 1 to 128
+            characters of `A-Z a-z 0-9 . _ : / @ -`.
           schema:
             type: string
             minLength: 1
@@ -3759,7 +3763,9 @@ components:
           minLength: 1
           maxLength: 128
           pattern: '^[A-Za-z0-9._:/@-]+$'
-          description: 'Only jobs that this worker claimed last, by the label that it gave, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.'
+          description: |
+            Only jobs whose `claimed_by` is this worker, so none that was queued again or cancelled since. By the label that it gave, 1 to 128
+            characters of `A-Z a-z 0-9 . _ : / @ -`.
           x-protobuf-index: 4
           x-since: 1.7.0
         error_reason:
@@ -4250,7 +4256,8 @@ components:
           maxLength: 256
           description: |
             When jobs are enqueued, 1 to 256 characters: minute, hour, day of the month, month and day of the week as cron has them, for example
-            `30 2 * * 1-5`. Needed for a new schedule, else left as it was when not given.
+            `30 2 * * 1-5`. Where both days are other than `*` one that fits is enough, also where it is a step such as `*/2`. Needed for a new
+            schedule, else left as it was when not given.
           x-protobuf-index: 1
           x-since: 1.7.0
         time_zone:

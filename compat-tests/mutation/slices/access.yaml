@@ -10,6 +10,9 @@ survivors:
     - line: refusal.code() == UNAUTHENTICATED
       change: return with true
       why: While a credential cannot be looked up, a claim that waits would be answered with no jobs, as it may be at any time.
+    - line: refusal == JwtIdentities.NO_KEYS
+      change: negated
+      why: The keys of an issuer would have to go missing, which takes an hour, or the database, just while a claim waits. No test brings that about.
   access.BearerTokens:
     - line: new AtomicLong(System.nanoTime() + LOOK_EVERY_NANOS)
       change: addition with subtraction

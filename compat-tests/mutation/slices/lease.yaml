@@ -74,3 +74,7 @@ survivors:
     - line: dropTickets(tickets)
       change: with 0
       why: Nobody reads how many rows were changed.
+  lease.PathRange:
+    - line: around == null ||
+      change: boundary
+      why: Of a range that came before an empty one is left, in which nothing is found.

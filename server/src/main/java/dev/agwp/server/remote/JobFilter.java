@@ -22,7 +22,8 @@ final class JobFilter {
   @Option(names = "--label", paramLabel = "LABEL", description = "Only jobs with this label, for example commit=9f86d08; may be given again.")
   private List<String> labels = List.of();
 
-  @Option(names = "--worker", paramLabel = "LABEL", description = "Only jobs that this worker claimed last: what follows the bar in their holder.")
+  @Option(names = "--worker", paramLabel = "LABEL",
+      description = "Only jobs that this worker holds, completed or left dead: what follows the bar in their holder.")
   private String worker;
 
   @Option(names = "--outcome", paramLabel = "OUTCOME",
@@ -45,6 +46,11 @@ final class JobFilter {
 
   boolean isGiven() {
     return queue != null || state != null || isSearch();
+  }
+
+  /** As "$REASON $DETAIL" is where neither is set. */
+  boolean hasBlankText() {
+    return text != null && text.isBlank();
   }
 
   private boolean isSearch() {

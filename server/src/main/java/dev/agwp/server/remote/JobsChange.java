@@ -40,6 +40,9 @@ abstract class JobsChange extends RemoteCommand {
     if (!filter.isGiven()) {
       throw wrong("Say which jobs: " + OPTIONS);
     }
+    if (filter.hasBlankText()) {
+      throw wrong("--text is blank, and would find nearly every summary and error; give a word of it");
+    }
     ObjectNode request = request(filter.fields(server).put("change", command().name()));
     if (request.has("outcome")) {
       throw wrong("A job with an --outcome was completed, and stays as it is: enqueue a new one. For jobs that died say --state dead");

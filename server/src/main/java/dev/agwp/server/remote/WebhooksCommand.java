@@ -61,11 +61,11 @@ public final class WebhooksCommand extends Listing {
     @Parameters(index = "1", paramLabel = "URL", description = "Where events are sent, on a --webhook-host of the server.")
     private String url;
 
-    @Option(names = "--queue", paramLabel = "NAME", description = "Only events of this queue (default: all, for a new webhook).")
+    @Option(names = "--queue", paramLabel = "NAME", description = "Only events of this queue; empty for all (default: all, for a new webhook).")
     private String queue;
 
     @Option(names = "--kinds", paramLabel = "KINDS",
-        description = "Only such events, as job_completed,job_failed (default: all but heartbeats, for a new webhook).")
+        description = "Only such events, as job_completed,job_failed; empty for all but heartbeats (default: those, for a new webhook).")
     private String kinds;
 
     @Option(names = "--new-secret", description = "Make and print another secret; the one before signs too for 24 hours.")
@@ -73,6 +73,9 @@ public final class WebhooksCommand extends Listing {
 
     @Override
     protected int run(Server server) {
+      if ("".equals(queue)) {
+        err().println("--queue is empty, which means the events of all queues.");
+      }
       ObjectNode change = Server.JSON.createObjectNode().put("url", url).put("queue", queue).put("kinds", kinds);
       if (!newSecret && all(server).anyMatch(each -> each.path("webhook").asText().equals(name))) {
         return patch(server, change);

@@ -25,6 +25,19 @@ final class SearchJobsTest {
   private static final int BATCH = 1_000;
 
   @EveryDatabase
+  void a_blank_is_found_only_in_jobs_that_say_one(TestDatabase database) {
+    Api api = database.serve();
+    String withBlank = api.aQueuedJob();
+    String oneWord = api.aQueuedJob();
+    api.aQueuedJob();
+    database.change("update job set summary = 'two words' where job_id = '" + withBlank + "'");
+    database.change("update job set summary = 'word' where job_id = '" + oneWord + "'");
+
+    assertThat(api.get("/v1/jobs?text=%20").ok().findValuesAsText("job_id")).containsExactly(withBlank);
+    assertThat(api.get("/v1/jobs?text=%20%20").ok().findValuesAsText("job_id")).isEmpty();
+  }
+
+  @EveryDatabase
   void jobs_are_found_by_their_labels(TestDatabase database) {
     Api api = database.serve();
     String nightly = api.aQueuedJob("\"labels\": [\"commit=1f\", \"nightly\", \"nightly\"]");

@@ -92,6 +92,17 @@ final class RemoteCommandsTest {
   }
 
   @Test
+  void what_a_variable_that_is_not_set_leaves_is_wrong_usage_and_changes_nothing() {
+    String job = aJob("unset");
+
+    assertThat(call("jobs", "show", "")).extracting(Ran::status, ran -> ran.err().lines().findFirst().orElse("")).containsExactly(2, "JOB is empty");
+    assertThat(call("jobs", "wait", "").status()).isEqualTo(2);
+    assertThat(call("jobs", "cancel", job, "").status()).isEqualTo(2);
+    assertThat(call("jobs", "cancel", "--queue", "unset", "--text", " ", "--yes").err()).startsWith("--text is blank");
+    assertThat(api.job(job).path("state").asText()).isEqualTo("queued");
+  }
+
+  @Test
   void a_schedule_is_made_listed_paused_and_removed() {
     assertThat(call("schedules", "set", "yearly", "0 0 1 1 *", "{\"queue\": \"reports\"}").out()).startsWith("yearly: ").contains("-01-01T00:00");
     assertThat(call("schedules").out()).containsPattern("yearly +reports +0 0 1 1 \\* +UTC ");
@@ -110,6 +121,7 @@ final class RemoteCommandsTest {
     call("webhooks", "pause", "ci");
     assertThat(call("webhooks").out()).containsPattern("ci +paused +none +http://127.0.0.1:1/");
     assertThat(call("webhooks", "resume", "ci", "--after", "0").err()).isEqualTo("ci goes on after event 0.\n");
+    assertThat(call("webhooks", "set", "ci", "http://127.0.0.1:1/", "--queue", "").err()).contains("the events of all queues");
     assertThat(call("webhooks", "remove", "ci").out()).startsWith("Removed: ");
     assertThat(call("webhooks", "set", "ci", "https://ci.example/").err()).contains("--webhook-host ci.example");
   }

@@ -22,9 +22,13 @@ final class TurnTest {
       assertThat(second.isTime()).isFalse();
       assertThat(second.take()).isFalse();
 
+      Turn third = Turn.eachMinute(database, null);
+      assertThat(third.take()).isFalse();
+      assertThat(third.isTime()).as("it does not ask again at once").isFalse();
+
       first.release();
-      assertThat(first.isTime()).isFalse();
       assertThat(second.take()).isTrue();
+      assertThat(first.isTime()).isFalse();
       second.rest();
       assertThat(first.take()).isTrue();
     }

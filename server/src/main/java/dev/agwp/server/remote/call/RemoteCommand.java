@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     usageHelpAutoWidth = true,
-    footer = {"", "Exit status: 0 done, 1 refused, or not all of it done, 2 wrong usage, 69 no answer."})
+    footer = {"", "Exit status: 0 done, 1 refused, or not all of it done, 2 wrong usage, 69 no answer, 74 the output is lost."})
 public abstract class RemoteCommand implements Callable<Integer> {
   protected static final int DONE = 0;
   protected static final int NOT_DONE = 1;
@@ -47,6 +47,10 @@ public abstract class RemoteCommand implements Callable<Integer> {
     // Else "queues --server URL pause q" would pause the queue of another server.
     command.parent().commandLine().getParseResult().matchedOptions().stream().findFirst().ifPresent(early -> {
       throw wrong("Give " + early.longestName() + " after " + command.name());
+    });
+    // As of a variable that is not set. In a path it would name the list of all, which "jobs wait" would wait for without end.
+    command.positionalParameters().stream().filter(each -> each.originalStringValues().contains("")).findFirst().ifPresent(empty -> {
+      throw wrong(empty.paramLabel() + " is empty");
     });
     try (OwnServer started = ownServers.get()) {
       own = started;

@@ -874,8 +874,12 @@
      limit #{foundMax}
   </select>
 
+  <!-- The blanks between them are no part of what a job says: who looks for blanks alone would find every job. -->
   <sql id="told">
-    lower(coalesce(summary, '') || ' ' || coalesce(error_reason, '') || ' ' || coalesce(error_message, ''))
+    <choose>
+      <when test="search.text.trim().isEmpty()">coalesce(summary, '') || coalesce(error_reason, '') || coalesce(error_message, '')</when>
+      <otherwise>lower(coalesce(summary, '') || ' ' || coalesce(error_reason, '') || ' ' || coalesce(error_message, ''))</otherwise>
+    </choose>
   </sql>
   <sql id="has_text" databaseId="postgresql">strpos(<include refid="told"/>, lower(#{search.text})) &gt; 0</sql>
   <sql id="has_text" databaseId="sqlite">instr(<include refid="told"/>, lower(#{search.text})) &gt; 0</sql>
