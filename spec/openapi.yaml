@@ -698,8 +698,8 @@ paths:
         invalid_argument: The `job_id` in the path is malformed.
         not_found: No job has this id.
         failed_precondition: |
-          The job is not `dead` or `cancelled`. Or, since 1.5.0, it validates an integration without which a later one has changed the same
-          paths since it was rejected (`stale_base`); integrate the change anew.
+          The job is not `dead` or `cancelled`. Or, since 1.5.0, it validates an integration whose paths were changed by a later one with
+          an older `base` than it, or by one between its own `base` and itself (`stale_base`); integrate the change anew.
         already_exists: Another job with the same `unique_key` is alive on this queue.
       parameters:
         - $ref: '#/components/parameters/JobId'
@@ -3545,7 +3545,7 @@ components:
           maximum: 1000000
           description: |
             Lets at most so many jobs of this queue be claimed at once, by whomever: 1 to 1000000, or 0 for any number. What is claimed already stays
-            so. Left as it was when not given.
+            so, and goes to the next worker when its lease runs out, even above a limit that was lowered. Left as it was when not given.
           x-protobuf-data-type: uint32
           x-protobuf-index: 8
           x-since: 1.7.0
@@ -3588,7 +3588,7 @@ components:
           description: |
             How many seconds a job of this queue waits for its second attempt when a worker gave the first up without a `retry_delay_seconds`, or let its
             lease run out: 1 to 86400, doubled with each further attempt; after a failure less by `retry_jitter_percent`.
-            With it a claim ends when its lease runs out, and not only when another takes the job.
+            With it a claim ends when its lease runs out, and not only when another takes the job; not one that had run out before.
             0 goes back to about a second after a failure, and none after a lease.
             Left as it was when not given.
           x-protobuf-data-type: uint32

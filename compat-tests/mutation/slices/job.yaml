@@ -15,10 +15,6 @@ tests:
 
 survivors:
   job.EnqueueJob:
-    - line: database.checkRoom();
-      change: removed call
-      times: 2
-      why: It takes a disk that is nearly full, which no server in the JVM of the tests has. DatabaseTest has the reserve itself.
     - line: tries < UNIQUE_KEY_TRIES_MAX
       change: boundary
       why: One try more.

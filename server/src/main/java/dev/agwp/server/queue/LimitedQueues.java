@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The queues whose claims are counted, as this server knows them (ADR-0048). Of one that it does not know yet it claims nothing: the database knows,
- * and this server a second later.
+ * The queues whose claims are counted, as this server knows them (ADR-0048). Of one that it does not know yet it claims nothing, but beside one
+ * that it knows: the database knows, and this server a second later.
  */
 public final class LimitedQueues implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LimitedQueues.class);
@@ -62,9 +62,13 @@ public final class LimitedQueues implements AutoCloseable {
     QueueMapper.of(tx).lock(queues);
   }
 
-  /** Counts what was claimed where that is limited in time. @param jobs the queue of each */
+  /**
+   * Counts what was claimed where that is limited in time, whether this server knows it yet or not.
+   *
+   * @param jobs the queue of each
+   */
   public void claimed(Transaction tx, Collection<String> jobs) {
-    jobs.stream().filter(names::contains).collect(Collectors.groupingBy(queue -> queue, Collectors.counting()))
+    jobs.stream().collect(Collectors.groupingBy(queue -> queue, Collectors.counting()))
         .forEach((queue, count) -> {
           if (QueueMapper.of(tx).addClaims(queue, count) > 0) {
             QueueMapper.of(tx).forgetClaims(queue);

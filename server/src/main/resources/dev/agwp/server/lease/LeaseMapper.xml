@@ -42,7 +42,7 @@
         on conflict (repo) do nothing
   </insert>
 
-  <!-- What this request was given before, while it is held. -->
+  <!-- What this request was given before, while it is held. The last: one that had expired when its id was used again may be renewed. -->
   <select id="findRepeated" resultType="dev.agwp.server.lease.LeaseRow">
     select <include refid="columns"/>
       from lease
@@ -51,6 +51,8 @@
        and request_id = #{requestId}
        and state = 'held'
        and expires_at &gt; #{nowMs}
+     order by fencing_token desc
+     limit 1
   </select>
 
   <!--

@@ -262,6 +262,20 @@ final class LimitsTest {
     }
   }
 
+  @EveryDatabase
+  void a_rate_that_this_server_has_not_heard_of_holds_for_a_claim_that_names_a_limited_queue_too(TestDatabase database) {
+    Api api = database.serve();
+    api.patch("/v1/queues/known", "{\"concurrency_limit\": 1}").ok();
+    List<String> jobs = jobs(api, 3);
+    String claim = "{\"queues\": [\"known\", \"q\"], \"worker\": \"w\"}";
+
+    // As another replica would.
+    database.change("update queue set limited = true, rate_limit = 1, rate_limit_period_seconds = 3600 where name = 'q'");
+
+    assertThat(api.post("/v1/jobs/claim", claim).ok().findValuesAsText("job_id")).containsExactly(jobs.get(0));
+    assertThat(api.post("/v1/jobs/claim", claim).ok().findValuesAsText("job_id")).isEmpty();
+  }
+
   private static void limit(Api api, String limits) {
     api.patch("/v1/queues/q", "{" + limits + "}").ok();
   }

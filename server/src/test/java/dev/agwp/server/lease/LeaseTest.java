@@ -130,6 +130,18 @@ final class LeaseTest {
   }
 
   @EveryDatabase
+  void of_two_leases_that_are_held_under_one_request_id_the_later_is_repeated(TestDatabase database) {
+    Leases leases = Leases.of(database.serve());
+    String requestId = "\"request_id\": \"q1\"";
+    ObjectNode first = leases.acquire("alice", List.of("a"), requestId).ok();
+    Leases.expire(database, first);
+    ObjectNode later = leases.acquire("alice", List.of("b"), requestId).ok();
+    leases.renew(first).ok();
+
+    assertThat(leases.acquire("alice", List.of("b"), requestId).ok()).isEqualTo(later);
+  }
+
+  @EveryDatabase
   void a_renewed_lease_expires_later_counted_from_the_renewal(TestDatabase database) {
     Leases leases = Leases.of(database.serve());
     ObjectNode lease = leases.given("alice", "a");

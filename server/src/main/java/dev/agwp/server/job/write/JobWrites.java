@@ -121,11 +121,12 @@ public final class JobWrites {
     }
     Map<List<Object>, List<Claiming>> byWish = withoutJobs(requests, claimed);
     List<SettledJob> settled = byWish.isEmpty() ? List.of() : settle(tx, SETTLED_PER_CLAIM_MAX);
-    List<String> counted = byWish.values().stream().map(alike -> alike.get(0).queues()).filter(limited::isAmong).flatMap(List::stream).toList();
+    // Asked once: a queue that turns out to be limited meanwhile is not locked.
+    List<List<String>> counted = byWish.values().stream().map(alike -> alike.get(0).queues()).filter(limited::isAmong).toList();
     if (!counted.isEmpty()) {
-      limited.lock(tx, counted);
+      limited.lock(tx, counted.stream().flatMap(List::stream).toList());
     }
-    byWish.values().forEach(alike -> claimAlike(tx, alike, claimed));
+    byWish.values().forEach(alike -> claimAlike(tx, alike, counted.contains(alike.get(0).queues()), claimed));
     return settled;
   }
 
@@ -146,11 +147,11 @@ public final class JobWrites {
     }
   }
 
-  private void claimAlike(Transaction tx, List<Claiming> requests, Map<JobCall, List<JobRow>> claimed) {
+  private void claimAlike(Transaction tx, List<Claiming> requests, boolean areCounted, Map<JobCall, List<JobRow>> claimed) {
     List<String> queues = requests.get(0).queues();
     int maxJobs = requests.get(0).maxJobs();
     int jobsMax = requests.size() * maxJobs;
-    if (limited.isAmong(queues)) {
+    if (areCounted) {
       claimLimited(tx, requests, claimed);
     } else {
       give(tx, requests, queues.size() == 1 ? JobMapper.of(tx).claim(queues.get(0), requests, maxJobs, jobsMax)

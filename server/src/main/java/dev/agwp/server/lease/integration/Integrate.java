@@ -48,6 +48,9 @@ final class Integrate {
     RepoPath.checked(request.getPaths());
     String holder = Holder.of(caller, request.getHolder()).name();
     NewJob job = job(caller, request);
+    if (job != null) {
+      database.checkRoom();
+    }
     Decided decided = database.inTransaction(tx -> {
       // Null where nobody ever leased: nothing is covered there, and no row is left of it.
       LeaseRepo repo = LeaseMapper.of(tx).lock(request.getRepo());

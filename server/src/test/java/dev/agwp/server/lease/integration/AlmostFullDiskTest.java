@@ -1,0 +1,42 @@
+package dev.agwp.server.lease.integration;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agwp.server.lease.Leases;
+import dev.agwp.server.storage.Database;
+import dev.agwp.server.storage.sqlite.DiskReserve;
+import dev.agwp.server.testing.Api;
+import dev.agwp.server.testing.TestDatabase;
+import java.lang.reflect.Field;
+import java.nio.file.Path;
+import java.util.List;
+import org.assertj.core.util.introspection.FieldSupport;
+import org.junit.jupiter.api.Test;
+
+/** What is left of the disk of an SQLite file is kept for jobs to end. */
+final class AlmostFullDiskTest {
+  @Test
+  void no_job_is_taken_by_any_way_and_one_that_is_held_ends() throws ReflectiveOperationException {
+    try (TestDatabase database = TestDatabase.sqlite()) {
+      Api api = database.serve();
+      String held = api.aClaimedJob("w");
+      Leases leases = Leases.of(api);
+      ObjectNode lease = leases.given("alice", "a");
+
+      reserveAllOfTheDisk(api);
+
+      api.post("/v1/jobs", "{\"queue\": \"q\"}").refused(503, "unavailable");
+      api.post("/v1/jobs/batch", "{\"jobs\": [{\"queue\": \"q\"}]}").refused(503, "unavailable");
+      leases.integrate(lease, List.of("a"), "\"validation\": {\"queue\": \"q\"}").refused(503, "unavailable");
+      leases.integrate(lease, List.of("a")).ok();
+      api.call("complete", held, "w").ok();
+    }
+  }
+
+  /** As good as filling it, which takes a mount. */
+  private static void reserveAllOfTheDisk(Api api) throws ReflectiveOperationException {
+    Field reserve = Database.class.getDeclaredField("reserve");
+    reserve.setAccessible(true);
+    reserve.set(FieldSupport.extraction().fieldValue("database", Database.class, api.server()),
+        new DiskReserve(Path.of("."), Long.MAX_VALUE, () -> 0));
+  }
+}
