@@ -96,7 +96,7 @@ public final class AgwpClient extends Operations implements AutoCloseable {
     /**
      * Where the token comes from, asked before each request, so that a changed token is used from then on; it may be asked by several
      * threads at once. Whatever it throws ends that request as if the server could not be reached. It must answer soon: no timeout ends it,
-     * and a worker whose heartbeat waits for it until the lease has run out has lost its claim.
+     * and its time counts against a lease. Where it takes more than a third of one, the claim or the file lease may be given up as lost.
      */
     public Builder token(@Nullable Supplier<String> source) {
       token = source;

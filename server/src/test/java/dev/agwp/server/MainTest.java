@@ -25,6 +25,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -302,6 +303,18 @@ final class MainTest {
     assertThat(toAFullDisk.errorReader().lines()).anyMatch(line -> line.contains("could not be written"));
     assertThat(toAFullDisk.waitFor()).isEqualTo(74);
     assertThat(toAPipe.waitFor()).isZero();
+  }
+
+  @Test
+  void a_command_that_watches_ends_when_its_reader_has_gone() throws IOException {
+    Process watch = agwp.command("queues", "--watch", "--server", shared.address().toString()).start();
+    try {
+      watch.getInputStream().close();
+
+      assertThat(watch.onExit()).succeedsWithin(Duration.ofSeconds(60)).extracting(Process::exitValue).isEqualTo(0);
+    } finally {
+      watch.destroyForcibly();
+    }
   }
 
   @Test

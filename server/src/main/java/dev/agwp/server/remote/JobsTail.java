@@ -31,7 +31,7 @@ final class JobsTail extends RemoteCommand {
           out().println(json ? Server.text(event) : line);
         }
       }
-    } while (!out().checkError());
+    } while (isOutputTaken());
     return DONE;
   }
 }

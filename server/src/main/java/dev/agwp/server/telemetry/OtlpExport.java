@@ -11,15 +11,19 @@ import java.net.URI;
 import java.net.URLDecoder;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** OpenTelemetry's SDK, which sends to a collector. A class of its own: a server that sends nothing loads none of it. */
 final class OtlpExport {
+  private static final Logger LOG = LoggerFactory.getLogger(OtlpExport.class);
   private static final String SCOPE = "dev.agwp.server";
   /** A collector that does not answer holds up the end of a server no longer. */
   private static final long STOP_SECONDS_MAX = 5;
@@ -35,24 +39,36 @@ final class OtlpExport {
     sdk = AutoConfiguredOpenTelemetrySdk.builder()
         .addPropertiesSupplier(() -> Map.of("otel.service.name", "agwp-server", "otel.logs.exporter", "none"))
         .addPropertiesCustomizer(given -> Map.of("otel.exporter.otlp.endpoint", endpoint.toString(), "otel.exporter.otlp.protocol", "http/protobuf"))
-        .addPropertiesCustomizer(OtlpExport::checkHeaders)
+        .addPropertiesCustomizer(OtlpExport::withoutBadHeaders)
         .addResourceCustomizer((given, settings) -> server.merge(given))
         .disableShutdownHook()
         .build()
         .getOpenTelemetrySdk();
   }
 
-  /** Else each export fails with the header in the log, and that is a credential. Changes nothing. */
-  private static Map<String, String> checkHeaders(ConfigProperties given) {
-    for (String name : List.of("otel.exporter.otlp.headers", "otel.exporter.otlp.traces.headers", "otel.exporter.otlp.metrics.headers")) {
-      try {
-        given.getMap(name).forEach((header, value) -> HttpRequest.newBuilder().header(header, URLDecoder.decode(value, StandardCharsets.UTF_8)));
-      } catch (IllegalArgumentException | ConfigurationException repeatsIt) {
-        throw new ConfigurationException(name.toUpperCase(Locale.ROOT).replace('.', '_')
-            + " must be name=value,name=value, URL-encoded and without a line break, and name no header of HTTP's own, such as Host");
+  /** Turns off what cannot be sent with its headers. Else each export would fail with the header in the log, and that is a credential. */
+  private static Map<String, String> withoutBadHeaders(ConfigProperties given) {
+    Map<String, String> off = new HashMap<>();
+    for (String signal : List.of("traces", "metrics")) {
+      String own = "otel.exporter.otlp." + signal + ".headers";
+      String name = given.getString(own, "").isBlank() ? "otel.exporter.otlp.headers" : own;
+      String exporter = "otel." + signal + ".exporter";
+      if (!"none".equals(given.getString(exporter)) && !areHeaders(given, name)) {
+        LOG.error("no {} are sent: {} must be name=value,name=value, URL-encoded and without a line break, and name no header of HTTP's own, as Host",
+            signal, name.toUpperCase(Locale.ROOT).replace('.', '_'));
+        off.put(exporter, "none");
       }
     }
-    return Map.of();
+    return off;
+  }
+
+  private static boolean areHeaders(ConfigProperties given, String name) {
+    try {
+      given.getMap(name).forEach((header, value) -> HttpRequest.newBuilder().header(header, URLDecoder.decode(value, StandardCharsets.UTF_8)));
+      return true;
+    } catch (IllegalArgumentException | ConfigurationException repeatsThem) {
+      return false;
+    }
   }
 
   Object filter() {

@@ -97,6 +97,7 @@ final class RemoteCommandsTest {
 
     assertThat(call("jobs", "show", "")).extracting(Ran::status, ran -> ran.err().lines().findFirst().orElse("")).containsExactly(2, "JOB is empty");
     assertThat(call("jobs", "wait", "").status()).isEqualTo(2);
+    assertThat(call("audit", "list", "").status()).as("where it means all").isZero();
     assertThat(call("jobs", "cancel", job, "").status()).isEqualTo(2);
     assertThat(call("jobs", "cancel", "--queue", "unset", "--text", " ", "--yes").err()).startsWith("--text is blank");
     assertThat(api.job(job).path("state").asText()).isEqualTo("queued");

@@ -209,11 +209,14 @@ final class TelemetryTest {
   @ParameterizedTest
   @CsvSource({"OTEL_EXPORTER_OTLP_HEADERS, x-api-key=tulip%0A", "OTEL_EXPORTER_OTLP_TRACES_HEADERS, Authorization: Basic tulip=x",
       "OTEL_EXPORTER_OTLP_METRICS_HEADERS, tulip"})
-  void a_credential_for_the_collector_that_is_no_header_is_refused_and_not_repeated(String variable, String value) {
-    Finished refused = Command.run(command(folder, Map.of(variable, value), "--otlp-endpoint", collector.endpoint()));
+  void a_credential_for_the_collector_that_is_no_header_is_named_and_not_repeated(String variable, String value) throws Exception {
+    try (Running server = serve(folder, Map.of(variable, value), "--otlp-endpoint", "http://127.0.0.1:1")) {
+      Api.at(server.address()).aQueuedJob();
 
-    assertThat(refused.status()).isEqualTo(1);
-    assertThat(refused.output()).contains(variable + " must be name=value").doesNotContain("tulip");
+      stop(server);
+
+      assertThat(Files.readString(server.log())).contains(variable + " must be name=value").doesNotContain("tulip");
+    }
   }
 
   private static String enqueueWithHeader(String traceparent) {

@@ -49,7 +49,7 @@ public abstract class Listing extends RemoteCommand {
         }
         err().println(failed.getMessage());
       }
-    } while (!out().checkError() && Server.pause(PAUSE_SECONDS));
+    } while (isOutputTaken() && Server.pause(PAUSE_SECONDS));
     return DONE;
   }
 

@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
@@ -49,9 +50,11 @@ public abstract class RemoteCommand implements Callable<Integer> {
       throw wrong("Give " + early.longestName() + " after " + command.name());
     });
     // As of a variable that is not set. In a path it would name the list of all, which "jobs wait" would wait for without end.
-    command.positionalParameters().stream().filter(each -> each.originalStringValues().contains("")).findFirst().ifPresent(empty -> {
-      throw wrong(empty.paramLabel() + " is empty");
-    });
+    for (PositionalParamSpec each : command.positionalParameters()) {
+      if (each.originalStringValues().contains("") && !"".equals(each.defaultValue())) {
+        throw wrong(each.paramLabel() + " is empty");
+      }
+    }
     try (OwnServer started = ownServers.get()) {
       own = started;
       return run(own == null ? option.connect() : connectToOwn());
@@ -103,6 +106,11 @@ public abstract class RemoteCommand implements Callable<Integer> {
 
   protected final PrintWriter out() {
     return command.commandLine().getOut();
+  }
+
+  /** False once its reader has gone, or its disk is full. System.out keeps its errors from a writer above it. */
+  protected final boolean isOutputTaken() {
+    return !out().checkError() && !System.out.checkError();
   }
 
   protected final PrintWriter err() {

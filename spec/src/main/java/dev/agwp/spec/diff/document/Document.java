@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -249,9 +250,13 @@ public final class Document {
 
   /** As {@link #follow}, but no further than a schema that says more than words beside its reference: in 3.1 both hold. */
   public JsonNode followSchema(JsonNode schema) {
+    return followPast(SchemaForm::isWords, schema);
+  }
+
+  private JsonNode followPast(Predicate<String> keywords, JsonNode schema) {
     JsonNode end = follow(schema);
     JsonNode found = schema;
-    while (found != end && (ignoresBeside() || SchemaForm.onlyRefers(found))) {
+    while (found != end && (ignoresBeside() || SchemaForm.onlyRefers(found, keywords))) {
       found = target(found.get("$ref").asText());
     }
     return found;
@@ -333,7 +338,7 @@ public final class Document {
     ObjectNode rest = SchemaForm.of(own);
     for (String keyword : List.of("oneOf", "anyOf")) {
       if (own.path(keyword).isArray()) {
-        Alternatives alternatives = Alternatives.of(own.get(keyword), keyword, this::followSchema);
+        Alternatives alternatives = Alternatives.of(own.get(keyword), keyword, member -> followPast(SchemaForm::isNote, member));
         if (alternatives.only() != null) {
           parts.add(schema(alternatives.only(), depth + 1));
         }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** One form for what the versions of OpenAPI, and JSON Schema itself, let be written in several, without what says nothing. */
 public final class SchemaForm {
@@ -44,9 +45,9 @@ public final class SchemaForm {
     return isWords(keyword) || NOTES.contains(keyword) || keyword.startsWith("x-");
   }
 
-  /** Whether a schema has nothing but words beside its reference. */
-  static boolean onlyRefers(JsonNode schema) {
-    return schema.propertyStream().allMatch(member -> member.getKey().equals("$ref") || isWords(member.getKey()));
+  /** Whether a schema has nothing but such keywords beside its reference. */
+  static boolean onlyRefers(JsonNode schema, Predicate<String> keywords) {
+    return schema.propertyStream().allMatch(member -> member.getKey().equals("$ref") || keywords.test(member.getKey()));
   }
 
   /** All that is no words, at every depth. */

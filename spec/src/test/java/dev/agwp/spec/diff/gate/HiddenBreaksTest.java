@@ -58,6 +58,8 @@ final class HiddenBreaksTest {
       3.1.0 | A: {allOf: [{→B}]}, B: {→C, ?}, C: {type: string}                            | maxLength: 2                             | 1
       3.1.0 | A: {properties: {a: {→B}}}, B: {→C, ?}, C: {type: string}                    | maxLength: 2                             | 1
       3.1.0 | A: {anyOf: [{→B, ?}, {type: integer}]}, B: {type: string}                    | maxLength: 2                             | 1
+      3.1.0 | A: {anyOf: [{→B, ?}, {type: integer}]}, B: {type: string}                    | x-note: 1                                | 0
+      3.1.0 | A: {oneOf: [{→B, ?}, {type: integer}]}, B: {type: string}                    | deprecated: true                         | 0
       3.1.0 | A: {anyOf: [{→B}, {type: integer}]}, B: {→C, ?}, C: {type: string}           | maxLength: 2                             | 1
       3.1.0 | A: {anyOf: [{→B, ?}, {type: integer}]}, B: {}                                | type: string                             | 1
       3.1.0 | A: {anyOf: [{→B, ?}, {type: string, enum: [a]}]}, B: {type: string}          | maxLength: 2                             | 1
