@@ -13,6 +13,7 @@ tests:
     interval: 1m
     input_series:
       - {series: agwp_connections_open, values: 5x60}
+      - {series: agwp_database_bytes, values: 9x60}
       - {series: 'agwp_operation_seconds_count{operation="claimJob", outcome="ok"}', values: 0+1000x60}
       - {series: 'agwp_operation_seconds_count{operation="claimJob", outcome="unavailable"}', values: 0+1x60}
       - {series: 'agwp_queue_oldest_claimable_age_seconds{queue="q", instance="a"}', values: 500x60}
@@ -32,6 +33,7 @@ tests:
     interval: 1m
     input_series:
       - {series: agwp_connections_open, values: 5x60}
+      - {series: agwp_database_bytes, values: 9x60}
       - {series: 'agwp_operation_seconds_count{operation="claimJob", outcome="ok"}', values: 0+1000x60}
       - {series: 'agwp_operation_seconds_count{operation="claimJob", outcome="unavailable"}', values: 0+20x60}
       - {series: 'agwp_queue_oldest_claimable_age_seconds{queue="q", instance="a"}', values: 700x60}
@@ -57,3 +59,27 @@ tests:
           - {labels: '{alertname="AgwpAuditNotSealed"}', value: 1}
           - {labels: '{alertname="AgwpOldTransaction"}', value: 1}
           - {labels: '{alertname="AgwpRetentionBehind"}', value: 1}
+  - name: the database goes away, and nobody calls
+    interval: 1m
+    input_series:
+      - {series: agwp_connections_open, values: 5x60}
+      - {series: agwp_database_bytes, values: 9x10 stale}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 14m
+        exp_samples:
+          - {labels: '{alertname="AgwpDatabaseAway"}', value: 1}
+  - name: a new queue begins with dead jobs, and an old one has had them since the first scrape
+    interval: 1m
+    input_series:
+      - {series: agwp_connections_open, values: 5x60}
+      - {series: agwp_database_bytes, values: 9x60}
+      - {series: 'agwp_queue_depth{queue="old", state="dead"}', values: 500x60}
+      - {series: 'agwp_queue_depth{queue="new", state="dead"}', values: _x30 500x30}
+    promql_expr_test:
+      - {expr: ALERTS, eval_time: 5m, exp_samples: []}
+      - expr: count by (alertname, queue) (ALERTS{alertstate="firing"})
+        eval_time: 35m
+        exp_samples:
+          - {labels: '{alertname="AgwpJobsDie", queue="new"}', value: 1}
+      - {expr: ALERTS, eval_time: 50m, exp_samples: []}

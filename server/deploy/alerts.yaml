@@ -11,6 +11,16 @@ groups:
           summary: No server tells its metrics.
           runbook: server/docs/alerts.md#agwpdown
 
+      - alert: AgwpDatabaseAway
+        # No call need fail then: a balancer sends none to servers that are not ready.
+        expr: absent(agwp_database_bytes) and on () count(agwp_connections_open)
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: Servers run, and none can read its database.
+          runbook: server/docs/alerts.md#agwpdatabaseaway
+
       - alert: AgwpCallsFail
         expr: |
           sum(rate(agwp_operation_seconds_count{outcome=~"internal|unavailable"}[5m]))
@@ -33,7 +43,12 @@ groups:
           runbook: server/docs/alerts.md#agwpjobswait
 
       - alert: AgwpJobsDie
-        expr: max by (queue) (delta(agwp_queue_depth{state="dead"}[15m])) > 10
+        # The second is for a new queue, whose jobs may be dead before its first scrape.
+        expr: |
+          max by (queue) (delta(agwp_queue_depth{state="dead"}[15m])) > 10
+            or (max by (queue) (agwp_queue_depth{state="dead"}) > 10
+                  unless on (queue) last_over_time(agwp_queue_depth{state="dead"}[1h] offset 15m)
+                  and on () count(agwp_database_bytes offset 15m))
         labels:
           severity: warning
         annotations:

@@ -29,6 +29,8 @@ extraEnv: []
 # For options that name a file or folder: nothing else in the container can be written.
 extraVolumes: []
 extraVolumeMounts: []
+# Gives them to the job that makes the first token too, where extraEnv or the URL of the database names a file. They must be there before the install.
+extraVolumesAtInstall: false
 
 service:
   type: ClusterIP

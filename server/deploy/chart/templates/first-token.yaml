@@ -20,9 +20,20 @@ spec:
         - name: first-token
           {{- include "agwp.container" . | nindent 10 }}
           args: [token, create, --principal=first-token, --scope=read, --expires=1s]
-          {{- if .Values.database.caKey }}
+          {{- $extra := .Values.extraVolumesAtInstall | default false }}
+          {{- if or .Values.database.caKey $extra }}
           volumeMounts:
+            {{- if .Values.database.caKey }}
             - {name: db, mountPath: /db, readOnly: true}
+            {{- end }}
+            {{- range ternary .Values.extraVolumeMounts list $extra }}
+            - {{ toJson . }}
+            {{- end }}
       volumes:
+        {{- if .Values.database.caKey }}
         - {{ include "agwp.databaseCa" . }}
+        {{- end }}
+        {{- range ternary .Values.extraVolumes list $extra }}
+        - {{ toJson . }}
+        {{- end }}
           {{- end }}

@@ -15,11 +15,11 @@
       from pragma_page_count, pragma_page_size, pragma_freelist_count
   </select>
 
-  <!-- Of any program: a backup, or somebody's prompt. -->
+  <!-- Of any program: a backup, or somebody's prompt, which between two statements has only its xid. Of other roles with pg_read_all_stats. -->
   <select id="oldestTransactionAgeSeconds" resultType="java.lang.Double" databaseId="postgresql">
     select coalesce(max(extract(epoch from clock_timestamp() - xact_start)), 0)
       from pg_stat_activity
-     where backend_xmin is not null
+     where (backend_xmin is not null or backend_xid is not null)
        and datname = current_database()
   </select>
 

@@ -18,7 +18,7 @@ final class LintedFilesTest {
   private static final String ALL_ELSE = ",imagePullSecrets={pull},extraArgs={--archive=/archive},extraVolumes[0].name=archive,"
       + "extraVolumes[0].persistentVolumeClaim.claimName=archive,extraVolumeMounts[0].name=archive,extraVolumeMounts[0].mountPath=/archive,"
       + "extraEnv[0].name=OTEL_SERVICE_NAME,extraEnv[0].value=jobs,podAnnotations.a=b,nodeSelector.a=b,tolerations[0].operator=Exists,"
-      + "healthPort=8081,database.caKey=authority";
+      + "extraVolumesAtInstall=true,healthPort=8081,database.caKey=authority";
 
   @TempDir
   private Path folder;
@@ -60,6 +60,15 @@ final class LintedFilesTest {
     assertThat(pod.at("/containers/0/volumeMounts")).hasToString("[{\"name\":\"db\",\"mountPath\":\"/db\",\"readOnly\":true}]");
     assertThat(pod.at("/volumes"))
         .hasToString("[{\"name\":\"db\",\"secret\":{\"secretName\":\"agwp-db\",\"items\":[{\"key\":\"authority\",\"path\":\"ca.crt\"}]}}]");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void the_job_of_the_install_has_the_extra_volumes_where_that_is_asked_for(boolean asked) throws IOException {
+    String values = Deploy.PLAIN + ",extraVolumes[0].name=agent,extraVolumeMounts[0].name=agent,extraVolumesAtInstall=" + asked;
+    JsonNode pod = Deploy.resource(Deploy.chart(values).orThrow(), "Job").at("/spec/template/spec");
+
+    assertThat(pod.at("/volumes/0/name").asText()).isEqualTo(pod.at("/containers/0/volumeMounts/0/name").asText()).isEqualTo(asked ? "agent" : "");
   }
 
   @Test

@@ -203,6 +203,17 @@ final class OperationsTest {
     assertThat(Double.parseDouble(age.group(1))).isGreaterThan(1e9);
   }
 
+  @Test
+  void a_prompt_that_has_written_and_was_forgotten_is_an_old_transaction() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Statement typed = prompt.createStatement()) {
+      Api api = database.serve();
+      typed.execute("begin; create table forgotten (a integer)");
+
+      await().until(() -> metrics(api).lines().filter(line -> line.startsWith("agwp_database_oldest_transaction_age_seconds "))
+          .anyMatch(line -> Double.parseDouble(line.split(" ")[1]) > 2));
+    }
+  }
+
   @EveryDatabase
   void metrics_tell_what_the_database_takes_of_the_disk_and_what_of_that_is_free(TestDatabase database) {
     Api api = database.serve();
