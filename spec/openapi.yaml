@@ -523,7 +523,8 @@ paths:
       summary: Keep a claim
       description: |
         Gives the claim a new lease, counted from the moment this call is applied, and stores progress for whoever watches
-        the job. A claim whose lease ran out, but which nobody else took, is still its holder's and is kept.
+        the job. A claim whose lease ran out, but which nobody else took, is still its holder's and is kept; but not
+        that of the last attempt, nor where the job or its queue has a `retry_delay_seconds`: these end with their lease.
       x-error-codes:
         unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
         permission_denied: The credential is without the scope `work` (since 1.4.0).
@@ -2949,7 +2950,8 @@ components:
           description: |
             Names the claim, so that its job is found when the answer was lost: a completion that is repeated is answered with it while it is held,
             and so is claimJob with the same worker and this id, which is the way after a lost answer of failJob. A repeat without an id, or with
-            another one, claims nothing. 1 to 128 characters of `A-Z a-z 0-9 . _ : -`; use a new one for each new claim.
+            another one, claims nothing. 1 to 128 characters of `A-Z a-z 0-9 . _ : -`; use a new one for each new claim, also within one
+            batch: two with the same id are given the same job.
           x-made-by-client: true
           x-protobuf-index: 3
           x-since: 1.3.0
@@ -3600,8 +3602,8 @@ components:
           minimum: 0
           maximum: 86400
           description: |
-            How many seconds a delay is at most, the first too: 1 to 86400; the same for both is the same delay each time. 0 goes back to 3600, or to
-            `retry_delay_seconds` where that is more. Left as it was when not given.
+            How many seconds a delay by this queue's `retry_delay_seconds` is at most, the first too: 1 to 86400; the same for both is the same delay
+            each time. 0 goes back to 3600, or to `retry_delay_seconds` where that is more. Left as it was when not given.
           x-protobuf-data-type: uint32
           x-protobuf-index: 13
           x-since: 1.7.0

@@ -152,10 +152,9 @@ survivors:
     - line: left > 0 && !stopping
       change: negated
       why: It then looks without a rest, which costs processor time and changes no answer.
-    - line: lock.unlock();
-      change: removed call
-      times: 2
-      why: Its own thread then keeps the lock whenever it does not wait, so who tells of a due job waits for the end of a look.
+    - line: wakeIn(dueInMs == null
+      change: negated
+      why: It then looks each second, and finds what is due that much later. No test holds it to less.
     - line: sooner.signal();
       change: Condition::signal
       why: 'Of a server that stops: the thread then ends at its next look, within a second.'

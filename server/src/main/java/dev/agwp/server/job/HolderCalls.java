@@ -27,11 +27,13 @@ import dev.agwp.server.problem.ErrorCode;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
 import dev.agwp.server.storage.UniqueViolation;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What heartbeat, complete, fail and release have in common: one transaction, a refusal that says why, and a count of the calls that
@@ -117,17 +119,37 @@ public final class HolderCalls {
   <C extends OfHolder> List<Result> applyAll(Caller caller, List<C> calls, ErrorCode lost, Change<C> change) {
     Set<String> hidden = hidden(caller, calls);
     List<C> visible = calls.stream().filter(call -> !hidden.contains(call.call().jobId())).toList();
-    Iterator<CoalescedCalls.Answer> answers = coalesced.apply(visible).iterator();
+    List<CoalescedCalls.Answer> together = coalesced.apply(visible);
+    Set<String> claimedNext = together.stream().filter(answer -> answer != null && answer.refusal() == null)
+        .flatMap(answer -> answer.jobs().stream().skip(1)).map(JobRow::jobId).collect(Collectors.toCollection(HashSet::new));
+    Iterator<CoalescedCalls.Answer> answers = together.iterator();
     return calls.stream().map(call -> {
       if (hidden.contains(call.call().jobId())) {
         return new Result(null, unknown(call));
       }
+      CoalescedCalls.Answer answer = answers.next();
       try {
-        return new Result(appliedOrAlone(call, answers.next(), lost, change).asSeenBy(caller), null);
+        if (answer == null && !call.call().token().isGiven() && claimedNext.contains(call.call().jobId())) {
+          throw olderThanTheClaim(call, lost);
+        }
+        Applied applied = appliedOrAlone(call, answer, lost, change);
+        if (applied.next() != null && !applied.repeated()) {
+          claimedNext.add(applied.next().jobId());
+        }
+        return new Result(applied.asSeenBy(caller), null);
       } catch (ApiException refusal) {
         return new Result(null, refusal);
       }
     }).toList();
+  }
+
+  /** Of a job that another call of the same request has claimed next: without a token it would be taken for a call about that claim. */
+  private ApiException olderThanTheClaim(OfHolder call, ErrorCode lost) {
+    ApiException refusal = LostClaim.justClaimedAgain(call.call(), lost);
+    if (call instanceof Completion completion) {
+      recordRefusal(completion, refusal);
+    }
+    return refusal;
   }
 
   private ApiException unknown(OfHolder call) {

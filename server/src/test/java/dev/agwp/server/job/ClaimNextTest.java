@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.testing.Api;
+import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import java.util.HashSet;
@@ -58,6 +59,27 @@ final class ClaimNextTest {
     api.call("fail", first, "w", "\"fencing_token\": 1", NEXT).refused(404, "not_found");
 
     assertThat(database.everything()).isEqualTo(before);
+  }
+
+  @EveryDatabase
+  void a_stale_call_without_a_token_does_not_end_the_claim_that_its_own_batch_has_made(TestDatabase database) {
+    Api api = database.serve();
+    // A large completion is applied alone, a small one with others.
+    for (String result : List.of("", "x".repeat(70_000))) {
+      String held = api.aClaimedJob("w");
+      String released = api.aClaimedJob("w");
+      api.call("release", released, "w").ok();
+      String item = "{\"job_id\": \"%s\", \"completion\": {\"worker\": \"w\", \"outcome\": \"passed\"%s}}";
+
+      JsonNode results = api.post("/v1/jobs/complete", "{\"completions\": [%s, %s]}".formatted(
+          item.formatted(held, ", \"claim_next\": {\"queues\": [\"q\"]}, \"result\": {\"a\": \"" + result + "\"}"), item.formatted(released, "")))
+          .ok().get("results");
+
+      assertThat(results.at("/0/job/next_job/job_id").asText()).isEqualTo(released);
+      assertThat(results.at("/1/error/reason").asText()).isEqualTo("not_holder");
+      api.call("complete", released, "w", "\"fencing_token\": 2").ok();
+    }
+    assertThat(AuditRows.kinds(database)).filteredOn("completion_refused"::equals).hasSize(2);
   }
 
   @EveryDatabase

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.caller.Caller;
 import dev.agwp.server.job.claim.ClaimWaiters;
+import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.write.DueJobs;
 import dev.agwp.server.job.write.JobTimes;
 import dev.agwp.server.job.write.JobWrites;
@@ -66,6 +67,10 @@ final class LargeAnswersTest {
 
     for (String query : List.of("", "&error_reason=r")) {
       assertThat(api.get("/v1/jobs?page_size=1000" + query).ok().get("jobs").size()).isBetween(885, 900);
+    }
+    String jobId = database.rows("select job_id from job limit 1").get(0);
+    try (Database read = AgwpDatabase.open(database.url())) {
+      assertThat(read.read(tx -> JobMapper.of(tx).find(jobId)).bytes()).as("which a job holds of the memory").isEqualTo(2 + 8_192 + 6 * 200);
     }
   }
 

@@ -113,6 +113,23 @@ final class LongPollTest {
   }
 
   @EveryDatabase
+  void a_repeat_that_waits_is_given_the_job_that_the_first_delivery_gets(TestDatabase database) {
+    Api api = database.serve();
+    String named = WAIT.formatted("w", 60).replace("}", ", \"request_id\": \"r\"}");
+    List<CompletableFuture<Api.Answer>> claims = new ArrayList<>();
+    for (String claim : List.of(named, WAIT.formatted("x", 60), WAIT.formatted("y", 60), named)) {
+      claims.add(api.postLater("/v1/jobs/claim", claim));
+      awaitWaiting(api, claims.size());
+    }
+
+    String jobId = api.aQueuedJob();
+
+    for (CompletableFuture<Api.Answer> ofW : List.of(claims.get(0), claims.get(3))) {
+      assertThat(ofW.orTimeout(20, TimeUnit.SECONDS).join().ok().findValuesAsText("job_id")).containsExactly(jobId);
+    }
+  }
+
+  @EveryDatabase
   void a_server_that_stops_answers_waiting_claims_with_no_jobs(TestDatabase database) {
     Api api = database.serve();
     CompletableFuture<Api.Answer> claim = api.postLater("/v1/jobs/claim", WAIT.formatted("w1", 60));

@@ -10,7 +10,9 @@ import dev.agwp.server.storage.Database;
 import dev.agwp.server.waiting.Waiters;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.apache.ibatis.exceptions.PersistenceException;
 import org.slf4j.Logger;
@@ -29,6 +31,7 @@ public final class ClaimWaiters implements AutoCloseable {
   private static final int TIMER_THREADS = 2;
 
   private final Database database;
+  private final Map<List<String>, ClaimWaiter> latestOfRequest = new ConcurrentHashMap<>();
   private final Waiters<ClaimWaiter> waiters =
       Waiters.onThreads(THREADS, TIMER_THREADS, "agwp-claim-waiters", this::letTry, this::look);
 
@@ -41,6 +44,9 @@ public final class ClaimWaiters implements AutoCloseable {
     ClaimWaiter waiter = new ClaimWaiter(wanted, callerGone, claims);
     // Registered before the first try, so that a job which comes in between is not missed.
     waiters.add(waiter);
+    if (wanted.requestId() != null) {
+      shareWithRepeat(List.of(wanted.holder().name(), wanted.requestId()), waiter);
+    }
     if (waiters.waiting() > WAITERS_MAX) {
       waiter.waitIsOver();
       throw new ApiException(RESOURCE_EXHAUSTED, WAITERS_MAX + " claims wait already; try again or with wait_seconds 0");
@@ -56,6 +62,18 @@ public final class ClaimWaiters implements AutoCloseable {
       waiter.waitIsOver();
     }
     return waiter.answer();
+  }
+
+  /** A client repeats a claim whose connection it has lost, which this server may not know: the jobs of the first are those of the repeat. */
+  private void shareWithRepeat(List<String> request, ClaimWaiter waiter) {
+    latestOfRequest.put(request, waiter);
+    waiter.answer().whenComplete((jobs, failure) -> {
+      latestOfRequest.remove(request, waiter);
+      ClaimWaiter repeat = latestOfRequest.get(request);
+      if (repeat != null && jobs != null && !jobs.isEmpty()) {
+        repeat.tryNow();
+      }
+    });
   }
 
   /** How many claims wait now. */
