@@ -85,6 +85,10 @@ survivors:
     - line: hasSearchIndexes()
       change: 'False'
       why: They are then made anew though they are there.
+  job.search.SearchJobs:
+    - line: counts.size() < GROUPS_MAX
+      change: boundary
+      why: A page that has just so many groups goes on for one more share of jobs. The pages add up to the same.
   job.store.JobSearch:
     - line: reaches < lookedTo
       change: boundary
@@ -116,6 +120,10 @@ survivors:
     - line: (Answer) null).toList()
       change: emptyList
       why: The coalescer then finds no answers, and has each call go on alone as well.
+  job.write.DeadLetters:
+    - line: from < jobIds.length
+      change: boundary
+      why: One more look for no jobs.
   job.write.DueJobs:
     - line: ms <= 0 || ms >= LOOK_EVERY_MS
       change: boundary

@@ -49,9 +49,10 @@ final class OtlpExport {
   /** Turns off what cannot be sent with its headers. Else each export would fail with the header in the log, and that is a credential. */
   private static Map<String, String> withoutBadHeaders(ConfigProperties given) {
     Map<String, String> off = new HashMap<>();
-    for (String signal : List.of("traces", "metrics")) {
+    for (String signal : List.of("traces", "metrics", "logs")) {
       String own = "otel.exporter.otlp." + signal + ".headers";
-      String name = given.getString(own, "").isBlank() ? "otel.exporter.otlp.headers" : own;
+      // As the SDK chooses: a header without a value is none.
+      String name = areHeaders(given, own) && given.getMap(own).isEmpty() ? "otel.exporter.otlp.headers" : own;
       String exporter = "otel." + signal + ".exporter";
       if (!"none".equals(given.getString(exporter)) && !areHeaders(given, name)) {
         LOG.error("no {} are sent: {} must be name=value,name=value, URL-encoded and without a line break, and name no header of HTTP's own, as Host",

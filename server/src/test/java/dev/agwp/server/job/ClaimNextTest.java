@@ -19,6 +19,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 final class ClaimNextTest {
   private static final String NEXT = "\"claim_next\": {\"queues\": [\"q\"], \"lease_seconds\": 600, \"request_id\": \"r1\"}";
+  private static final String LARGE = "x".repeat(70_000);
 
   @EveryDatabase
   void a_completion_gives_its_worker_the_next_job_in_one_call(TestDatabase database) {
@@ -65,21 +66,37 @@ final class ClaimNextTest {
   void a_stale_call_without_a_token_does_not_end_the_claim_that_its_own_batch_has_made(TestDatabase database) {
     Api api = database.serve();
     // A large completion is applied alone, a small one with others.
-    for (String result : List.of("", "x".repeat(70_000))) {
+    for (String result : List.of("", LARGE)) {
       String held = api.aClaimedJob("w");
       String released = api.aClaimedJob("w");
       api.call("release", released, "w").ok();
-      String item = "{\"job_id\": \"%s\", \"completion\": {\"worker\": \"w\", \"outcome\": \"passed\"%s}}";
 
-      JsonNode results = api.post("/v1/jobs/complete", "{\"completions\": [%s, %s]}".formatted(
-          item.formatted(held, ", \"claim_next\": {\"queues\": [\"q\"]}, \"result\": {\"a\": \"" + result + "\"}"), item.formatted(released, "")))
-          .ok().get("results");
+      JsonNode results = completeBoth(api, held, result, released, "");
 
       assertThat(results.at("/0/job/next_job/job_id").asText()).isEqualTo(released);
       assertThat(results.at("/1/error/reason").asText()).isEqualTo("not_holder");
       api.call("complete", released, "w", "\"fencing_token\": 2").ok();
     }
     assertThat(AuditRows.kinds(database)).filteredOn("completion_refused"::equals).hasSize(2);
+  }
+
+  @EveryDatabase
+  void one_whose_lease_has_only_run_out_is_taken_as_ever(TestDatabase database) {
+    Api api = database.serve();
+    String held = api.aClaimedJob("w");
+    String late = api.aClaimedJob("w");
+    database.expireLease(late);
+
+    assertThat(completeBoth(api, held, "", late, LARGE).at("/1/job/state").asText()).isEqualTo("succeeded");
+  }
+
+  /** Without tokens; the first claims the next. */
+  private static JsonNode completeBoth(Api api, String first, String ofFirst, String second, String ofSecond) {
+    return api.post("/v1/jobs/complete", """
+        {"completions": [
+          {"job_id": "%s", "completion": {"worker": "w", "outcome": "passed", "result": {"a": "%s"}, "claim_next": {"queues": ["q"]}}},
+          {"job_id": "%s", "completion": {"worker": "w", "outcome": "passed", "result": {"a": "%s"}}}]}"""
+        .formatted(first, ofFirst, second, ofSecond)).ok().get("results");
   }
 
   @EveryDatabase

@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -210,7 +211,9 @@ final class TelemetryTest {
   @CsvSource({"OTEL_EXPORTER_OTLP_HEADERS, x-api-key=tulip%0A", "OTEL_EXPORTER_OTLP_TRACES_HEADERS, Authorization: Basic tulip=x",
       "OTEL_EXPORTER_OTLP_METRICS_HEADERS, tulip"})
   void a_credential_for_the_collector_that_is_no_header_is_named_and_not_repeated(String variable, String value) throws Exception {
-    try (Running server = serve(folder, Map.of(variable, value), "--otlp-endpoint", "http://127.0.0.1:1")) {
+    Map<String, String> environment = new HashMap<>(Map.of("OTEL_EXPORTER_OTLP_TRACES_HEADERS", "x-tenant="));
+    environment.put(variable, value);
+    try (Running server = serve(folder, environment, "--otlp-endpoint", "http://127.0.0.1:1")) {
       Api.at(server.address()).aQueuedJob();
 
       stop(server);

@@ -48,9 +48,6 @@ final class Integrate {
     RepoPath.checked(request.getPaths());
     String holder = Holder.of(caller, request.getHolder()).name();
     NewJob job = job(caller, request);
-    if (job != null) {
-      database.checkRoom();
-    }
     Decided decided = database.inTransaction(tx -> {
       // Null where nobody ever leased: nothing is covered there, and no row is left of it.
       LeaseRepo repo = LeaseMapper.of(tx).lock(request.getRepo());
@@ -125,6 +122,7 @@ final class Integrate {
         job == null ? null : job.jobId(), repo.nowMs()));
     IntegrationMapper.of(tx).storePaths(repo.repo(), sequence, paths);
     if (job != null) {
+      database.checkRoom();
       enqueue.store(tx, job);
     }
     return IntegrationMapper.of(tx).find(id);

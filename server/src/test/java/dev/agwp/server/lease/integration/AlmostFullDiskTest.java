@@ -1,5 +1,7 @@
 package dev.agwp.server.lease.integration;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.server.lease.Leases;
 import dev.agwp.server.storage.Database;
@@ -14,6 +16,8 @@ import org.junit.jupiter.api.Test;
 
 /** What is left of the disk of an SQLite file is kept for jobs to end. */
 final class AlmostFullDiskTest {
+  private static final String VALIDATED = "\"validation\": {\"queue\": \"q\"}";
+
   @Test
   void no_job_is_taken_by_any_way_and_one_that_is_held_ends() throws ReflectiveOperationException {
     try (TestDatabase database = TestDatabase.sqlite()) {
@@ -21,13 +25,16 @@ final class AlmostFullDiskTest {
       String held = api.aClaimedJob("w");
       Leases leases = Leases.of(api);
       ObjectNode lease = leases.given("alice", "a");
+      String[] named = {VALIDATED, "\"request_id\": \"r\""};
+      leases.integrate(lease, List.of("a"), named).ok();
 
       reserveAllOfTheDisk(api);
 
       api.post("/v1/jobs", "{\"queue\": \"q\"}").refused(503, "unavailable");
       api.post("/v1/jobs/batch", "{\"jobs\": [{\"queue\": \"q\"}]}").refused(503, "unavailable");
-      leases.integrate(lease, List.of("a"), "\"validation\": {\"queue\": \"q\"}").refused(503, "unavailable");
-      leases.integrate(lease, List.of("a")).ok();
+      leases.integrate(lease, List.of("a"), VALIDATED).refused(503, "unavailable");
+      assertThat(leases.integrate(lease, List.of("a"), named).status()).as("a repeat").isEqualTo(200);
+      assertThat(leases.integrate(lease, List.of("a")).ok().get("sequence").asInt()).as("one without a job").isEqualTo(2);
       api.call("complete", held, "w").ok();
     }
   }

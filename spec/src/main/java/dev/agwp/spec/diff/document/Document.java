@@ -338,7 +338,7 @@ public final class Document {
     ObjectNode rest = SchemaForm.of(own);
     for (String keyword : List.of("oneOf", "anyOf")) {
       if (own.path(keyword).isArray()) {
-        Alternatives alternatives = Alternatives.of(own.get(keyword), keyword, member -> followPast(SchemaForm::isNote, member));
+        Alternatives alternatives = Alternatives.of(own.get(keyword), keyword, member -> followPast(SchemaForm::admitsTheSame, member));
         if (alternatives.only() != null) {
           parts.add(schema(alternatives.only(), depth + 1));
         }

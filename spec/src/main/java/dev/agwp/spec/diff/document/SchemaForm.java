@@ -45,6 +45,11 @@ public final class SchemaForm {
     return isWords(keyword) || NOTES.contains(keyword) || keyword.startsWith("x-");
   }
 
+  /** Whether a keyword leaves it as it is which values fit. */
+  static boolean admitsTheSame(String keyword) {
+    return isWords(keyword) || keyword.startsWith("x-") || keyword.equals("default") || keyword.equals("deprecated");
+  }
+
   /** Whether a schema has nothing but such keywords beside its reference. */
   static boolean onlyRefers(JsonNode schema, Predicate<String> keywords) {
     return schema.propertyStream().allMatch(member -> member.getKey().equals("$ref") || keywords.test(member.getKey()));

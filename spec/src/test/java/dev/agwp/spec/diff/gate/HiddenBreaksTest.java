@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -76,6 +77,18 @@ final class HiddenBreaksTest {
     Run run = Run.in(folder, "old.yaml", "new.yaml", "--breaks", "old-clients");
 
     assertThat(run.status()).as(schemas + run).isEqualTo(status);
+  }
+
+  @Test
+  void null_beside_a_reference_among_alternatives_is_a_value_less_when_it_goes() throws IOException {
+    String document = """
+        openapi: 3.1.0
+        paths: {/x: {post: {requestBody: {content: {a/b: {schema: {anyOf: [{$ref: '#/components/schemas/B', %s}, {type: integer}]}}}}}}}
+        components: {schemas: {B: {type: string}}}""";
+    Files.writeString(folder.resolve("old.yaml"), document.formatted("nullable: true"));
+    Files.writeString(folder.resolve("new.yaml"), document.formatted(""));
+
+    assertThat(Run.in(folder, "old.yaml", "new.yaml", "--breaks", "old-clients").status()).isOne();
   }
 
   private static String document(String where, String text) {
