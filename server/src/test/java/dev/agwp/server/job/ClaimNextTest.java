@@ -9,6 +9,7 @@ import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -78,6 +79,25 @@ final class ClaimNextTest {
       api.call("complete", released, "w", "\"fencing_token\": 2").ok();
     }
     assertThat(AuditRows.kinds(database)).filteredOn("completion_refused"::equals).hasSize(2);
+  }
+
+  @EveryDatabase
+  void nor_does_one_that_stands_first_and_with_a_token_it_is_told_that_that_is_stale(TestDatabase database) {
+    Api api = database.serve();
+    Map.of(0, "not_holder", 1, "stale_fencing_token").forEach((token, reason) -> {
+      String held = api.aClaimedJob("w");
+      String released = api.aClaimedJob("w");
+      api.call("release", released, "w").ok();
+
+      JsonNode results = api.post("/v1/jobs/complete", """
+          {"completions": [
+            {"job_id": "%s", "completion": {"worker": "w", "outcome": "passed", "fencing_token": %d, "claim_next": {"queues": ["q"]}}},
+            {"job_id": "%s", "completion": {"worker": "w", "outcome": "passed", "claim_next": {"queues": ["q"]}}}]}"""
+          .formatted(released, token, held)).ok().get("results");
+
+      assertThat(results.at("/0/error/reason").asText()).isEqualTo(reason);
+      api.call("complete", released, "w", "\"fencing_token\": 2").ok();
+    });
   }
 
   @EveryDatabase
