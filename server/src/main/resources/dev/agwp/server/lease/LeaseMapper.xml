@@ -42,7 +42,10 @@
         on conflict (repo) do nothing
   </insert>
 
-  <!-- What this request was given before, while it is held. The last: one that had expired when its id was used again may be renewed. -->
+  <!--
+    What this request was given before, while it is held. The last: one that had expired when its id was used again may be renewed. Without the
+    sum all leases of the repo would be walked in the order of their tokens (ADR-0023).
+  -->
   <select id="findRepeated" resultType="dev.agwp.server.lease.LeaseRow">
     select <include refid="columns"/>
       from lease
@@ -51,7 +54,7 @@
        and request_id = #{requestId}
        and state = 'held'
        and expires_at &gt; #{nowMs}
-     order by fencing_token desc
+     order by fencing_token + 0 desc
      limit 1
   </select>
 
