@@ -4258,7 +4258,7 @@ components:
           maxLength: 256
           description: |
             When jobs are enqueued, 1 to 256 characters: minute, hour, day of the month, month and day of the week as cron has them, for example
-            `30 2 * * 1-5`. Where both days are other than `*` and `*/1` one that fits is enough, also where it is a step such as `*/2`.
+            `30 2 * * 1-5`. Where neither of the two days is `*`, alone or with the step 1, one that fits is enough, also one with a greater step.
             Needed for a new schedule, else left as it was when not given.
           x-protobuf-index: 1
           x-since: 1.7.0
