@@ -2071,7 +2071,8 @@ components:
           format: int64
           description: |
             How many times the job was claimed, 0 to 4294967295. Raised by each claim and never lowered, so each claim of a job
-            has a number of its own. Once the database was restored from a backup it goes on above all numbers that were given out.
+            has a number of its own. After a restore from a backup it goes on above all numbers that were given out, provided that the operator
+            has lifted it far enough with `agwp-server restored`.
           x-protobuf-data-type: uint32
           x-protobuf-index: 6
         max_attempts:

@@ -69,10 +69,7 @@ final class RestoredCommandTest {
 
   @EveryDatabase
   void a_backup_that_is_restored_again_gives_none_of_the_numbers_that_it_gave_at_first(TestDatabase database) {
-    Api api = database.serve();
-    api.aQueuedJob();
-    AuditRows.awaitSealed(database);
-    api.server().close();
+    leaveAQueuedJob(database);
     try (TestDatabase first = database.restoredBackup(); TestDatabase second = database.restoredBackup()) {
       second.change("update audit_head set sealed_at = sealed_at - " + Duration.ofDays(1).toMillis());
 
@@ -84,10 +81,7 @@ final class RestoredCommandTest {
 
   @EveryDatabase
   void a_newer_backup_that_turns_up_goes_on_above_the_older_once_it_is_told_its_lift(TestDatabase database) {
-    Api api = database.serve();
-    api.aQueuedJob();
-    AuditRows.awaitSealed(database);
-    api.server().close();
+    leaveAQueuedJob(database);
     try (TestDatabase older = database.restoredBackup(); TestDatabase newer = database.restoredBackup()) {
       older.change("update audit_head set sealed_at = sealed_at - " + Duration.ofDays(365).toMillis());
       Matcher note = Pattern.compile("Note (\\d+) beside your backups.* add it to --by").matcher(here("restored", "--db", older.url()).err());
@@ -98,6 +92,14 @@ final class RestoredCommandTest {
 
       assertThat(newer.serve().claim("w").get(0).get("attempts").asLong()).isGreaterThan(given);
     }
+  }
+
+  /** With its event sealed and no server left, so that a backup can be taken. */
+  private static void leaveAQueuedJob(TestDatabase database) {
+    Api api = database.serve();
+    api.aQueuedJob();
+    AuditRows.awaitSealed(database);
+    api.server().close();
   }
 
   /** @return by how much the numbers were lifted */
