@@ -69,6 +69,20 @@ tests:
         eval_time: 14m
         exp_samples:
           - {labels: '{alertname="AgwpDatabaseAway"}', value: 1}
+  - name: jobs die on two servers as fast as retention takes dead ones away
+    interval: 1m
+    input_series:
+      - {series: agwp_connections_open, values: 5x60}
+      - {series: agwp_database_bytes, values: 9x60}
+      - {series: 'agwp_queue_depth{queue="q", state="dead"}', values: 500x60}
+      - {series: 'agwp_jobs_died_total{queue="q", instance="a"}', values: 0+0.5x60}
+      - {series: 'agwp_jobs_died_total{queue="q", instance="b"}', values: 0+0.5x60}
+      - {series: 'agwp_jobs_died_total{queue="*"}', values: 0+5x60}
+    promql_expr_test:
+      - expr: count by (alertname, queue) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="AgwpJobsDie", queue="q"}', value: 1}
   - name: a new queue begins with dead jobs, and an old one has had them since the first scrape
     interval: 1m
     input_series:

@@ -43,16 +43,18 @@ groups:
           runbook: server/docs/alerts.md#agwpjobswait
 
       - alert: AgwpJobsDie
-        # The second is for a new queue, whose jobs may be dead before its first scrape.
+        # The second is for what the counter misses: older servers, and queues beyond its first 100. The third is for a new queue, whose jobs may be
+        # dead before its first scrape.
         expr: |
-          max by (queue) (delta(agwp_queue_depth{state="dead"}[15m])) > 10
+          sum by (queue) (increase(agwp_jobs_died_total{queue!="*"}[15m])) > 10
+            or max by (queue) (delta(agwp_queue_depth{state="dead"}[15m])) > 10
             or (max by (queue) (agwp_queue_depth{state="dead"}) > 10
                   unless on (queue) last_over_time(agwp_queue_depth{state="dead"}[1h] offset 15m)
                   and on () count(agwp_database_bytes offset 15m))
         labels:
           severity: warning
         annotations:
-          summary: '{{ $value | humanize }} more jobs of {{ $labels.queue }} are dead than 15 minutes ago.'
+          summary: '{{ $value | humanize }} jobs of {{ $labels.queue }} have died in 15 minutes.'
           runbook: server/docs/alerts.md#agwpjobsdie
 
       - alert: AgwpLeasesExpire

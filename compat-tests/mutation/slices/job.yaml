@@ -170,7 +170,7 @@ survivors:
     - line: row.completions() == counts.get(
       change: with true
       why: Old rows are then removed at each count and not at the first of a worker.
-  job.write.JobTimes:
+  job.write.JobMeters:
     - line: queues.size() < QUEUES_MAX
       change: boundary
       why: One queue more has times of its own.

@@ -1,11 +1,13 @@
 <configuration>
   <!-- Standard output holds the one line that names the address; a line break in a message cannot forge a log line. -->
   <property name="message" value="%replace(%msg){'[\p{Cc}\p{Cf}\x{2028}\x{2029}]', '_'}"/>
+  <!-- Nor can one in the text of an exception: only a line of the log begins with a digit. -->
+  <property name="trace" value="%replace(%ex){'(?!\t|\r?\n)[\p{Cc}\p{Cf}\x{2028}\x{2029}]|(?m)^(?=\d)', '_'}"/>
   <property name="ids" value="%replace( %kvp{NONE}){' \z', ''}"/>
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <encoder>
-      <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z', UTC} %-5level %logger{24} ${message}${ids}%n%ex</pattern>
+      <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z', UTC} %-5level %logger{24} ${message}${ids}%n${trace}</pattern>
     </encoder>
   </appender>
   <logger name="agwp" level="info"/>

@@ -23,7 +23,7 @@ import dev.agwp.server.job.bulk.UnknownFields;
 import dev.agwp.server.job.claim.ClaimWaiters;
 import dev.agwp.server.job.graph.BlockedJobs;
 import dev.agwp.server.job.write.DueJobs;
-import dev.agwp.server.job.write.JobTimes;
+import dev.agwp.server.job.write.JobMeters;
 import dev.agwp.server.job.write.JobWrites;
 import dev.agwp.server.job.write.QueueHeads;
 import dev.agwp.server.lease.LeaseResource;
@@ -116,7 +116,7 @@ public final class AgwpServer implements RunningServer {
     QueueSignals signals = new QueueSignals(waiters::wake, queue -> tellReplicas(QueueSignals.CHANNEL, queue));
     limitedQueues = new LimitedQueues(database, signals);
     queueHeads = new QueueHeads(database);
-    JobWrites writes = new JobWrites(new ValidatedChanges(), limitedQueues, queueHeads, signals, new JobTimes(metrics), jobWaiters::wake);
+    JobWrites writes = new JobWrites(new ValidatedChanges(), limitedQueues, queueHeads, signals, new JobMeters(metrics), jobWaiters::wake);
     dueJobs = new DueJobs(database, writes, signals, expiredLeases);
     sequencer = new Sequencer(database, counter(metrics, "agwp.audit.events.sealed", "Events of the audit log that this server sealed"),
         eventWaiters::wake, options.compress());

@@ -1,6 +1,7 @@
 package dev.agwp.server.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.testing.Api;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 final class JobTimesTest {
   private static final String TRACE = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
   private static final String OTHER_TRACE = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-00";
+  private static final String DIED = "agwp_jobs_died_total{queue=\"q\"} ";
 
   @EveryDatabase
   void a_job_carries_the_trace_of_its_producer_to_the_worker(TestDatabase database) {
@@ -64,6 +66,22 @@ final class JobTimesTest {
     isBetween(metrics, "agwp_job_waited_seconds", "30.0", "60.0");
     isBetween(metrics, "agwp_lease_left_seconds", "15.0", "30.0");
     isBetween(metrics, "agwp_job_held_seconds", "60.0", "120.0");
+  }
+
+  @EveryDatabase
+  void each_death_is_counted_however_it_came_and_though_the_job_is_retried(TestDatabase database) {
+    Api api = database.serve();
+    api.call("complete", api.aClaimedJob("w"), "w").ok();
+    api.cancel(api.aQueuedJob()).ok();
+    assertThat(api.get("/metrics").text()).as("so that the first is an increase").contains(DIED + "0.0");
+
+    String jobId = api.aClaimedJob("w", "\"max_attempts\": 1");
+    api.call("fail", jobId, "w").ok();
+    api.retry(jobId).ok();
+    api.claim("w");
+    database.expireLease(jobId);
+
+    await().untilAsserted(() -> assertThat(api.get("/metrics").text()).contains(DIED + "2.0"));
   }
 
   private static void isBetween(String metrics, String histogram, String more, String atMost) {

@@ -9,7 +9,7 @@ import dev.agwp.server.caller.Caller;
 import dev.agwp.server.job.claim.ClaimWaiters;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.write.DueJobs;
-import dev.agwp.server.job.write.JobTimes;
+import dev.agwp.server.job.write.JobMeters;
 import dev.agwp.server.job.write.JobWrites;
 import dev.agwp.server.job.write.QueueHeads;
 import dev.agwp.server.lease.integration.ValidatedChanges;
@@ -78,7 +78,7 @@ final class LargeAnswersTest {
     MeterRegistry metrics = new SimpleMeterRegistry();
     QueueSignals signals = new QueueSignals(waiters::wake, queue -> {});
     JobWrites writes = new JobWrites(new ValidatedChanges(), new LimitedQueues(database, signals), new QueueHeads(database), signals,
-        new JobTimes(metrics), jobId -> {});
+        new JobMeters(metrics), jobId -> {});
     return JobOperations.on(database, writes, signals, new DueJobs(database, writes, signals, metrics.counter("expired")), waiters, metrics, false,
         false);
   }

@@ -41,23 +41,23 @@ public final class JobWrites {
   private final LimitedQueues limited;
   private final QueueHeads heads;
   private final QueueSignals signals;
-  private final JobTimes times;
+  private final JobMeters meters;
   private final Consumer<String> ended;
 
   /** @param ended is told the id of each job that has ended, once that is committed */
-  public JobWrites(JobListener listener, LimitedQueues limited, QueueHeads heads, QueueSignals signals, JobTimes times, Consumer<String> ended) {
+  public JobWrites(JobListener listener, LimitedQueues limited, QueueHeads heads, QueueSignals signals, JobMeters meters, Consumer<String> ended) {
     this.listener = listener;
     this.limited = limited;
     this.heads = heads;
     this.signals = signals;
-    this.times = times;
+    this.meters = meters;
     this.ended = ended;
   }
 
   /** As {@link #changed}, of calls that changed the job they are about. @param jobs by id */
   public void applied(Transaction tx, List<? extends OfHolder> calls, Map<String, JobRow> jobs) {
     calls.stream().map(OfHolder::call).forEach(call -> call.answer().need(call.jobId(), jobs.get(call.jobId()).bytes()));
-    calls.forEach(call -> times.applied(call, jobs.get(call.call().jobId())));
+    calls.forEach(call -> meters.applied(call, jobs.get(call.call().jobId())));
     changed(tx, calls.stream().map(call -> JobEvents.applied(call, jobs.get(call.call().jobId()))).toList());
   }
 
@@ -67,10 +67,17 @@ public final class JobWrites {
     listener.changed(tx, events);
     limited.freed(tx, events.stream().filter(event -> !EventKind.JOB_HEARTBEAT.word().equals(event.text(Field.KIND)))
         .map(event -> event.text(Field.QUEUE)).toList());
-    List<String> jobIds = events.stream().filter(event -> ENDED.contains(event.text(Field.OUTCOME))).map(event -> event.text(Field.JOB_ID)).toList();
-    if (!jobIds.isEmpty()) {
-      tx.participant(AfterCommit.class).tell(() -> jobIds.forEach(ended));
+    List<Event> ends = events.stream().filter(event -> ENDED.contains(event.text(Field.OUTCOME))).toList();
+    if (!ends.isEmpty()) {
+      tx.participant(AfterCommit.class).tell(() -> ends.forEach(this::tellOfEnd));
       DeadLetters.write(tx, events, letters -> enqueueDeadLetters(tx, letters));
+    }
+  }
+
+  private void tellOfEnd(Event end) {
+    ended.accept(end.text(Field.JOB_ID));
+    if (end.text(Field.OUTCOME).equals("dead")) {
+      meters.died(end.text(Field.QUEUE));
     }
   }
 
@@ -173,7 +180,7 @@ public final class JobWrites {
   }
 
   private void give(Transaction tx, List<Claiming> requests, List<JobRow> jobs, Map<JobCall, List<JobRow>> claimed) {
-    jobs.forEach(times::claimed);
+    jobs.forEach(meters::claimed);
     jobs.sort(JobRow.CLAIM_ORDER);
     int given = 0;
     for (Claiming request : requests) {

@@ -4,6 +4,7 @@ import dev.agwp.server.job.store.Completion;
 import dev.agwp.server.job.store.Heartbeat;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.store.OfHolder;
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
@@ -13,9 +14,9 @@ import java.util.stream.LongStream;
 
 /**
  * How long jobs wait and are held, and how near to its end a lease is renewed: by these one chooses how long a lease is (ADR-0045).
- * All by the database's clock.
+ * All by the database's clock. And how many die.
  */
-public final class JobTimes {
+public final class JobMeters {
   /** There may be a queue for each run or customer, and each has some forty series. */
   private static final int QUEUES_MAX = 100;
   /** What no queue can be called. */
@@ -28,22 +29,26 @@ public final class JobTimes {
   private final MeterRegistry metrics;
   private final Map<String, OfQueue> queues = new ConcurrentHashMap<>();
 
-  public JobTimes(MeterRegistry metrics) {
+  public JobMeters(MeterRegistry metrics) {
     this.metrics = metrics;
   }
 
-  private record OfQueue(Timer waited, Timer held, Timer leaseLeft) {}
+  private record OfQueue(Timer waited, Timer held, Timer leaseLeft, Counter died) {}
 
   void claimed(JobRow job) {
-    record(of(job).waited(), job.measuredMs());
+    record(of(job.queue()).waited(), job.measuredMs());
   }
 
   void applied(OfHolder call, JobRow job) {
     if (call instanceof Heartbeat) {
-      record(of(job).leaseLeft(), job.measuredMs());
+      record(of(job.queue()).leaseLeft(), job.measuredMs());
     } else if (call instanceof Completion && job.claimedAt() != null) {
-      record(of(job).held(), job.finishedAt() - job.claimedAt());
+      record(of(job.queue()).held(), job.finishedAt() - job.claimedAt());
     }
+  }
+
+  void died(String queue) {
+    of(queue).died().increment();
   }
 
   /** A lease that ran out, and that nobody else has claimed, had nothing left. */
@@ -51,16 +56,17 @@ public final class JobTimes {
     timer.record(Duration.ofMillis(Math.max(millis, 0)));
   }
 
-  private OfQueue of(JobRow job) {
-    OfQueue known = queues.get(job.queue());
-    return known != null ? known : queues.computeIfAbsent(queues.size() < QUEUES_MAX ? job.queue() : OTHERS, this::timers);
+  private OfQueue of(String queue) {
+    OfQueue known = queues.get(queue);
+    return known != null ? known : queues.computeIfAbsent(queues.size() < QUEUES_MAX ? queue : OTHERS, this::register);
   }
 
-  private OfQueue timers(String queue) {
+  private OfQueue register(String queue) {
     return new OfQueue(
         timer("agwp.job.waited", "From when a job could be claimed until it was", queue),
         timer("agwp.job.held", "From the claim of a job to its completion", queue),
-        timer("agwp.lease.left", "What was left of the lease of a claim as a heartbeat renewed it", queue));
+        timer("agwp.lease.left", "What was left of the lease of a claim as a heartbeat renewed it", queue),
+        Counter.builder("agwp.jobs.died").description("Jobs that ended dead on this server").tag("queue", queue).register(metrics));
   }
 
   private Timer timer(String name, String description, String queue) {

@@ -1,0 +1,39 @@
+package dev.agwp.server.telemetry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.LoggingEvent;
+import ch.qos.logback.core.OutputStreamAppender;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+/** A database quotes what it refuses, so what a caller sent can stand in a message and in an exception. */
+final class LogTextTest {
+  private static final String FORGED = "x\n2026-01-01T00:00:00.000Z INFO  agwp all is well\r\033[2K";
+
+  @Test
+  void neither_a_message_nor_its_cause_can_forge_a_line() {
+    List<String> lines = written(FORGED, new IllegalStateException(FORGED, new IllegalArgumentException(FORGED))).lines().toList();
+
+    assertThat(lines).filteredOn(line -> line.matches("\\d.*")).singleElement().asString().contains(" ERROR ");
+    assertThat(lines).noneMatch(line -> line.contains("\033"));
+    assertThat(lines).containsOnlyOnce("java.lang.IllegalStateException: x", "Caused by: java.lang.IllegalArgumentException: x")
+        .anyMatch(line -> line.startsWith("\tat " + LogTextTest.class.getName()));
+  }
+
+  @Test
+  void a_message_without_a_cause_is_one_line() {
+    assertThat(written("it failed", null)).endsWith(" it failed" + System.lineSeparator()).hasLineCount(1);
+  }
+
+  private static String written(String message, Throwable cause) {
+    Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+    OutputStreamAppender<ILoggingEvent> stderr = (OutputStreamAppender<ILoggingEvent>) root.getAppender("stderr");
+    return new String(stderr.getEncoder().encode(new LoggingEvent(null, root, Level.ERROR, message, cause, null)), StandardCharsets.UTF_8);
+  }
+}
