@@ -119,8 +119,7 @@ public final class HolderCalls {
   <C extends OfHolder> List<Result> applyAll(Caller caller, List<C> calls, ErrorCode lost, Change<C> change) {
     Set<String> hidden = hidden(caller, calls);
     List<C> visible = calls.stream().filter(call -> !hidden.contains(call.call().jobId())).toList();
-    Set<String> stale = staleWithoutToken(visible);
-    List<CoalescedCalls.Answer> together = coalesced.apply(visible);
+    List<CoalescedCalls.Answer> together = mayMeetOwnClaim(visible) ? coalesced.applyUndivided(visible) : coalesced.apply(visible);
     Set<String> claimedNext = together.stream().filter(answer -> answer != null && answer.refusal() == null)
         .flatMap(answer -> answer.jobs().stream().skip(1)).map(JobRow::jobId).collect(Collectors.toCollection(HashSet::new));
     Iterator<CoalescedCalls.Answer> answers = together.iterator();
@@ -130,7 +129,7 @@ public final class HolderCalls {
       }
       CoalescedCalls.Answer answer = answers.next();
       try {
-        if (answer == null && stale.contains(call.call().jobId()) && claimedNext.contains(call.call().jobId())) {
+        if (answer == null && !call.call().token().isGiven() && claimedNext.contains(call.call().jobId())) {
           throw olderThanTheClaim(call, lost);
         }
         Applied applied = appliedOrAlone(call, answer, lost, change);
@@ -144,16 +143,10 @@ public final class HolderCalls {
     }).toList();
   }
 
-  /** The jobs that their callers do not hold before any call of a request is applied. Asked only where one of the calls may claim them. */
-  private Set<String> staleWithoutToken(List<? extends OfHolder> calls) {
-    if (calls.stream().allMatch(call -> call.next() == null)) {
-      return Set.of();
-    }
-    Set<String> stale = new HashSet<>();
-    calls.stream().map(OfHolder::call).filter(call -> !call.token().isGiven())
-        .collect(Collectors.groupingBy(call -> call.holder().name(), Collectors.mapping(HolderCall::jobId, Collectors.toList())))
-        .forEach((holder, jobIds) -> stale.addAll(database.read(tx -> JobMapper.of(tx).notHeld(jobIds.toArray(String[]::new), holder))));
-    return stale;
+  /** Whether one of the calls may claim the job of another, which has no token to tell that claim from its own: then claims must come last. */
+  private static boolean mayMeetOwnClaim(List<? extends OfHolder> calls) {
+    return calls.size() > 1 && calls.stream().anyMatch(call -> call.next() != null)
+        && calls.stream().anyMatch(call -> !call.call().token().isGiven());
   }
 
   /** Of a job that another call of the same request has claimed next: without a token it would be taken for a call about that claim. */

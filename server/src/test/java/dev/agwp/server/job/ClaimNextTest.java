@@ -66,7 +66,6 @@ final class ClaimNextTest {
   @EveryDatabase
   void a_stale_call_without_a_token_does_not_end_the_claim_that_its_own_batch_has_made(TestDatabase database) {
     Api api = database.serve();
-    // A large completion is applied alone, a small one with others.
     for (String result : List.of("", LARGE)) {
       String held = api.aClaimedJob("w");
       String released = api.aClaimedJob("w");
@@ -107,7 +106,10 @@ final class ClaimNextTest {
     String late = api.aClaimedJob("w");
     database.expireLease(late);
 
-    assertThat(completeBoth(api, held, "", late, LARGE).at("/1/job/state").asText()).isEqualTo("succeeded");
+    JsonNode results = completeBoth(api, held, "", late, LARGE);
+
+    assertThat(results.at("/1/job/state").asText()).isEqualTo("succeeded");
+    assertThat(results.at("/0/job").has("next_job")).as("nor is it given as the next job").isFalse();
   }
 
   /** Without tokens; the first claims the next. */

@@ -87,9 +87,6 @@ public interface JobMapper {
   /** Those that are there, the newest first. */
   List<JobRow> findAll(@Param("ids") Long[] seqs);
 
-  /** Those that are there, and not claimed by this holder. */
-  List<String> notHeld(@Param("names") String[] jobIds, @Param("holder") String holder);
-
   /** Those that are there, the oldest first. */
   List<JobRow> findByIds(@Param("names") String[] jobIds);
 

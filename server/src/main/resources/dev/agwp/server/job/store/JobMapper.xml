@@ -725,13 +725,6 @@
        and state in ('succeeded', 'dead', 'cancelled')
   </select>
 
-  <select id="notHeld" resultType="string">
-    select job_id
-      from job
-     where job_id <include refid="dialect.is_among_names"/>
-       and (state &lt;&gt; 'claimed' or claimed_by &lt;&gt; #{holder})
-  </select>
-
   <!-- No row for a job that does not exist. -->
   <select id="queuesOf" resultType="dev.agwp.server.job.store.JobQueueRow">
     select job_id, queue
