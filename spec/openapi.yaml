@@ -1177,7 +1177,7 @@ paths:
       description: |
         Answers the next events of the audit log that the parameters ask for, in their order, as soon as there are some (long poll). Send `last_seq`
         of the answer as `after` of the next call, to whichever replica, and none is missed or told twice. A credential for some queues only is told
-        of those.
+        of those. A database that was restored from a backup gives the places since then to other events: its operator says from where to go on.
 
         With `Accept: text/event-stream` the answer is a stream of server-sent events that stays open: each has its `seq` as `id` and an AuditEvent in
         JSON as `data`. The header `Last-Event-ID` goes before `after`. A comment is sent whenever nothing else was for `wait_seconds`, or for 15
@@ -1220,7 +1220,7 @@ paths:
           in: query
           description: |
             The `seq` after which to begin, 0 to 9007199254740991; 0 is before the oldest that is kept. Without it a job is told of from when it was
-            enqueued, all else from now on.
+            enqueued, as far as that is kept, and all else from now on.
           schema:
             type: integer
             format: int64

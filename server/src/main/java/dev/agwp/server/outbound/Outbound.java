@@ -16,8 +16,17 @@ import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.client5.http.io.HttpClientConnectionOperator;
 import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.HttpException;
 import org.apache.hc.core5.http.URIScheme;
 import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.impl.io.HttpRequestExecutor;
+import org.apache.hc.core5.http.io.HttpClientConnection;
+import org.apache.hc.core5.http.io.HttpResponseInformationCallback;
+import org.apache.hc.core5.http.protocol.HttpContext;
+import org.apache.hc.core5.io.CloseMode;
+import org.apache.hc.core5.util.Timeout;
 
 /** Calls of this server to others, which are not trusted to be short or quick. The JDK's clients can be limited in neither. */
 public final class Outbound {
@@ -39,6 +48,24 @@ public final class Outbound {
     }
   }
 
+  /** Nothing was sent, and the connection is closed. */
+  private static final class SpokeOutOfTurn extends IOException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  /** Sends nothing where more has come since the last answer, as a second one: that would be taken for the answer to this request. */
+  private static final class OnSilentConnections extends HttpRequestExecutor {
+    @Override
+    public ClassicHttpResponse execute(ClassicHttpRequest request, HttpClientConnection connection, HttpResponseInformationCallback hints,
+        HttpContext context) throws IOException, HttpException {
+      if (connection.getEndpointDetails().getResponseCount() > 0 && connection.isDataAvailable(Timeout.ONE_MILLISECOND)) {
+        connection.close(CloseMode.IMMEDIATE);
+        throw new SpokeOutOfTurn();
+      }
+      return super.execute(request, connection, hints, context);
+    }
+  }
+
   /**
    * One that follows no redirect and repeats nothing.
    *
@@ -54,6 +81,7 @@ public final class Outbound {
         .setMaxConnPerRoute(atOnce)
         .setMaxConnTotal(atOnce);
     HttpClientBuilder client = HttpClients.custom()
+        .setRequestExecutor(new OnSilentConnections())
         .setConnectionReuseStrategy((request, response, context) -> ReadLimit.connectionHasRoom()
             && DefaultClientConnectionReuseStrategy.INSTANCE.keepAlive(request, response, context))
         .setUserAgent("agwp-server")
@@ -78,13 +106,23 @@ public final class Outbound {
   public static <T> T within(int secondsMax, int bytesMax, HttpUriRequestBase request, Call<T> call) throws IOException {
     CompletableFuture<Boolean> answered = new CompletableFuture<>();
     answered.orTimeout(secondsMax, TimeUnit.SECONDS).exceptionally(late -> request.cancel());
-    ReadLimit.begin(bytesMax);
     try {
-      return call.make();
-    } catch (IOException | IllegalStateException failed) {
+      return onASilentConnection(bytesMax, call);
+    } catch (IOException | IllegalStateException | IllegalArgumentException failed) {
+      // The last is how the library tells of a status that there cannot be.
       throw new IOException(request.isCancelled() ? "no answer within " + secondsMax + " seconds" : failed.getMessage(), failed);
     } finally {
       answered.complete(true);
+    }
+  }
+
+  /** Each try takes a connection from those that were kept, and a new one is not refused. */
+  private static <T> T onASilentConnection(int bytesMax, Call<T> call) throws IOException {
+    ReadLimit.begin(bytesMax);
+    try {
+      return call.make();
+    } catch (SpokeOutOfTurn closed) {
+      return onASilentConnection(bytesMax, call);
     }
   }
 }

@@ -27,7 +27,7 @@ public final class Deliveries implements AutoCloseable {
   private static final long LOOK_EVERY_MS = 500;
   private static final int AT_ONCE = 100;
   /** After so long another server takes over: more than it takes to send for {@link #SENDING} and wait for the last answer. */
-  private static final Duration TURN = Duration.ofSeconds(30);
+  static final Duration TURN = Duration.ofSeconds(30);
   private static final Duration SENDING = Duration.ofSeconds(5);
   /** What a turn holds while it waits for its receiver. */
   private static final int EVENTS_MAX = 50;
@@ -78,18 +78,21 @@ public final class Deliveries implements AutoCloseable {
   private void turn(WebhookRow webhook) {
     try {
       Failure failure = sendForAWhile(webhook);
-      if (failure == null || repeated.isStopping()) {
+      if (failure == null || repeated.isStopping() || !endsWith(failure, webhook)) {
         database.inTransaction(tx -> WebhookMapper.of(tx).endTurn(webhook));
-      } else {
-        failed.increment();
-        LOG.info("webhook {}: {}", webhook.name(), failure.why());
-        database.inTransaction(tx -> WebhookMapper.of(tx).fail(webhook, failure.why(), failure.gone(), failure.waitMs()));
       }
     } catch (ApiException | PersistenceException databaseFailed) {
       LOG.atLevel(Database.loudness(databaseFailed)).log("webhook {} goes on later: {}", webhook.name(), databaseFailed.getMessage());
     } finally {
       free.release();
     }
+  }
+
+  /** False when the turn is lost, or the webhook was changed meanwhile. */
+  private boolean endsWith(Failure failure, WebhookRow webhook) {
+    failed.increment();
+    LOG.info("webhook {}: {}", webhook.name(), failure.why());
+    return database.inTransaction(tx -> WebhookMapper.of(tx).fail(webhook, failure.why(), failure.gone(), failure.waitMs())) == 1;
   }
 
   /** @param gone whether the receiver wants no more */

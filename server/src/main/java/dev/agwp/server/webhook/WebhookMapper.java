@@ -13,8 +13,12 @@ public interface WebhookMapper {
 
   int ensure(@Param("name") String name, @Param("to") UpdateWebhookRequest settings, @Param("afterSeq") long afterSeq);
 
-  /** @param overlapMs for how long a secret that is replaced signs too */
-  WebhookRow change(@Param("name") String name, @Param("to") UpdateWebhookRequest settings, @Param("overlapMs") long overlapMs);
+  /**
+   * @param overlapMs for how long a secret that is replaced signs too
+   * @param turnMs how long a turn lasts at most
+   */
+  WebhookRow change(@Param("name") String name, @Param("to") UpdateWebhookRequest settings, @Param("overlapMs") long overlapMs,
+      @Param("turnMs") long turnMs);
 
   WebhookRow find(@Param("name") String name);
 

@@ -13,7 +13,10 @@
         on conflict (name) do nothing
   </insert>
 
-  <!-- Null leaves a setting as it is. Whoever is sending stops after the event that it is at. -->
+  <!--
+    Null leaves a setting as it is. Whoever is sending stops after the event that it is at, and nobody else begins until then: with a - before it,
+    its token is good for endTurn alone. Servers before 1.8.0 leave their token behind when a turn has failed, and the wait may then be long.
+  -->
   <select id="change" resultType="dev.agwp.server.webhook.WebhookRow" affectData="true" flushCache="true">
     update webhook
        set url = coalesce(#{to.url,jdbcType=VARCHAR}, url),
@@ -27,8 +30,8 @@
            after_seq = coalesce(#{to.after,jdbcType=BIGINT}, after_seq),
            failures = 0,
            last_error = null,
-           next_at = 0,
-           turn = null
+           next_at = case when turn is not null and next_at &lt;= <include refid="dialect.now_ms"/> + #{turnMs} then next_at else 0 end,
+           turn = '-' || ltrim(turn, '-')
      where name = #{name}
     returning <include refid="columns"/>
   </select>
@@ -95,9 +98,10 @@
 
   <update id="endTurn">
     update webhook
-       set next_at = <include refid="dialect.now_ms"/>
+       set next_at = <include refid="dialect.now_ms"/>,
+           turn = null
      where name = #{webhook.name}
-       and turn = #{webhook.turn}
+       and ltrim(turn, '-') = #{webhook.turn}
   </update>
 
   <!-- A second, doubled with each failure up to an hour, and no less than the receiver asked for. -->
@@ -106,6 +110,7 @@
        set failures = failures + 1,
            last_error = #{why},
            paused = #{gone},
+           turn = null,
            next_at = <include refid="dialect.now_ms"/> + case when failures &gt;= 12 then 3600000
                                                               when #{waitMs} &gt; 1000 * (1 &lt;&lt; failures) then #{waitMs}
                                                               else 1000 * (1 &lt;&lt; failures) end

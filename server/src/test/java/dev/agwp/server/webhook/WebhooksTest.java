@@ -29,9 +29,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Scanner;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -179,11 +182,10 @@ final class WebhooksTest {
   @Test
   void a_receiver_that_sends_on_and_on_before_its_answer_is_cut_off() throws IOException {
     byte[] hint = ("HTTP/1.1 103 Early Hints\r\nLink: " + "x".repeat(1_000) + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII);
-    try (TestDatabase database = TestDatabase.sqlite(); ServerSocket talker = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+    try (TestDatabase database = TestDatabase.sqlite(); ServerSocket talker = listening()) {
       Api api = database.serve(Webhooks.LOOPBACK);
       make(api, "http://127.0.0.1:" + talker.getLocalPort()).ok();
       api.aQueuedJob();
-      talker.setSoTimeout(20_000);
 
       try (Socket call = talker.accept()) {
         assertThatThrownBy(() -> {
@@ -196,6 +198,83 @@ final class WebhooksTest {
       assertThat(await().until(() -> api.get(PATH).ok(), webhook -> webhook.has("last_error")).get("last_error").asText())
           .endsWith("it sends more than 65536 bytes");
     }
+  }
+
+  @EveryDatabase
+  void a_webhook_that_is_changed_while_an_event_is_on_its_way_sends_nothing_beside_that(TestDatabase database) throws IOException {
+    try (ServerSocket slow = listening()) {
+      Api api = database.serve(Webhooks.LOOPBACK);
+      make(api, "http://127.0.0.1:" + slow.getLocalPort()).ok();
+      api.aQueuedJob();
+
+      try (Socket call = slow.accept()) {
+        readRequest(call);
+        make(api, url("http", "127.0.0.1")).ok();
+        api.patch(PATH, "{\"paused\": false}").ok();
+        // Its turn comes after that of the first would have: it has failed no more often, and has waited no longer.
+        api.patch("/v1/webhooks/other", "{\"url\": \"" + url("http", "127.0.0.1") + "2\", \"secret\": \"" + Webhooks.SECRET + "\"}").ok();
+        api.post("/v1/jobs", "{\"queue\": \"other\"}").ok();
+        await().until(() -> received.stream().anyMatch(each -> each.body().contains("job_enqueued")));
+        assertThat(received).extracting(Received::path).containsOnly("/hook?key=12");
+
+        answer(call, "500 Error");
+      }
+
+      await().atMost(Deliveries.TURN.dividedBy(2)).until(() -> received.stream().anyMatch(each -> each.path().equals("/hook?key=1")));
+      assertThat(api.get(PATH).ok().has("last_error")).isFalse();
+    }
+  }
+
+  @Test
+  void a_second_answer_to_one_event_is_not_taken_for_that_to_the_next() throws IOException {
+    try (TestDatabase database = TestDatabase.sqlite(); ServerSocket stammerer = listening()) {
+      Api api = database.serve(Webhooks.LOOPBACK);
+      make(api, "http://127.0.0.1:" + stammerer.getLocalPort()).ok();
+      api.aQueuedJob();
+      String second = api.aQueuedJob();
+
+      try (Socket call = stammerer.accept()) {
+        readRequest(call);
+        answer(call, "200 OK", "200 OK");
+
+        try (Socket next = stammerer.accept()) {
+          assertThat(readRequest(next)).contains(second);
+          assertThat(api.get(PATH).ok().has("last_error")).isFalse();
+        }
+      }
+    }
+  }
+
+  @Test
+  void a_status_that_there_cannot_be_is_a_failure_like_any_other() throws IOException {
+    try (TestDatabase database = TestDatabase.sqlite(); ServerSocket odd = listening()) {
+      Api api = database.serve(Webhooks.LOOPBACK);
+      make(api, "http://127.0.0.1:" + odd.getLocalPort()).ok();
+      api.aQueuedJob();
+
+      try (Socket call = odd.accept()) {
+        readRequest(call);
+        answer(call, "000 Odd");
+
+        await().until(() -> api.get(PATH).ok().path("last_error").asText().startsWith("event 2 was not delivered"));
+      }
+    }
+  }
+
+  private static ServerSocket listening() throws IOException {
+    ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+    socket.setSoTimeout(20_000);
+    return socket;
+  }
+
+  /** Up to the end of its body. */
+  private static String readRequest(Socket call) throws IOException {
+    return new Scanner(call.getInputStream(), StandardCharsets.UTF_8).findWithinHorizon("\\{.*?}}", 0);
+  }
+
+  private static void answer(Socket call, String... statuses) throws IOException {
+    String answers = Stream.of(statuses).map("HTTP/1.1 %s\r\nContent-Length: 0\r\n\r\n"::formatted).collect(Collectors.joining());
+    call.getOutputStream().write(answers.getBytes(StandardCharsets.US_ASCII));
   }
 
   @Test
