@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -250,10 +250,10 @@ public final class Document {
 
   /** As {@link #follow}, but no further than a schema that says more than words beside its reference: in 3.1 both hold. */
   public JsonNode followSchema(JsonNode schema) {
-    return followPast(SchemaForm::isWords, schema);
+    return followPast((keyword, value) -> SchemaForm.isWords(keyword), schema);
   }
 
-  private JsonNode followPast(Predicate<String> keywords, JsonNode schema) {
+  private JsonNode followPast(BiPredicate<String, JsonNode> keywords, JsonNode schema) {
     JsonNode end = follow(schema);
     JsonNode found = schema;
     while (found != end && (ignoresBeside() || SchemaForm.onlyRefers(found, keywords))) {

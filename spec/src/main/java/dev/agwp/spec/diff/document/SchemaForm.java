@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 
 /** One form for what the versions of OpenAPI, and JSON Schema itself, let be written in several, without what says nothing. */
 public final class SchemaForm {
@@ -29,6 +29,7 @@ public final class SchemaForm {
   private static final Set<String> NOTES = Set.of("nullable", "readOnly", "writeOnly", "deprecated", "default");
   private static final Map<String, String> SAYS_NOTHING = Map.of("minLength", "0", "minItems", "0", "minProperties", "0", "uniqueItems", "false",
       "readOnly", "false", "writeOnly", "false", "nullable", "false", "deprecated", "false");
+  private static final Set<String> OF_VALUES = Set.of("x-extensible-enum", "x-server-default");
   private static final Set<String> ANY_TEXT = Set.of("", ".*", "^.*$", "^.*", ".*$");
   /** Where names stand that are not keywords. */
   private static final Set<String> NAMES = Set.of("properties", "patternProperties", "dependentSchemas", "dependentRequired", "mapping");
@@ -45,14 +46,15 @@ public final class SchemaForm {
     return isWords(keyword) || NOTES.contains(keyword) || keyword.startsWith("x-");
   }
 
-  /** Whether a keyword leaves it as it is which values fit. */
-  static boolean admitsTheSame(String keyword) {
-    return isWords(keyword) || keyword.startsWith("x-") || keyword.equals("default") || keyword.equals("deprecated");
+  /** Whether a keyword leaves it as it is which values fit, which are known, and what none stands for. */
+  static boolean admitsTheSame(String keyword, JsonNode value) {
+    return isWords(keyword) || keyword.startsWith("x-") && !OF_VALUES.contains(keyword) || keyword.equals("deprecated")
+        || value.asText().equals(SAYS_NOTHING.get(keyword));
   }
 
   /** Whether a schema has nothing but such keywords beside its reference. */
-  static boolean onlyRefers(JsonNode schema, Predicate<String> keywords) {
-    return schema.propertyStream().allMatch(member -> member.getKey().equals("$ref") || keywords.test(member.getKey()));
+  static boolean onlyRefers(JsonNode schema, BiPredicate<String, JsonNode> keywords) {
+    return schema.propertyStream().allMatch(member -> member.getKey().equals("$ref") || keywords.test(member.getKey(), member.getValue()));
   }
 
   /** All that is no words, at every depth. */

@@ -60,6 +60,7 @@ final class HiddenBreaksTest {
       3.1.0 | A: {properties: {a: {→B}}}, B: {→C, ?}, C: {type: string}                    | maxLength: 2                             | 1
       3.1.0 | A: {anyOf: [{→B, ?}, {type: integer}]}, B: {type: string}                    | maxLength: 2                             | 1
       3.1.0 | A: {anyOf: [{→B, ?}, {type: integer}]}, B: {type: string}                    | x-note: 1                                | 0
+      3.1.0 | A: {anyOf: [{→B, ?}, {type: integer}]}, B: {type: string}                    | nullable: false                          | 0
       3.1.0 | A: {oneOf: [{→B, ?}, {type: integer}]}, B: {type: string}                    | deprecated: true                         | 0
       3.1.0 | A: {anyOf: [{→B}, {type: integer}]}, B: {→C, ?}, C: {type: string}           | maxLength: 2                             | 1
       3.1.0 | A: {anyOf: [{→B, ?}, {type: integer}]}, B: {}                                | type: string                             | 1
@@ -79,14 +80,20 @@ final class HiddenBreaksTest {
     assertThat(run.status()).as(schemas + run).isEqualTo(status);
   }
 
-  @Test
-  void null_beside_a_reference_among_alternatives_is_a_value_less_when_it_goes() throws IOException {
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      nullable: true            | ''
+      x-extensible-enum: [a, b] | x-extensible-enum: [a]
+      default: a                | default: b
+      x-server-default: a       | x-server-default: b
+      """)
+  void what_is_said_of_values_beside_a_reference_among_alternatives_is_compared(String before, String after) throws IOException {
     String document = """
         openapi: 3.1.0
         paths: {/x: {post: {requestBody: {content: {a/b: {schema: {anyOf: [{$ref: '#/components/schemas/B', %s}, {type: integer}]}}}}}}}
         components: {schemas: {B: {type: string}}}""";
-    Files.writeString(folder.resolve("old.yaml"), document.formatted("nullable: true"));
-    Files.writeString(folder.resolve("new.yaml"), document.formatted(""));
+    Files.writeString(folder.resolve("old.yaml"), document.formatted(before));
+    Files.writeString(folder.resolve("new.yaml"), document.formatted(after));
 
     assertThat(Run.in(folder, "old.yaml", "new.yaml", "--breaks", "old-clients").status()).isOne();
   }
