@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * A payload and who signed it, as <a href="https://github.com/secure-systems-lab/dsse">DSSE</a> has it. What is signed are the payload's
@@ -21,6 +22,8 @@ public final class DsseEnvelope {
   public static final int KEYID_CHARS_MAX = 256;
 
   private static final String WHAT = "the DSSE envelope";
+  /** in-toto lets it name the predicate too. */
+  private static final Pattern OF_A_STATEMENT = Pattern.compile("application/vnd\\.in-toto(\\.[a-z0-9.-]+)?\\+json");
 
   private final String payloadType;
   private final byte[] payload;
@@ -73,7 +76,7 @@ public final class DsseEnvelope {
 
   /** @throws MalformedAttestation when the payload is no in-toto Statement, v1 or v0.1 */
   public Statement statement() {
-    if (!Statement.MEDIA_TYPE.equals(payloadType)) {
+    if (!OF_A_STATEMENT.matcher(payloadType).matches()) {
       throw new MalformedAttestation(Kind.NOT_A_STATEMENT, WHAT + " must have the payloadType " + Statement.MEDIA_TYPE);
     }
     return Statement.parse(payload);

@@ -86,6 +86,13 @@ final class DsseEnvelopeTest {
         "must have the payloadType application/vnd.in-toto+json");
   }
 
+  @Test
+  void a_payload_type_may_name_the_predicate_as_in_toto_allows() throws IOException {
+    ObjectNode named = json().put("payloadType", "application/vnd.in-toto.provenance+json");
+
+    assertThat(DsseEnvelope.parse(bytes(named)).statement()).isEqualTo(Statement.parse(STATEMENT));
+  }
+
   @ParameterizedTest
   @CsvSource(delimiter = ';', value = {
       "payloadType; 1; has no text payloadType",
