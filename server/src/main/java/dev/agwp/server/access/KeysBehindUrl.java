@@ -9,6 +9,7 @@ import dev.agwp.server.outbound.Outbound;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.text.ParseException;
+import java.util.regex.Pattern;
 import org.apache.hc.client5.http.classic.methods.HttpGet;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.core5.http.ClassicHttpResponse;
@@ -20,12 +21,14 @@ final class KeysBehindUrl implements JWKSetSource<SecurityContext> {
   private static final int SILENT_SECONDS_MAX = 2;
   private static final int ALL_SECONDS_MAX = 5;
   private static final int OK = 200;
+  private static final Pattern NOT_OF_A_URI = Pattern.compile("[ \"<>\\\\^`{|}]");
 
   private final String url;
 
   KeysBehindUrl(String url) {
-    // Releases before 1.8.0 took a bar, and a user, which they did not send. Nor is its password for the log.
-    this.url = url.replaceFirst("^(https?://)[^/?#]*@", "$1").replace("|", "%7C");
+    // Releases before 1.8.0 took what a URI cannot have, and a user, which they did not send. Nor is its password for the log.
+    this.url = NOT_OF_A_URI.matcher(url.strip().replaceFirst("^(https?://)[^/?#]*@", "$1"))
+        .replaceAll(odd -> "%%%02X".formatted((int) odd.group().charAt(0)));
   }
 
   static boolean isUrl(String jwks) {

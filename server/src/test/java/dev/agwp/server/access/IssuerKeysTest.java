@@ -220,9 +220,9 @@ final class IssuerKeysTest {
   }
 
   @Test
-  void a_url_may_have_a_user_and_a_bar_as_ever() throws IOException {
+  void a_url_may_have_a_user_and_what_no_uri_has_as_ever() throws IOException {
     try (KeyServer keys = new KeyServer(ISSUER.jwks()); TestDatabase database = TestDatabase.sqlite()) {
-      serve(database, keys.url().replace("//", "//me:secret@") + "?of=a|b").as(ISSUER.token(AS_EVER)).get("/v1/queues").ok();
+      serve(database, keys.url().replace("//", "//me:secret@") + "?of=a|b&c={x}^ ").as(ISSUER.token(AS_EVER)).get("/v1/queues").ok();
     }
   }
 

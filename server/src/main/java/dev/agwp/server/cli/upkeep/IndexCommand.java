@@ -39,7 +39,7 @@ public final class IndexCommand implements Callable<Integer> {
   public Integer call() {
     try (Database database = db.openToRead()) {
       if (!database.isCurrent()) {
-        return notDone("--db names no database of this release; start agwp-server serve on it first");
+        return notDone("--db names no database of this release; start agwp-server serve on it first, or take the jar of the newest that ran on it");
       }
       SearchIndexes indexes = new SearchIndexes(database, db.url());
       if (drop) {

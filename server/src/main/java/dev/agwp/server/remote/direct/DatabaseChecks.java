@@ -35,7 +35,7 @@ final class DatabaseChecks {
 
   private static JsonNode schema(Database database) {
     return database.isCurrent() ? Finding.ok("schema", "is that of this release")
-        : Finding.warning("schema", "is not that of this release. A server of this release brings it up to date as it starts.");
+        : Finding.warning("schema", "is not that of this release. A server brings an older one up to date as it starts, and works on a newer one.");
   }
 
   private static JsonNode room(Database database, List<SizeRow> tables) {
