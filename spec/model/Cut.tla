@@ -25,7 +25,7 @@ Init ==
   /\ cut = 0
   /\ files = {}
   /\ turns = [replica \in Replicas |-> Idle]
-  /\ verify = [at |-> "begin", seq |-> 0]
+  /\ verify = [at |-> "to the cut", seq |-> 0]
 
 -----------------------------------------------------------------------------
 \* A turn: each step is a transaction or a write to the disk.
@@ -65,8 +65,7 @@ GiveUp(replica) == turns[replica].at # "idle" /\ Steps(replica, turns[replica].a
 \* audit verify reads each thing in a transaction of its own.
 
 Verify ==
-  /\ verify' = CASE verify.at = "begin" -> [at |-> IF removed = 0 THEN "reading" ELSE "to the cut", seq |-> 0]
-                 [] verify.at = "to the cut" -> [at |-> "reading", seq |-> cut]
+  /\ verify' = CASE verify.at = "to the cut" -> [at |-> "reading", seq |-> cut]
                  [] verify.at = "reading" /\ verify.seq = Events -> [verify EXCEPT !.at = "intact"]
                  [] verify.at = "reading" /\ verify.seq >= removed -> [verify EXCEPT !.seq = @ + 1]
                  [] verify.at = "reading" -> [verify EXCEPT !.at = "missing"]

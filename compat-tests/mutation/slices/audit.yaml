@@ -2,6 +2,7 @@ tests:
   - audit.*
   - cli.AuditCommandsTest
   - retention.ArchiveTest
+  - retention.CutLogTest
   - retention.CompressionTest
   - cli.RestoredCommandTest
   - StoppedServerTest

@@ -1,7 +1,6 @@
 package dev.agwp.server;
 
 import dev.agwp.server.cli.AttestationCommand;
-import dev.agwp.server.cli.AuditCommand;
 import dev.agwp.server.cli.DatabaseOption;
 import dev.agwp.server.cli.KeyCommand;
 import dev.agwp.server.cli.OwnServer;
@@ -12,6 +11,7 @@ import dev.agwp.server.cli.Version;
 import dev.agwp.server.cli.Wiring;
 import dev.agwp.server.cli.Wiring.RunningServer;
 import dev.agwp.server.cli.upkeep.ArchiveCommand;
+import dev.agwp.server.cli.upkeep.AuditCommand;
 import dev.agwp.server.cli.upkeep.IndexCommand;
 import dev.agwp.server.cli.upkeep.RestoredCommand;
 import dev.agwp.server.remote.Agwp;

@@ -289,7 +289,7 @@ final class MainTest {
         "--require-fencing", "--tls-cert", "--tls-key", "--tls-client-ca", "--tls-client-scopes", "--connections-max", "10000",
         "--connections-per-address-max", "--allow-anonymous", "--jwt-issuer", "--insecure-behind-proxy", "--rate-limit", "--retain-succeeded",
         "--allow-origin", "AGWP_ALLOW_ORIGIN", "--health-port", "--relaxed-order",
-        "--bad-credentials-max", "--log-level", "--log-format", "--otlp-endpoint", "/metrics", "Exit status");
+        "--bad-credentials-max", "--audit-other-key", "--log-level", "--log-format", "--otlp-endpoint", "/metrics", "Exit status");
     assertThat(here("--version").status()).isZero();
   }
 

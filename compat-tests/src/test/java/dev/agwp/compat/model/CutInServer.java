@@ -50,7 +50,7 @@ final class CutInServer implements InServer.Played {
     for (Archive read : new Archive[] {null, archive}) {
       VerifyLog verify = new VerifyLog(server.database(), List.of(), (seq, of) -> {}, key, read);
       verifiers.put(verify, new Held(verify::run).with(oneAtATime(EVENTS)));
-      assertThat(verifiers.get(verify).runTo(EVENTS, CUT)).isEqualTo(EVENTS);
+      assertThat(verifiers.get(verify).runTo(EVENTS, CUT)).isEqualTo(CUT);
     }
   }
 
@@ -76,7 +76,7 @@ final class CutInServer implements InServer.Played {
   private void turn(Step step, Held replica) throws Exception {
     switch (step.call()) {
       case "begin" -> {
-        CutLog log = new CutLog(server.database(), Duration.ofDays(1), key, archive);
+        CutLog log = new CutLog(server.database(), Duration.ofDays(1), key, List.of(), archive);
         replicas.put(step.by(), new Held(() -> Spy.call(log, "cutSome", Instant.ofEpochMilli(step.of()))).with(oneAtATime(REMOVE)));
         goesOnTo(REMOVE, replicas.get(step.by()));
       }

@@ -1,5 +1,6 @@
 package dev.agwp.server.archive;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.agwp.server.http.message.Json;
@@ -19,7 +20,8 @@ import java.util.zip.ZipException;
 public final class ArchiveLines implements Closeable {
   /** A payload's numbers can be longer, and greater, as they were stored than a request may have them. */
   private static final ObjectMapper JSON = new ObjectMapper(Json.MAPPER.getFactory().rebuild()
-      .streamReadConstraints(Json.MAPPER.getFactory().streamReadConstraints().rebuild().maxNumberLength(JsonObject.BYTES_MAX).build()).build());
+      .streamReadConstraints(Json.MAPPER.getFactory().streamReadConstraints().rebuild().maxNumberLength(JsonObject.BYTES_MAX).build()).build())
+      .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
   private final Path file;
   private final BufferedReader reader;

@@ -70,6 +70,11 @@ public interface AuditMapper {
   /** Events or {@link Segment}s, up to so many places behind the first of them. */
   List<EventRow> rows(@Param("after") long after, @Param("rowsMax") int rowsMax, @Param("places") long places);
 
+  /** As {@link #events}, without rows that a cut stands for: nothing verifies them, so anybody who can write them could say anything there. */
+  default List<EventRow> eventsBehindCut(long after, int eventsMax) {
+    return events(Math.max(after, cut().seq()), eventsMax);
+  }
+
   /** The next events, in their order; fewer only at the end of the log. */
   default List<EventRow> events(long after, int eventsMax) {
     List<EventRow> events = new ArrayList<>();

@@ -2,6 +2,7 @@ package dev.agwp.server.audit;
 
 import dev.agwp.spec.audit.Chain;
 import dev.agwp.spec.audit.Checkpoint;
+import dev.agwp.spec.audit.CheckpointKey;
 
 /**
  * Up to where the log was cut.
@@ -15,5 +16,14 @@ public record CutRow(long seq, byte[] chainHash, String checkpoint) {
   /** What must be signed to cut a log here. It is no checkpoint of the log, of which others have signed ones and would cut it with them. */
   public static Checkpoint checkpoint(HeadRow head, long seq, byte[] chainHash) {
     return Checkpoint.of(head.logId() + "/cut", seq, chainHash);
+  }
+
+  /** Whether its checkpoint stands for this very cut. @param signer must have signed it; null to believe any */
+  public boolean isVouchedFor(HeadRow head, CheckpointKey signer) {
+    try {
+      return Checkpoint.parse(checkpoint).text().equals(checkpoint(head, seq, chainHash).text()) && (signer == null || signer.hasSigned(checkpoint));
+    } catch (IllegalArgumentException none) {
+      return false;
+    }
   }
 }

@@ -70,6 +70,7 @@ public final class VerifyLog {
   /** The hashes that the archive has led to so far, by their places, and the files that did. */
   private final Map<Long, List<byte[]>> ends = new TreeMap<>(Map.of(0L, List.of(Chain.empty())));
   private final Set<Path> passed = new HashSet<>();
+  private final Branches branches = new Branches();
   private long seq;
   private byte[] chain = Chain.empty();
   private long cutOff;
@@ -99,9 +100,14 @@ public final class VerifyLog {
     return cutOff;
   }
 
+  /** The files of the archive that tell of other events than those of an intact log: a restore leaves such, and so does a forger. */
+  public List<Path> filesAside() {
+    return branches.aside();
+  }
+
   /** @throws UncheckedIOException when the archive cannot be read, or lacks something of what was cut off */
   public Verdict run() {
-    Verdict badCut = lacksItsBeginning() ? goToCut() : null;
+    Verdict badCut = goToCut();
     while (badCut == null) {
       Verdict verdict = readOn();
       // What is missing a server may have cut off since this began, and that is nobody's tampering (spec/model/Cut.tla).
@@ -136,12 +142,6 @@ public final class VerifyLog {
     }
   }
 
-  private boolean lacksItsBeginning() {
-    HeadRow head = database.read(tx -> AuditMapper.of(tx).findHead());
-    List<EventRow> first = database.read(tx -> AuditMapper.of(tx).events(Long.MIN_VALUE, 1));
-    return head != null && head.seq() != 0 && (first.isEmpty() || first.get(0).seq() > 1);
-  }
-
   /** Comes to where the log begins now. Null when what was cut off is accounted for, or nothing was. */
   private Verdict goToCut() {
     HeadRow head = database.read(tx -> AuditMapper.of(tx).findHead());
@@ -149,9 +149,6 @@ public final class VerifyLog {
       return headIsGone();
     }
     CutRow cut = cut();
-    if (cut.seq() == 0) {
-      return null;
-    }
     if (archive != null) {
       try {
         return readArchive(head, cut);
@@ -159,12 +156,14 @@ public final class VerifyLog {
         throw new UncheckedIOException(unreadable);
       }
     }
-    if (!isVouchedFor(cut, head)) {
+    if (cut.seq() == 0) {
+      return null;
+    }
+    if (!cut.isVouchedFor(head, signer)) {
       return found(Tampering.DELETION, "events 1 to " + cut.seq() + " are missing, and no checkpoint "
           + (signer == null ? "stands for them" : "that the key of --key has signed stands for them"));
     }
-    seq = cut.seq();
-    chain = cut.chainHash();
+    goTo(cut.seq(), cut.chainHash());
     cutOff = seq;
     return badCheckpoint();
   }
@@ -182,31 +181,20 @@ public final class VerifyLog {
     }
   }
 
-  private boolean isVouchedFor(CutRow cut, HeadRow head) {
-    try {
-      Checkpoint checkpoint = Checkpoint.parse(cut.checkpoint());
-      return checkpoint.text().equals(CutRow.checkpoint(head, cut.seq(), cut.chainHash()).text())
-          && (signer == null || signer.hasSigned(cut.checkpoint()));
-    } catch (IllegalArgumentException none) {
-      return false;
-    }
-  }
-
   /** Goes from file to file. There may be several ways, since a database that was restored goes on otherwise; one must lead to where it was cut. */
   private Verdict readArchive(HeadRow head, CutRow cut) throws IOException {
     Verdict firstBad = null;
-    // None twice: the log may be cut more often than all of a large archive can be read.
-    for (Path file : archive.files(head.archivePrefix()).stream().filter(each -> !passed.contains(each)).toList()) {
-      long before = Long.parseLong(file.getFileName().toString().substring(head.archivePrefix().length()).split("-")[0]) - 1;
+    for (Path file : filesToRead(head)) {
+      long before = placeInName(head, file, 0) - 1;
       for (byte[] end : List.copyOf(ends.getOrDefault(before, List.of()))) {
-        seq = before;
-        chain = end;
+        goTo(before, end);
         Verdict bad = badFile(file);
         if (bad != null) {
           firstBad = firstBad == null ? bad : firstBad;
           continue;
         }
         passed.add(file);
+        branches.hasEnded(file, chain);
         if (!isAmong(ends.getOrDefault(seq, List.of()), chain)) {
           // Once, however often it was written: each would be gone on from.
           ends.computeIfAbsent(seq, none -> new ArrayList<>()).add(chain);
@@ -214,8 +202,7 @@ public final class VerifyLog {
       }
     }
     if (isAmong(ends.getOrDefault(cut.seq(), List.of()), cut.chainHash())) {
-      seq = cut.seq();
-      chain = cut.chainHash();
+      goTo(cut.seq(), cut.chainHash());
       return null;
     }
     if (firstBad == null) {
@@ -223,6 +210,30 @@ public final class VerifyLog {
           + ", and the log begins after event " + cut.seq());
     }
     return firstBad;
+  }
+
+  /** None twice: the log may be cut more often than all of a large archive can be read. */
+  private List<Path> filesToRead(HeadRow head) throws IOException {
+    List<Path> files = archive.files(head.archivePrefix()).stream().filter(each -> !passed.contains(each)).toList();
+    for (Path file : files) {
+      branches.expect(file, placeInName(head, file, 1));
+    }
+    return files;
+  }
+
+  /** @param which 0 for that of its first event, 1 for that of its last */
+  private static long placeInName(HeadRow head, Path file, int which) throws IOException {
+    try {
+      return Long.parseLong(file.getFileName().toString().substring(head.archivePrefix().length()).split("-")[which]);
+    } catch (NumberFormatException | IndexOutOfBoundsException renamed) {
+      throw new IOException(file + " does not say in its name which events it has", renamed);
+    }
+  }
+
+  private void goTo(long place, byte[] hash) {
+    seq = place;
+    chain = hash;
+    branches.goTo(hash);
   }
 
   private static boolean isAmong(List<byte[]> ends, byte[] hash) {
@@ -261,6 +272,7 @@ public final class VerifyLog {
     }
     seq = next;
     chain = hash;
+    branches.hasComeTo(seq, chain);
     return badCheckpoint();
   }
 

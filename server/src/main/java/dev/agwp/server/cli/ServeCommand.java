@@ -145,6 +145,10 @@ public final class ServeCommand implements Callable<Integer> {
           + "Default: getAuditHead answers no checkpoint.")
   private Path auditKey;
 
+  @Option(names = "--audit-other-key", paramLabel = "PUBLIC.pem",
+      description = "While --audit-key is being replaced: --retain-audit also goes on from a cut that this key has signed; more can be given.")
+  private List<Path> auditOtherKeys = List.of();
+
   @Option(names = "--audit-checkpoints", paramLabel = "FOLDER",
       description = "Writes a signed checkpoint into this folder every 10000 events, and each minute in which there were some. Copy them to where "
           + "the owner of the database cannot change them. Needs --audit-key. Default: none are written.")
@@ -229,7 +233,8 @@ public final class ServeCommand implements Callable<Integer> {
     checkOptions();
     Destinations webhooks = webhooks();
     AuditOptions audit = new AuditOptions(
-        auditKey == null ? null : TextFile.read(command, "--audit-key", auditKey, CheckpointKey::ofPrivate), auditCheckpoints);
+        auditKey == null ? null : TextFile.read(command, "--audit-key", auditKey, CheckpointKey::ofPrivate), auditCheckpoints,
+        auditOtherKeys.stream().map(file -> TextFile.read(command, "--audit-other-key", file, CheckpointKey::ofPublic)).toList());
     useOneLog();
     telemetry.setUpLog();
     RunningServer server;

@@ -8,7 +8,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
 /** A text file that an option names. */
-final class TextFile {
+public final class TextFile {
   private TextFile() {}
 
   /**
@@ -17,7 +17,7 @@ final class TextFile {
    * @param parse throws IllegalArgumentException when the text is not what the option takes, with what is wrong
    * @throws ParameterException when the file cannot be read or parsed; names the option and the file
    */
-  static <T> T read(CommandSpec command, String option, Path file, Function<String, T> parse) {
+  public static <T> T read(CommandSpec command, String option, Path file, Function<String, T> parse) {
     try {
       return parse.apply(Files.readString(file));
     } catch (IOException unreadable) {

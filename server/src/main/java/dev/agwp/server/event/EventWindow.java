@@ -24,7 +24,7 @@ public record EventWindow(List<AuditEvent> events, long lastSeq) {
    * @throws ApiException {@code not_found} when the next event is no longer kept
    */
   public static EventWindow read(Transaction tx, long after) {
-    List<EventRow> rows = AuditMapper.of(tx).events(after, EVENTS_MAX);
+    List<EventRow> rows = AuditMapper.of(tx).eventsBehindCut(after, EVENTS_MAX);
     if (rows.isEmpty()) {
       return new EventWindow(List.of(), after);
     }

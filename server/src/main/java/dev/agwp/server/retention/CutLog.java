@@ -16,6 +16,7 @@ import dev.agwp.spec.audit.EventKind;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.apache.ibatis.exceptions.PersistenceException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +33,7 @@ public final class CutLog implements AutoCloseable {
   private final Database database;
   private final Duration kept;
   private final CheckpointKey key;
+  private final List<CheckpointKey> otherKeys;
   private final Archive archive;
   private final Turn turn;
   private final RepeatedWork repeated = new RepeatedWork("agwp-audit-cut", EVERY_MS, this::work);
@@ -41,12 +43,14 @@ public final class CutLog implements AutoCloseable {
    *
    * @param kept how long events are kept; null for ever
    * @param key signs for what is cut
+   * @param otherKeys may have signed for what was cut before, too
    * @param archive where the events are written before; null for nowhere
    */
-  public CutLog(Database database, Duration kept, CheckpointKey key, Archive archive) {
+  public CutLog(Database database, Duration kept, CheckpointKey key, List<CheckpointKey> otherKeys, Archive archive) {
     this.database = database;
     this.kept = kept;
     this.key = key;
+    this.otherKeys = otherKeys;
     this.archive = archive;
     this.turn = Turn.eachMinute(database, archive);
   }
@@ -82,6 +86,7 @@ public final class CutLog implements AutoCloseable {
   private boolean cutSome(Instant until) throws IOException {
     HeadRow head = database.read(tx -> AuditMapper.of(tx).head());
     CutRow before = database.read(tx -> AuditMapper.of(tx).cut());
+    checkSigned(before, head);
     // What was cut and not removed yet, since a server ended in between.
     remove(before.seq());
     Instant now = now();
@@ -112,6 +117,14 @@ public final class CutLog implements AutoCloseable {
       remove(cut.seq());
     }
     return isCut;
+  }
+
+  /** The next cut signs for this one too, and who owns the database can write any. */
+  private void checkSigned(CutRow cut, HeadRow head) {
+    if (cut.seq() != 0 && !cut.isVouchedFor(head, key) && otherKeys.stream().noneMatch(other -> cut.isVouchedFor(head, other))) {
+      throw new IllegalStateException("--audit-key has not signed for events 1 to " + cut.seq() + ", which were cut off. If you have replaced that "
+          + "key, give the public half of the old one with --audit-other-key; else somebody has tampered with the log");
+    }
   }
 
   private Instant now() {

@@ -2,73 +2,44 @@ package dev.agwp.server.retention;
 
 import static dev.agwp.server.testing.AgwpCommand.here;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.attestation.Sha256;
-import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.archive.Archive;
 import dev.agwp.server.archive.ArchiveLines;
-import dev.agwp.server.audit.AuditLog;
-import dev.agwp.server.audit.AuditMapper;
-import dev.agwp.server.audit.CutRow;
-import dev.agwp.server.audit.VerifyLog;
-import dev.agwp.server.audit.VerifyLog.Verdict;
-import dev.agwp.server.cli.AuditOptions;
-import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.AgwpCommand.Ran;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
-import dev.agwp.server.testing.Signer;
 import dev.agwp.server.testing.TestDatabase;
-import dev.agwp.spec.audit.Checkpoint;
-import dev.agwp.spec.audit.CheckpointKey;
-import dev.agwp.spec.audit.Event;
-import dev.agwp.spec.audit.EventKind;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongSupplier;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** What is removed is in an archive before, and a log that was cut goes on being verified (ADR-0035). */
+/** What is removed is in an archive before (ADR-0035). */
 @Execution(ExecutionMode.CONCURRENT)
 final class ArchiveTest {
   private static final Duration MOMENT = Duration.ofSeconds(1);
-  private static final Instant LATER = Instant.parse("2100-01-01T00:00:00Z");
-  private static final int MORE_THAN_A_PAGE = 5_010;
 
   @TempDir
   private Path folder;
   private Path archive;
-  private CheckpointKey key;
-  private Path publicKey;
 
   @BeforeEach
-  void makeKey() throws IOException, NoSuchAlgorithmException {
+  void nameArchive() {
     archive = folder.resolve("archive");
-    KeyPair pair = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
-    key = CheckpointKey.ofPrivate(Signer.pem("PRIVATE KEY", pair.getPrivate().getEncoded()));
-    publicKey = Files.writeString(folder.resolve("key.pub"), Signer.pem("PUBLIC KEY", pair.getPublic().getEncoded()));
   }
 
   @EveryDatabase
@@ -148,237 +119,9 @@ final class ArchiveTest {
     await().until(() -> api.get("/v1/jobs/" + jobId).status() == 404);
   }
 
-  @EveryDatabase
-  void a_log_that_was_cut_is_verified_from_there_and_with_the_archive_from_its_first_event(TestDatabase database) throws IOException {
-    Api api = database.serve();
-    api.aClaimedJob("w1");
-    AuditRows.awaitSealed(database);
-    Path early = checkpoint(database, "early");
-    api.aClaimedJob("w1");
-    AuditRows.awaitSealed(database);
-    cut(database, 4);
-    api.aClaimedJob("w1");
-    AuditRows.awaitSealed(database);
-
-    assertThat(api.get("/v1/audit/events").ok().get("events")).extracting(event -> event.get("seq").asInt()).containsExactly(5, 6, 7);
-    Path late = checkpoint(database, "late");
-    assertThat(verify(database, "--since", late.toString(), "--key", publicKey.toString())).isEqualTo(new Ran(0,
-        "intact: 3 events, against 1 checkpoint; for events 1 to 4, which were cut off, stands a checkpoint that is signed with the key\n", ""));
-    assertThat(verify(database, "--since", early.toString(), late.toString(), "--archive", archive.toString()))
-        .isEqualTo(new Ran(0, "intact: 7 events, against 2 checkpoints\n", ""));
-    Ran tooEarly = verify(database, "--since", early.toString());
-    assertThat(tooEarly.status()).isEqualTo(2);
-    assertThat(tooEarly.err()).contains("events 1 to 4 were cut off", "Give --archive too, or a later checkpoint");
-    assertThat(lines("audit-v1-")).extracting(event -> event.get("seq").asInt()).containsExactly(1, 2, 3, 4);
-  }
-
-  @EveryDatabase
-  void a_log_that_is_cut_while_it_is_verified_is_intact(TestDatabase database) {
-    assertThat(verifiedWhileCut(database, null)).isEqualTo(new Verdict(MORE_THAN_A_PAGE + 1, null, null));
-  }
-
-  @EveryDatabase
-  void what_is_cut_off_while_the_log_is_verified_is_read_from_the_archive(TestDatabase database) throws IOException {
-    assertThat(verifiedWhileCut(database, Archive.in(archive))).isEqualTo(new Verdict(MORE_THAN_A_PAGE + 1, null, null));
-  }
-
-  @EveryDatabase
-  void a_log_that_is_cut_while_it_is_archived_is_not_said_to_be_tampered_with(TestDatabase database) {
-    try (Database opened = withEvents(database, () -> 0, 2)) {
-      CutRow none = opened.read(tx -> AuditMapper.of(tx).cut());
-
-      assertThatThrownBy(() -> ArchivedEvents.write(opened, none, LATER, LATER, null, () -> cut(database, 2)))
-          .hasMessage("a server has cut the audit log behind event 0 while it was read; try again");
-    }
-  }
-
-  @EveryDatabase
-  void whatever_is_changed_in_an_archived_event_shows(TestDatabase database) throws IOException {
-    Api api = database.serve();
-    api.aQueuedJob();
-    api.aQueuedJob();
-    AuditRows.awaitSealed(database);
-    cut(database, 2);
-    Path file = Archive.toRead(archive).files("audit-v1-").get(0);
-    List<JsonNode> events = lines("audit-v1-");
-    ((ObjectNode) events.get(1)).put("outcome", "forged");
-    Files.delete(file);
-    assertThat(verify(database, "--archive", archive.toString()).err()).contains("no file goes on behind event 0");
-    try (GZIPOutputStream forged = new GZIPOutputStream(Files.newOutputStream(file))) {
-      forged.write((events.get(0) + "\n" + events.get(1) + "\n").getBytes(StandardCharsets.UTF_8));
-    }
-    assertThat(verify(database, "--archive", archive.toString()).out()).startsWith("edit: what the line of event 2 tells is not what was sealed");
-    Files.writeString(file, "nonsense");
-    assertThat(verify(database, "--archive", archive.toString()).err()).contains(file.getFileName() + " is damaged").doesNotContain("Exception");
-  }
-
-  @EveryDatabase
-  void an_archive_leads_to_the_log_though_a_restored_backup_went_on_otherwise_and_others_write_there_too(TestDatabase database) throws IOException {
-    Api api = database.serve();
-    api.aQueuedJob();
-    AuditRows.awaitSealed(database);
-    api.server().close();
-    TestDatabase backup = database.restoredBackup();
-    TestDatabase other = database.empty();
-    for (TestDatabase each : List.of(database, backup, other)) {
-      Api goesOn = each.serve();
-      goesOn.aQueuedJob();
-      goesOn.aQueuedJob();
-      AuditRows.awaitSealed(each);
-      cut(each, 2);
-    }
-
-    for (TestDatabase each : List.of(database, backup)) {
-      assertThat(verify(each, "--archive", archive.toString()).out()).startsWith("intact: ");
-    }
-    backup.close();
-    other.close();
-  }
-
-  @EveryDatabase
-  void a_server_that_stood_still_as_it_cut_the_log_does_not_bring_its_cut_back(TestDatabase database) {
-    try (Database opened = AgwpDatabase.open(database.url())) {
-      assertThat(opened.<Integer>inTransaction(tx -> AuditMapper.of(tx).noteCut(4, new byte[32], "later"))).isEqualTo(1);
-
-      assertThat(opened.<Integer>inTransaction(tx -> AuditMapper.of(tx).noteCut(2, new byte[32], "earlier"))).isZero();
-    }
-    assertThat(database.rows("select seq, checkpoint from audit_cut")).containsExactly("4|later");
-  }
-
-  @EveryDatabase
-  void an_event_from_the_future_does_not_keep_those_behind_it(TestDatabase database) throws IOException {
-    Api api = database.serve();
-    api.aQueuedJob();
-    AuditRows.awaitSealed(database);
-    try (Database opened = AgwpDatabase.open(database.url())) {
-      opened.inTransaction(tx -> {
-        AuditLog.add(tx, Event.of(EventKind.QUEUE_UPDATED, LATER.toEpochMilli()));
-        return null;
-      });
-    }
-    AuditRows.awaitSealed(database);
-    api.aQueuedJob();
-    AuditRows.awaitSealed(database);
-
-    cut(database, 3);
-
-    assertThat(lines("audit-v1-")).extracting(event -> event.get("seq").asInt()).containsExactly(1, 2, 3);
-  }
-
-  @EveryDatabase
-  void a_busy_log_is_cut_once_in_a_turn_and_leaves_the_next_to_others(TestDatabase database) {
-    // For ten seconds one gets old each millisecond.
-    withEvents(database, () -> now(database), 10_000).close();
-
-    database.serve(new AuditOptions(key, null), new Retention(null, null, null, null, null, null, MOMENT, null));
-
-    await().until(() -> database.number("select count(*) from audit_cut") == 1);
-    await().until(() -> database.number("select until_ms from retention_turn") <= now(database));
-    assertThat(AuditRows.kinds(database)).containsOnlyOnce(EventKind.LOG_CUT.word());
-  }
-
-  @EveryDatabase
-  void a_log_that_somebody_else_cut_shows_it(TestDatabase database) throws IOException {
-    Api api = database.serve();
-    api.aClaimedJob("w1");
-    api.aClaimedJob("w1");
-    AuditRows.awaitSealed(database);
-    cut(database, 4);
-    api.aClaimedJob("w1");
-    AuditRows.awaitSealed(database);
-    Path late = checkpoint(database, "late");
-    String[] withKey = {"--since", late.toString(), "--key", publicKey.toString()};
-
-    AuditRows.unlock(database);
-    database.change("delete from audit_event where seq = 5");
-    assertThat(verify(database, withKey).out()).startsWith("deletion: event 5 is missing");
-    // As if it had been cut there, with what the owner of the database can write.
-    database.change("update audit_cut set seq = 5, chain_hash = (select chain_hash from audit_event where seq = 6)");
-    assertThat(verify(database, withKey).out()).startsWith("deletion: events 1 to 5 are missing, and no checkpoint that the key of --key has signed");
-    assertThat(verify(database).out()).startsWith("deletion: events 1 to 5 are missing, and no checkpoint stands for them");
-    // Nor does it help him that the log was seen by others, who have signed checkpoints of it.
-    database.change("update audit_cut set seq = 7, checkpoint = '" + Files.readString(late)
-        + "', chain_hash = (select chain_hash from audit_event where seq = 7)");
-    database.change("delete from audit_event");
-    assertThat(verify(database, withKey).out()).startsWith("deletion: events 1 to 7 are missing, and no checkpoint that the key of --key has signed");
-    Ran withArchive = verify(database, "--archive", archive.toString());
-    assertThat(withArchive.status()).isEqualTo(2);
-    assertThat(withArchive.err()).contains("no file goes on behind event 4, and the log begins after event 7");
-    database.change("update audit_cut set seq = 4, checkpoint = 'none'");
-    assertThat(verify(database, "--archive", archive.toString()).err()).as("with another hash").contains("no file goes on behind event 4");
-    assertThat(verify(database).out()).startsWith("deletion: events 1 to 4 are missing, and no checkpoint stands for them");
-  }
-
-  @EveryDatabase
-  void a_log_that_is_not_as_it_was_sealed_is_not_cut(TestDatabase database) {
-    Api api = database.serve();
-    api.aClaimedJob("w1");
-    AuditRows.awaitSealed(database);
-    AuditRows.unlock(database);
-    database.change("update audit_event set chain_hash = preimage where seq = 2");
-    awaitOld(database);
-
-    Api cuts = database.serve(new AuditOptions(key, null), new Retention(null, null, null, null, null, null, MOMENT, null));
-    await().until(() -> database.number("select until_ms from retention_turn") > 0);
-    cuts.server().close();
-
-    assertThat(database.number("select count(*) from audit_event")).isEqualTo(2);
-    assertThat(verify(database).out()).startsWith("edit: ");
-  }
-
-  /** A server cuts off all that there is once the first page was read. */
-  private Verdict verifiedWhileCut(TestDatabase database, Archive toRead) {
-    try (Database opened = withEvents(database, () -> 0, MORE_THAN_A_PAGE)) {
-      return new VerifyLog(opened, List.of(), (seq, head) -> {
-        if (seq < MORE_THAN_A_PAGE) {
-          cut(database, MORE_THAN_A_PAGE);
-        }
-      }, key, toRead).run();
-    }
-  }
-
-  /** Sealed, one for each millisecond from a time on. */
-  private static Database withEvents(TestDatabase database, LongSupplier from, int events) {
-    database.serve();
-    long first = from.getAsLong();
-    Database opened = AgwpDatabase.open(database.url());
-    opened.inTransaction(tx -> {
-      LongStream.range(first, first + events).forEach(at -> AuditLog.add(tx, Event.of(EventKind.QUEUE_UPDATED, at)));
-      return null;
-    });
-    AuditRows.awaitSealed(database);
-    return opened;
-  }
-
-  /** Has a server take all events from the log that there are. */
-  private void cut(TestDatabase database, int events) {
-    awaitOld(database);
-    Api cuts = database.serve(new AuditOptions(key, null), new Retention(null, null, null, null, null, null, MOMENT, archive));
-    await().until(() -> AuditRows.kinds(database).contains(EventKind.LOG_CUT.word())
-        && database.number("select count(*) from audit_event where seq <= " + events) == 0);
-    cuts.server().close();
-    AuditRows.awaitSealed(database);
-  }
-
-  private static void awaitOld(TestDatabase database) {
-    long sealed = now(database);
-    await().until(() -> now(database) > sealed + MOMENT.toMillis());
-  }
-
-  private static long now(TestDatabase database) {
+  static long now(TestDatabase database) {
     return database.number(database.isPostgresql() ? "select (extract(epoch from clock_timestamp()) * 1000)::bigint"
         : "select cast(unixepoch('subsec') * 1000 as integer)");
-  }
-
-  private Path checkpoint(TestDatabase database, String name) throws IOException {
-    Ran checkpoint = here("audit", "checkpoint", "--db", database.url());
-    return Files.writeString(folder.resolve(name), key.sign(Checkpoint.parse(checkpoint.out())));
-  }
-
-  private static Ran verify(TestDatabase database, String... options) {
-    List<String> command = new ArrayList<>(List.of("audit", "verify", "--db", database.url()));
-    command.addAll(List.of(options));
-    return here(command.toArray(String[]::new));
   }
 
   private List<JsonNode> lines(String prefix) throws IOException {

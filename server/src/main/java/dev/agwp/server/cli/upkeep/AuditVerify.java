@@ -1,8 +1,12 @@
-package dev.agwp.server.cli;
+package dev.agwp.server.cli.upkeep;
 
 import dev.agwp.server.archive.Archive;
 import dev.agwp.server.audit.VerifyLog;
 import dev.agwp.server.audit.VerifyLog.Verdict;
+import dev.agwp.server.cli.DatabaseOption;
+import dev.agwp.server.cli.ProgressLine;
+import dev.agwp.server.cli.Table;
+import dev.agwp.server.cli.TextFile;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.CannotOpenDatabase;
 import dev.agwp.server.storage.Database;
@@ -14,6 +18,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.ibatis.exceptions.PersistenceException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -56,6 +62,11 @@ final class AuditVerify implements Callable<Integer> {
           + "begins behind that, with the checkpoint that stands for it.")
   private Path archive;
 
+  @Option(names = "--strict",
+      description = "Ends with 2 where an intact log says nothing of a checkpoint that was given, since it lies before the cut, or of a file of the "
+          + "archive. Without it they are only named.")
+  private boolean strict;
+
   @Spec
   private CommandSpec command;
 
@@ -70,7 +81,8 @@ final class AuditVerify implements Callable<Integer> {
       VerifyLog log = new VerifyLog(database, checkpoints, progress::at, signer, archive == null ? null : Archive.toRead(archive));
       Verdict verdict = log.run();
       progress.close();
-      return tell(verdict, checkpoints, log.cutOff());
+      int status = tell(verdict, checkpoints, log.cutOff());
+      return status == INTACT && tellUnchecked(log, checkpoints) && strict ? UNREADABLE : status;
     } catch (CannotOpenDatabase | ApiException | PersistenceException unreadable) {
       command.commandLine().getErr().println("Could not read the audit log: " + DatabaseOption.why(unreadable));
       return UNREADABLE;
@@ -111,5 +123,15 @@ final class AuditVerify implements Callable<Integer> {
         + (cutOff == 0 ? "" : "; for events 1 to " + cutOff + ", which were cut off, stands "
             + (key == null ? "a checkpoint, of which --since and --key tell whose it is" : "a checkpoint that is signed with the key")));
     return INTACT;
+  }
+
+  /** Whether there is something. */
+  private boolean tellUnchecked(VerifyLog log, List<Checkpoint> checkpoints) {
+    List<String> unchecked = Stream.concat(
+        IntStream.range(0, since.size()).filter(i -> checkpoints.get(i).size() < log.cutOff())
+            .mapToObj(i -> since.get(i) + " covers only events that were cut off; if it is younger than --retain-audit, they were cut too soon"),
+        log.filesAside().stream().map(file -> file + " has other events than this log; unless a restore has left it, it is forged")).toList();
+    unchecked.forEach(line -> command.commandLine().getErr().println("Not vouched for: " + Table.printable(line)));
+    return !unchecked.isEmpty();
   }
 }

@@ -1,4 +1,4 @@
-package dev.agwp.server.cli;
+package dev.agwp.server.cli.upkeep;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;

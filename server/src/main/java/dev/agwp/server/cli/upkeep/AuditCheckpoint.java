@@ -1,6 +1,8 @@
-package dev.agwp.server.cli;
+package dev.agwp.server.cli.upkeep;
 
 import dev.agwp.server.audit.AuditMapper;
+import dev.agwp.server.cli.DatabaseOption;
+import dev.agwp.server.cli.TextFile;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.CannotOpenDatabase;
 import dev.agwp.server.storage.Database;
