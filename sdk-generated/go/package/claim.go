@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"strings"
 	"sync"
 	"time"
 )
@@ -46,7 +47,7 @@ func (j *ClaimedJob) FencingToken() uint64 {
 }
 
 // Progress says how far the work is, 0 to 100 percent, and what it is doing, for people, at most 4096 characters; empty leaves the last
-// message. It is sent with the next heartbeat. It fails, and changes nothing, when an argument is out of its range.
+// message. It is sent with the next heartbeat, U+0000 as U+FFFD. It fails, and changes nothing, when an argument is out of its range.
 func (j *ClaimedJob) Progress(percent int, message string) error {
 	if percent < 0 || percent > 100 {
 		return fmt.Errorf("agwp: percent must be 0..100, got %d", percent)
@@ -54,7 +55,8 @@ func (j *ClaimedJob) Progress(percent int, message string) error {
 	if cut(message) != message {
 		return fmt.Errorf("agwp: the message must be at most %d characters", textCharsMax)
 	}
-	j.claim.progress(int32(percent), message)
+	// The server would refuse each heartbeat, and the claim would be lost by it.
+	j.claim.progress(int32(percent), strings.ReplaceAll(message, "\x00", "\uFFFD"))
 	return nil
 }
 
@@ -91,6 +93,7 @@ type claim struct {
 	whyLost   string
 	leaseEnds time.Time
 	next      *time.Timer
+	watch     *time.Timer
 	percent   *int32
 	message   *string
 }
@@ -128,6 +131,7 @@ func (c *claim) end() {
 		c.state = claimEnded
 	}
 	c.next.Stop()
+	c.endWatch()
 	c.heartbeats.forget(c)
 }
 
@@ -138,6 +142,7 @@ func (c *claim) heartbeatIn(ctx context.Context, wait time.Duration) {
 	if c.state != claimHeld && c.state != claimEnding {
 		return
 	}
+	c.endWatch()
 	if c.next != nil {
 		// It may have gone with the heartbeat of another claim, before its own time came.
 		c.next.Stop()
@@ -145,9 +150,22 @@ func (c *claim) heartbeatIn(ctx context.Context, wait time.Duration) {
 	c.next = c.heartbeats.sendIn(ctx, wait, c)
 }
 
+// endWatch is called with the mutex held.
+func (c *claim) endWatch() {
+	if c.watch != nil {
+		c.watch.Stop()
+	}
+}
+
+// heartbeat is what is sent now. The lease is watched from outside that call, which a source of the token that ignores its context can hold
+// up for ever; a call that ends in its time tells better what became of it.
 func (c *claim) heartbeat() HeartbeatJobRequest {
 	c.mutex.Lock()
 	defer c.mutex.Unlock()
+	c.endWatch()
+	if c.state == claimHeld {
+		c.watch = time.AfterFunc(max(heartbeatAgainMin, time.Until(c.leaseEnds))+heartbeatAgainMin, c.runOut)
+	}
 	return HeartbeatJobRequest{
 		Worker:        c.label,
 		FencingToken:  Ptr(c.fencingToken()),
@@ -193,8 +211,12 @@ func (c *claim) told(ctx context.Context, sent time.Time, err error) {
 			c.heartbeatIn(ctx, min(left, max(heartbeatAgainMin, c.lease/10, min(retryAfter(err), left/2))))
 			return
 		}
-		c.lose("its lease ran out while the server could not be reached")
+		c.runOut()
 	}
+}
+
+func (c *claim) runOut() {
+	c.lose("its lease ran out while the server could not be reached")
 }
 
 func (c *claim) lose(why string) {

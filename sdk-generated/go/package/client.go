@@ -67,7 +67,7 @@ func newClient(server string, chosen clientOptions, options []ClientOption) (*Cl
 	address, err := url.Parse(server)
 	if err != nil || address.Host == "" || (address.Scheme != "http" && address.Scheme != "https") ||
 		address.RawQuery != "" || address.Fragment != "" {
-		return nil, fmt.Errorf("agwp: the server must be an http or https URL such as http://127.0.0.1:8080, got %q", server)
+		return nil, fmt.Errorf("agwp: the server must be an http or https URL such as http://127.0.0.1:8080, got %q", shown(server))
 	}
 	for _, option := range options {
 		option(&chosen)
@@ -85,7 +85,7 @@ func newClient(server string, chosen clientOptions, options []ClientOption) (*Cl
 		return nil, fmt.Errorf("agwp: %w", errNoToken)
 	}
 	if chosen.token != nil && !chosen.insecureToken && !isSafeAt(address) {
-		return nil, fmt.Errorf("agwp: a token would be sent readable to %q; use https, or WithInsecureToken", server)
+		return nil, fmt.Errorf("agwp: a token would be sent readable to %q; use https, or WithInsecureToken", shown(server))
 	}
 	trust, err := trustIn(chosen.caFile)
 	if err != nil {

@@ -108,13 +108,14 @@ func noAnswer(detail string, cause error) error {
 	return &NoAnswerError{&Error{Code: CodeUnavailable, Detail: detail, cause: cause}}
 }
 
-// mayPass is true when the same call may be answered later: no answer came, the server is in trouble, or it has too much to do.
+// mayPass is true when the same call may be answered later: no answer came, the call came too slowly, or the server is in trouble or
+// has too much to do.
 func mayPass(err error) bool {
 	var failed *Error
 	if !errors.As(err, &failed) {
 		return false
 	}
-	return failed.Status == 0 || failed.Status >= 500 || failed.Status == http.StatusTooManyRequests
+	return failed.Status == 0 || failed.Status >= 500 || failed.Status == http.StatusTooManyRequests || failed.Status == http.StatusRequestTimeout
 }
 
 // retryAfter is the time that the server asked for; 0 where it did not.

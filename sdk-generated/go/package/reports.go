@@ -58,9 +58,10 @@ func newReports(client *Client, lease time.Duration) *reports {
 }
 
 // report tells the outcome, and with it what the worker is ready to do next; nil for nothing. The answer is nil when none was heard, or it
-// was a refusal: what became of the report was found out by reading the job.
-func (r *reports) report(ctx context.Context, c *claim, outcome Outcome, next *ClaimNext) (result reportResult, answer *Job) {
-	result, answer, refused := r.send(ctx, c, outcome, next)
+// was a refusal: what became of the report was found out by reading the job. An outcome that is refused is replaced by the
+// one that is told instead.
+func (r *reports) report(ctx context.Context, c *claim, outcome *Outcome, next *ClaimNext) (result reportResult, answer *Job) {
+	result, answer, refused := r.send(ctx, c, *outcome, next)
 	if refused == nil {
 		return result, answer
 	}
@@ -72,8 +73,8 @@ func (r *reports) report(ctx context.Context, c *claim, outcome Outcome, next *C
 	}
 	// The outcome itself was refused, for example a summary that is too long. Silence would leave the job to its lease.
 	slog.Warn("agwp: the outcome was refused", "job_id", c.job.JobId, "error", refused)
-	message := cut("the outcome was refused: " + refused.Error())
-	if result, answer, refused = r.send(ctx, c, Retry("outcome_refused", message), next); refused == nil {
+	*outcome = Retry("outcome_refused", cut("the outcome was refused: "+refused.Error()))
+	if result, answer, refused = r.send(ctx, c, *outcome, next); refused == nil {
 		return result, answer
 	}
 	slog.Warn("agwp: that an outcome was refused was refused too", "job_id", c.job.JobId, "error", refused)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net/http"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 
@@ -158,4 +159,38 @@ func TestATokenIsNotSentReadableToAnotherMachine(t *testing.T) {
 	for _, server := range []string{"https://agwp.example", "http://localhost:8080", "http://127.0.0.2", "http://[::1]:8080"} {
 		aClient(t, server, agwp.WithToken(secret))
 	}
+}
+
+func TestAPasswordInTheURLIsInNoError(t *testing.T) {
+	address := "//me:" + secret + "@127.0.0.1:1"
+	_, unreached := aClient(t, "http:"+address, agwp.WithTriesMax(1)).GetJob(context.Background(), "j")
+	_, malformed := agwp.NewClient("ftp:" + address)
+	for _, err := range []error{unreached, malformed} {
+		hides(t, "an error", err)
+		equal(t, "the server is named", strings.Contains(err.Error(), "//127.0.0.1:1"), true)
+	}
+}
+
+func TestAClaimIsLostWhenItsLeaseRunsOutWhileTheSourceOfTheTokenHangs(t *testing.T) {
+	queue := aQueue()
+	aJob(t, aClient(t, server(t)), queue)
+	var source sync.Mutex
+	client := aClient(t, server(t), agwp.WithTokenSource(func(context.Context) (string, error) {
+		source.Lock()
+		defer source.Unlock()
+		return secret, nil
+	}))
+	causes := make(chan error, 1)
+	worker := must(agwp.NewWorker(client, "w", []string{queue}, func(ctx context.Context, job *agwp.ClaimedJob) (agwp.Outcome, error) {
+		if job.Attempts() > 1 {
+			return passes(ctx, job)
+		}
+		source.Lock()
+		defer source.Unlock()
+		return untilStopped(causes)(ctx, job)
+	}, agwp.WithLeaseSeconds(1), agwp.WithGrace(0)))(t)
+	go func() { _ = worker.Run(context.Background()) }()
+	t.Cleanup(worker.Close)
+
+	equal(t, "why the handler was stopped", receive(t, "the end of the handler", causes), agwp.ErrClaimLost)
 }

@@ -12,6 +12,7 @@ import (
 	"net"
 	"net/http"
 	"net/url"
+	"regexp"
 	"strconv"
 	"strings"
 	"time"
@@ -36,6 +37,13 @@ type transport struct {
 	triesMax       int
 	token          TokenSource
 	http           *http.Client
+}
+
+var userOfURL = regexp.MustCompile(`^([^/@]*//)?.*@`)
+
+// shown is a URL as errors name it: without its user and password, however malformed it is.
+func shown(server string) string {
+	return userOfURL.ReplaceAllString(server, "$1")
 }
 
 func newTransport(server string, options clientOptions, trust *tls.Config) *transport {
@@ -166,10 +174,10 @@ func sleep(ctx context.Context, wait time.Duration) bool {
 
 func (t *transport) problem(ctx context.Context, got *answer, err error) error {
 	if err != nil {
-		return noAnswer(fmt.Sprintf("no answer from %s: %s", t.server, why(ctx, err)), err)
+		return noAnswer(fmt.Sprintf("no answer from %s: %s", shown(t.server), why(ctx, err)), err)
 	}
 	if got.status < 400 {
-		return noAnswer(fmt.Sprintf("%s answered what is not of its contract: status %d", t.server, got.status)+checkTheURL, nil)
+		return noAnswer(fmt.Sprintf("%s answered what is not of its contract: status %d", shown(t.server), got.status)+checkTheURL, nil)
 	}
 	refusal := &Error{Status: got.status, RequestID: got.header.Get("X-Request-Id")}
 	if seconds, err := strconv.Atoi(got.header.Get("Retry-After")); err == nil && seconds > 0 {
@@ -189,7 +197,7 @@ func (t *transport) problem(ctx context.Context, got *answer, err error) error {
 		refusal.Code = CodeInternal
 	}
 	if refusal.Detail == "" {
-		refusal.Detail = fmt.Sprintf("%s answered %d", t.server, got.status) + checkTheURL
+		refusal.Detail = fmt.Sprintf("%s answered %d", shown(t.server), got.status) + checkTheURL
 	}
 	if got.status == http.StatusUnauthorized || got.status == http.StatusForbidden {
 		return &AccessRefusedError{refusal}

@@ -18,6 +18,8 @@ const (
 	jobsPerClaimMax     = 100
 	unavailablePauseMax = 5 * time.Second
 	releaseWithin       = 30 * time.Second
+	// A worker that does not let the server wait must not keep it busy.
+	emptyClaimsApartMin = 100 * time.Millisecond
 
 	leaseSecondsMax = 86_400
 	waitSecondsMax  = 60
@@ -231,12 +233,16 @@ func (w *Worker) claimUntilClosed(run *session) error {
 		if w.claiming.Err() != nil {
 			return nil
 		}
-		jobs, err := w.claim(run, w.request(newRequestID(), w.options.waitSeconds, free), time.Now())
+		sent := time.Now()
+		jobs, err := w.claim(run, w.request(newRequestID(), w.options.waitSeconds, free), sent)
 		for range free - len(jobs) {
 			w.slots <- struct{}{}
 		}
 		if err != nil {
 			return err
+		}
+		if len(jobs) == 0 {
+			sleep(w.claiming, emptyClaimsApartMin-time.Since(sent))
 		}
 		for _, each := range jobs {
 			w.start(run, each)
@@ -397,7 +403,7 @@ func (w *Worker) report(run *session, c *claim, outcome Outcome) *received {
 		next = &ClaimNext{Queues: w.queues, LeaseSeconds: Ptr(int32(w.options.leaseSeconds)), RequestId: Ptr(newRequestID())}
 	}
 	sent := time.Now()
-	result, answer := w.reports.report(run.reporting, c, outcome, next)
+	result, answer := w.reports.report(run.reporting, c, &outcome, next)
 	listener := w.options.listener
 	switch {
 	case result == reportLost:

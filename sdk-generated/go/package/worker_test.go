@@ -142,7 +142,7 @@ func Test_what_a_handler_does_wrong_fails_the_attempt(t *testing.T) {
 			client, queue := aClient(t, server(t)), aQueue()
 			job := aJob(t, client, queue)
 			w := aWorker(t, server(t), queue, each.handler)
-			await(t, "reported", func() bool { return w.heard("reported none", job.JobId) || w.heard("reported passed", job.JobId) })
+			w.await(t, "reported none", job.JobId)
 			now := theJob(t, client, job.JobId)
 			equal(t, "state", now.State, agwp.JobStateQueued)
 			equal(t, "reason", now.LastError.Reason, each.reason)

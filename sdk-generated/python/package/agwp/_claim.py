@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import enum
 import logging
+import re
 import threading
 import time
 from typing import Any, Callable, Dict, List, Optional
@@ -17,6 +18,7 @@ from agwp._outcome import TEXT_CHARS_MAX, text_chars
 
 _log = logging.getLogger("agwp")
 _AGAIN_SECONDS_MIN = 0.2
+_NO_CHARACTER = re.compile("[\0\ud800-\udfff]")
 
 
 def _nothing() -> None:
@@ -226,14 +228,14 @@ class ClaimedJob:
 
         Args:
             percent: 0..100.
-            message: for people, at most 4096 characters. None leaves the last one.
+            message: for people, at most 4096 characters. None leaves the last one. U+0000 and surrogates are sent as U+FFFD.
         """
         if not 0 <= percent <= 100:
             raise ValueError(f"percent must be 0..100, got {percent}")
         # The server would refuse the heartbeat, and the claim would be lost by it.
         if message is not None and text_chars(message) > TEXT_CHARS_MAX:
             raise ValueError(f"message must be at most {TEXT_CHARS_MAX} characters, got {text_chars(message)}")
-        self._claim.progress(percent, message)
+        self._claim.progress(percent, message and _NO_CHARACTER.sub("\ufffd", message))
 
 
 def claim_of(job: ClaimedJob) -> Claim:

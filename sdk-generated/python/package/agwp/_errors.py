@@ -94,8 +94,8 @@ def is_loss(reason: Optional[str]) -> bool:
 
 
 def may_pass(error: AgwpError) -> bool:
-    """Whether the same call may be answered later: no answer came, or the server was in trouble or had too much to do."""
-    return error.status in (0, 429) or error.status >= 500
+    """Whether the same call may be answered later: no answer came, the call came too slowly, or the server was in trouble or had too much to do."""
+    return error.status in (0, 408, 429) or error.status >= 500
 
 
 def is_page_of_proxy(error: AgwpError) -> bool:

@@ -28,6 +28,8 @@ _QUEUES_MAX = 32
 _JOBS_PER_CLAIM_MAX = 100
 _LEASE_SECONDS_MAX = 86_400
 _WAIT_SECONDS_MAX = 60
+# A worker that does not let the server wait must not keep it busy.
+_EMPTY_CLAIMS_APART_SECONDS_MIN = 0.1
 _CONCURRENCY_MAX = 1_000
 _UNAVAILABLE_PAUSE_SECONDS_MAX = 5.0
 _RELEASE_WITHIN_SECONDS = 30.0
@@ -195,8 +197,13 @@ class Worker:
                     if self._closing:
                         return
                     free = self._concurrency - len(self._running)
-                for claim in self._claims(self._request(str(uuid.uuid4()), self._wait, min(free, _JOBS_PER_CLAIM_MAX))):
+                next_at = time.monotonic() + _EMPTY_CLAIMS_APART_SECONDS_MIN
+                claims = self._claims(self._request(str(uuid.uuid4()), self._wait, min(free, _JOBS_PER_CLAIM_MAX)))
+                for claim in claims:
                     self._begin(claim)
+                if not claims:
+                    with self._changed:
+                        self._changed.wait_for(lambda: self._closing, next_at - time.monotonic())
         except BaseException as error:  # run() raises it on the caller's thread.
             self._error = error
 

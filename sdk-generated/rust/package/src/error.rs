@@ -92,11 +92,11 @@ impl Error {
         self.refusal()?.reason.as_ref()
     }
 
-    /// Whether the same call may be answered later: no answer came, the server is in trouble, or it has too much to do. That does not make a
-    /// repeat safe; the documentation of each method says when it is.
+    /// Whether the same call may be answered later: no answer came, the call came too slowly, or the server is in trouble or has too much to do.
+    /// That does not make a repeat safe; the documentation of each method says when it is.
     #[must_use]
     pub fn is_transient(&self) -> bool {
-        matches!(self, Self::NoAnswer(_)) || self.refusal().is_some_and(|refusal| refusal.status >= 500 || refusal.status == 429)
+        matches!(self, Self::NoAnswer(_)) || self.refusal().is_some_and(|refusal| matches!(refusal.status, 408 | 429 | 500..))
     }
 
     pub(crate) fn no_answer(detail: String, cause: Option<BoxError>) -> Self {

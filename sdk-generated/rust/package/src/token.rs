@@ -1,6 +1,10 @@
 use std::fmt;
+use std::future::poll_fn;
+use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::PathBuf;
+use std::pin::pin;
 use std::sync::Arc;
+use std::task::Poll;
 
 use futures_core::future::BoxFuture;
 use hyper::header::HeaderValue;
@@ -32,7 +36,12 @@ impl Token {
                 bearer(text.trim()).map_err(|form| NoToken(format!("the token file {file} holds none: {form}"), None))
             }
             Self::Source(source) => {
-                let token = source().await.map_err(|why| NoToken("the source of the token failed".into(), Some(why)))?;
+                let mut asked = pin!(async { source().await });
+                // A panic would end the task that asks, which may be the one that keeps claims.
+                let token = poll_fn(|task| {
+                    catch_unwind(AssertUnwindSafe(|| asked.as_mut().poll(task))).unwrap_or_else(|_| Poll::Ready(Err("it panicked".into())))
+                });
+                let token = token.await.map_err(|why| NoToken("the source of the token failed".into(), Some(why)))?;
                 bearer(&token).map_err(|form| NoToken(format!("the source of the token gave none: {form}"), None))
             }
         }

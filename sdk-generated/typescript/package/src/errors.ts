@@ -1,5 +1,6 @@
 const NOT_FOUND = 404;
 const METHOD_NOT_ALLOWED = 405;
+const REQUEST_TIMEOUT = 408;
 const TOO_MANY_REQUESTS = 429;
 const SERVER_ERROR = 500;
 
@@ -100,9 +101,9 @@ export class UnfencedServer extends Error {
   }
 }
 
-/** Whether the same call may be answered later: no answer came, or the server was in trouble or had too much to do. */
+/** Whether the same call may be answered later: no answer came, the call came too slowly, or the server was in trouble or had too much to do. */
 export function mayPass(failed: unknown): failed is AgwpError {
-  return failed instanceof AgwpError && (failed.status === 0 || failed.status === TOO_MANY_REQUESTS || failed.status >= SERVER_ERROR);
+  return failed instanceof AgwpError && ([0, REQUEST_TIMEOUT, TOO_MANY_REQUESTS].includes(failed.status) || failed.status >= SERVER_ERROR);
 }
 
 /** Whether it is a 404 or 409 without a code: the page of a proxy, which knows of no claim and says nothing of the call. */

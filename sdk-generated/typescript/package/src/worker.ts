@@ -18,6 +18,8 @@ const LEASE_SECONDS_DEFAULT = 60;
 const LEASE_SECONDS_MAX = 86_400;
 const WAIT_SECONDS_DEFAULT = 20;
 const WAIT_SECONDS_MAX = 60;
+/** A worker that does not let the server wait must not keep it busy. */
+const EMPTY_CLAIMS_APART_MS_MIN = 100;
 const CONCURRENCY_MAX = 1_000;
 const GRACE_SECONDS_DEFAULT = 10;
 const GRACE_SECONDS_MAX = 86_400;
@@ -148,7 +150,7 @@ export class ClaimedJob {
    * Says how far the work is; sent with the next heartbeat.
    *
    * @param percent a whole number 0..100
-   * @param message for people, at most 4096 characters; without it the last one stays
+   * @param message for people, at most 4096 characters; without it the last one stays. U+0000 and half a surrogate pair are sent as U+FFFD
    * @throws RangeError when one is out of its range
    */
   progress(percent: number, message?: string): void {
@@ -156,7 +158,8 @@ export class ClaimedJob {
     if (message !== undefined && (typeof message !== 'string' || message.length > TEXT_CHARS_MAX)) {
       throw new RangeError(`message must be a text of at most ${TEXT_CHARS_MAX} characters`);
     }
-    this.#claim.progress(percent, message);
+    // The server would refuse each heartbeat, and the claim would be lost by it.
+    this.#claim.progress(percent, message?.replace(/[\0\p{Surrogate}]/gu, '\ufffd'));
   }
 }
 
@@ -282,12 +285,16 @@ export class Worker {
         await new Promise<void>((resolve) => (this.#wake = resolve));
         continue;
       }
-      const claims = await this.#claims(this.#request(randomUUID(), this.#waitSeconds, Math.min(free, JOBS_PER_CLAIM_MAX)), performance.now());
+      const sentMs = performance.now();
+      const claims = await this.#claims(this.#request(randomUUID(), this.#waitSeconds, Math.min(free, JOBS_PER_CLAIM_MAX)), sentMs);
       if (this.#closing.signal.aborted) {
         await Promise.all(claims.map((claim) => this.#release(claim)));
         return;
       }
       claims.forEach((claim) => this.#start(claim));
+      if (claims.length === 0) {
+        await pause(Math.max(0, sentMs + EMPTY_CLAIMS_APART_MS_MIN - performance.now()), this.#closing.signal);
+      }
     }
   }
 

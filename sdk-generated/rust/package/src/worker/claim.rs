@@ -68,13 +68,14 @@ impl ClaimedJob {
     }
 
     /// Says how far the work is, 0 to 100 percent, and what it is doing, for people, at most 4096 characters; empty leaves the last message. It is
-    /// sent with the next heartbeat.
+    /// sent with the next heartbeat, U+0000 as U+FFFD.
     ///
     /// # Errors
     ///
     /// [`Error::Invalid`] when an argument is out of its range. Nothing changes then.
     pub fn progress(&self, percent: u8, message: impl Into<String>) -> Result<(), Error> {
-        let message = message.into();
+        // The server would refuse each heartbeat, and the claim would be lost by it.
+        let message = message.into().replace('\0', "\u{fffd}");
         in_range("percent", percent, 0..=100)?;
         if cut(&message) != message {
             return Err(Error::Invalid(format!("the message must be at most {TEXT_CHARS_MAX} characters")));

@@ -2,9 +2,9 @@ use std::any::Any;
 use std::sync::Arc;
 use std::time::Duration;
 
-use futures_util::future::join_all;
+use futures_util::future::{FusedFuture, FutureExt, join_all};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc, watch};
-use tokio::task::JoinHandle;
+use tokio::task::{JoinError, JoinHandle};
 use tokio::time::{Instant, sleep, sleep_until, timeout};
 
 use super::claim::{Cancellation, Claim, ClaimedJob};
@@ -198,22 +198,28 @@ impl Session {
             Phase::Closing.begin(&self.phase);
         }
         let job = claim.for_handler();
-        let mut handler = (self.handler)(job.clone());
+        let handler = (self.handler)(job.clone());
+        let (task, mut handler) = (handler.abort_handle(), handler.fuse());
         let why = tokio::select! {
             biased;
             why = job.cancelled() => why,
-            ended = &mut handler => return match ended {
-                Ok(Ok(outcome)) => Some(outcome),
-                Ok(Err(error)) => Some(failed(claim, &error)),
-                // Without a panic its runtime was shut down.
-                Err(aborted) => aborted.try_into_panic().ok().map(|panic| failed(claim, &format!("panic: {}", text_of(&*panic)))),
+            ended = &mut handler => match ended.map_err(JoinError::try_into_panic) {
+                Ok(Ok(outcome)) => return Some(outcome),
+                Ok(Err(error)) => return Some(failed(claim, &error)),
+                Err(Ok(panic)) => return Some(failed(claim, &format!("panic: {}", text_of(&*panic)))),
+                Err(Err(_runtime_was_shut_down)) => {
+                    Phase::Closing.begin(&self.phase);
+                    Cancellation::WorkerClosed
+                }
             },
             () = self.reached(Phase::Cancelling) => Cancellation::WorkerClosed,
         };
         drop(job);
         claim.cancel(why);
-        handler.abort();
-        handler.await.ok();
+        if !handler.is_terminated() {
+            task.abort();
+            handler.await.ok();
+        }
         if why == Cancellation::WorkerClosed {
             // Handed back any earlier, the job would be worked on twice at once.
             claim.let_go().await;

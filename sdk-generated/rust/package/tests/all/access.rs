@@ -56,6 +56,13 @@ async fn the_source_of_a_token_is_asked_and_its_failure_is_the_cause() {
     assert_eq!(std::error::Error::source(&error).unwrap().to_string(), "the vault is sealed");
 }
 
+#[tokio::test]
+async fn a_source_of_a_token_that_panics_fails_its_call_alone() {
+    let client = Client::builder(&Proxy::with(&[]).url).token_source(|| async { panic!("the vault is gone") }).build().unwrap();
+
+    assert!(matches!(client.list_queues().await, Err(Error::NoAnswer(_))));
+}
+
 #[test]
 fn a_token_goes_readable_to_another_machine_only_when_that_is_allowed() {
     let with_token = |server| Client::builder(server).token("t");

@@ -1,7 +1,8 @@
 //! What is Rust's own in the worker.
 
-use std::future::pending;
-use std::sync::Arc;
+use std::future::{Future, pending, poll_fn};
+use std::pin::pin;
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use agwp::models::{EnqueueJobRequest, Job, JobState};
@@ -96,6 +97,36 @@ async fn a_worker_that_closes_keeps_the_claim_until_blocking_work_lets_go_of_the
     };
 
     within(worker.build().unwrap().run_until(handler, began.notified())).await.unwrap();
+
+    assert_eq!(told.try_recv(), Ok(Some(Cancellation::WorkerClosed)));
+    assert_eq!(client().get_job(&job.job_id).await.unwrap().state, JobState::Queued);
+}
+
+#[tokio::test]
+async fn so_does_one_whose_handlers_lose_their_runtime() {
+    let (job, proxy) = (a_job().await, Proxy::with(&[]));
+    let (worker, _) = a_worker(&proxy.client(), &job);
+    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).build().unwrap();
+    let handle = runtime.handle().clone();
+    let (runtime, (tell, mut told)) = (Arc::new(Mutex::new(Some(runtime))), unbounded_channel());
+    let handler = move |job: ClaimedJob| {
+        let (proxy, tell, runtime) = (proxy.clone(), tell.clone(), runtime.lock().unwrap().take().unwrap());
+        std::thread::spawn(move || {
+            drop(runtime);
+            proxy.await_heartbeats(2);
+            tell.send(job.cancellation()).unwrap();
+        });
+        pending::<Handled>()
+    };
+    let mut run = pin!(worker.build().unwrap().run(handler));
+
+    // Handlers run where the worker is polled first.
+    within(poll_fn(|task| {
+        let _there = handle.enter();
+        run.as_mut().poll(task)
+    }))
+    .await
+    .unwrap();
 
     assert_eq!(told.try_recv(), Ok(Some(Cancellation::WorkerClosed)));
     assert_eq!(client().get_job(&job.job_id).await.unwrap().state, JobState::Queued);

@@ -22,7 +22,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -163,9 +162,9 @@ abstract class DrivenWorker implements ConformanceTable.Column {
     assertThat(driver.told("lost")).isFalse();
   }
 
-  void faults(String linePart, Fault first) {
-    AtomicInteger seen = new AtomicInteger();
-    proxy.faults(request -> request.line().contains(linePart) && seen.getAndIncrement() == 0 ? first : Fault.PASS);
+  void faults(String linePart, Fault... first) {
+    Queue<Fault> left = new ConcurrentLinkedQueue<>(List.of(first));
+    proxy.faults(request -> request.line().contains(linePart) ? Objects.requireNonNullElse(left.poll(), Fault.PASS) : Fault.PASS);
   }
 
   List<String> bodies(String linePart) {

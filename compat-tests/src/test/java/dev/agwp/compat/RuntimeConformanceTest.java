@@ -57,6 +57,27 @@ final class RuntimeConformanceTest extends DrivenWorker {
   }
 
   @Test
+  void a_message_of_progress_that_no_server_stores_costs_no_heartbeat() {
+    String jobId = enqueue();
+    start(3);
+    claimed(jobId, 1);
+
+    progress(jobId, 40, "a\0b \uD83D\uDE00");
+
+    await().untilAsserted(() -> assertThat(client.getJob(jobId).getStatusMessage()).isEqualTo("a\uFFFDb \uD83D\uDE00"));
+  }
+
+  @Test
+  void a_worker_that_lets_no_claim_wait_asks_ten_times_a_second_at_most() {
+    long began = System.nanoTime();
+    start(startAt(proxy.uri(), 60).put("wait_seconds", 0));
+
+    await().until(() -> proxy.count("/claim") > 50);
+
+    assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThan(Duration.ofMillis(50 * 95));
+  }
+
+  @Test
   void a_completion_whose_answer_was_lost_is_taken_once() {
     faults("/complete", Fault.DROP_ANSWER);
     String jobId = enqueue();
@@ -74,7 +95,17 @@ final class RuntimeConformanceTest extends DrivenWorker {
 
   @Test
   void a_completion_that_meets_the_404_of_a_proxy_is_sent_again_as_it_was() {
-    faults("/complete", Fault.PAGE_404);
+    assertPassesThough(Fault.PAGE_404);
+  }
+
+  @Test
+  void a_completion_that_came_too_slowly_for_a_proxy_is_sent_again_as_it_was() {
+    // Twice: the library below may send it once more by itself.
+    assertPassesThough(Fault.PAGE_408, Fault.PAGE_408);
+  }
+
+  private void assertPassesThough(Fault... ofCompletions) {
+    faults("/complete", ofCompletions);
     String jobId = enqueue();
     start(60);
     claimed(jobId, 1);

@@ -17,6 +17,7 @@ public class AgwpException extends RuntimeException {
   private static final int OK = 200;
   private static final int NOT_FOUND = 404;
   private static final int METHOD_NOT_ALLOWED = 405;
+  private static final int REQUEST_TIMEOUT = 408;
   private static final int TOO_MANY_REQUESTS = 429;
   private static final int SERVER_ERROR = 500;
 
@@ -49,9 +50,9 @@ public class AgwpException extends RuntimeException {
     return LostClaimException.isToldBy(error) ? new LostClaimException(refusal, null) : new AgwpException(refusal, null);
   }
 
-  /** Whether the same call may be answered later: no answer came, or the server was in trouble or had too much to do. */
+  /** Whether the same call may be answered later: no answer came, the call came too slowly, or the server was in trouble or had too much to do. */
   boolean mayPass() {
-    return status == 0 || status == TOO_MANY_REQUESTS || status >= SERVER_ERROR;
+    return status == 0 || status == REQUEST_TIMEOUT || status == TOO_MANY_REQUESTS || status >= SERVER_ERROR;
   }
 
   /** Whether the server has no such operation: there is none of this path, or none but those of a job with the operation's name as its id. */

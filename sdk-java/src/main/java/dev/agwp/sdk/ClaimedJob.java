@@ -48,7 +48,7 @@ public final class ClaimedJob {
    * Says how far the work is; sent with the next heartbeat.
    *
    * @param percent 0..100
-   * @param message for people, at most 4096 characters; null leaves the last one
+   * @param message for people, at most 4096 characters; null leaves the last one. U+0000 and half a surrogate pair are sent as U+FFFD
    */
   public void progress(int percent, @Nullable String message) {
     if (percent < 0 || percent > 100) {
@@ -57,7 +57,8 @@ public final class ClaimedJob {
     if (message != null && message.length() > Outcome.TEXT_CHARS_MAX) {
       throw new IllegalArgumentException("message must be at most " + Outcome.TEXT_CHARS_MAX + " characters");
     }
-    claim.progress(percent, message);
+    // The server would refuse each heartbeat, and the claim would be lost by it.
+    claim.progress(percent, message == null ? null : message.replaceAll("[\\x00\\p{Cs}]", "\ufffd"));
   }
 
   /** True once somebody else may work on the job: stop, and touch nothing outside any more. */

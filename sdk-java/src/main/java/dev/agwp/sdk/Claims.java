@@ -17,6 +17,8 @@ import org.slf4j.LoggerFactory;
 final class Claims {
   private static final Logger LOG = LoggerFactory.getLogger(Claims.class);
   private static final int UNAVAILABLE_PAUSE_MS_MAX = 5_000;
+  /** A worker that does not let the server wait must not keep it busy. */
+  private static final long EMPTY_CLAIMS_APART_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final AgwpClient client;
   private final WorkerOptions options;
@@ -41,7 +43,12 @@ final class Claims {
    * @throws InterruptedException when the worker claims no more; what was given until then is handed back
    */
   List<Claim> claim(int jobsMax) throws InterruptedException {
-    return untilAnswered(request(UUID.randomUUID().toString()).waitSeconds(options.waitSeconds()).maxJobs(jobsMax), System.nanoTime());
+    long sentNanos = System.nanoTime();
+    List<Claim> claims = untilAnswered(request(UUID.randomUUID().toString()).waitSeconds(options.waitSeconds()).maxJobs(jobsMax), sentNanos);
+    if (claims.isEmpty()) {
+      new CountDownLatch(1).await(sentNanos + EMPTY_CLAIMS_APART_NANOS_MIN - System.nanoTime(), TimeUnit.NANOSECONDS);
+    }
+    return claims;
   }
 
   /** What a report asks for when its slot would claim next anyway. */

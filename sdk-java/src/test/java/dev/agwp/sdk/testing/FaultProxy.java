@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 public final class FaultProxy implements AutoCloseable {
   /** What becomes of a request. */
   public enum Fault {
-    PASS, DROP_REQUEST, DROP_ANSWER, ANSWER_503, ANSWER_429, ANSWER_405, UNSENT_503, PAGE_404, STALLED_BODY, TWO_LENGTHS
+    PASS, DROP_REQUEST, DROP_ANSWER, ANSWER_503, ANSWER_429, ANSWER_405, UNSENT_503, PAGE_404, PAGE_408, STALLED_BODY, TWO_LENGTHS
   }
 
   /**
@@ -39,6 +39,7 @@ public final class FaultProxy implements AutoCloseable {
   /** The connection stays open after them. */
   private static final Map<Fault, String> OUT_OF_ORDER = Map.of(
       Fault.PAGE_404, "HTTP/1.1 404 Not Found\r\nContent-Type: text/html\r\nContent-Length: 11\r\nConnection: close\r\n\r\n<p>No route",
+      Fault.PAGE_408, "HTTP/1.1 408 Request Timeout\r\nContent-Type: text/html\r\nContent-Length: 11\r\nConnection: close\r\n\r\n<p>Too slow",
       Fault.STALLED_BODY, "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: 100\r\n\r\n{",
       Fault.TWO_LENGTHS, "HTTP/1.1 200 OK\r\nContent-Length: 2, 3\r\nConnection: close\r\n\r\n{");
   private static final Map<String, String> CODES = Map.of("405", "method_not_allowed", "429", "resource_exhausted", "503", "unavailable");
