@@ -48,7 +48,7 @@ final class CutInServer implements InServer.Played {
     LongStream.rangeClosed(1, events).forEach(server::write);
     server.seal(false);
     for (Archive read : new Archive[] {null, archive}) {
-      VerifyLog verify = new VerifyLog(server.database(), List.of(), (seq, of) -> {}, key, read);
+      VerifyLog verify = new VerifyLog(server.database(), List.of(), (seq, of) -> {}, List.of(key), read);
       verifiers.put(verify, new Held(verify::run).with(oneAtATime(EVENTS)));
       assertThat(verifiers.get(verify).runTo(EVENTS, CUT)).isEqualTo(CUT);
     }

@@ -3,6 +3,7 @@ package dev.agwp.server.audit;
 import dev.agwp.spec.audit.Chain;
 import dev.agwp.spec.audit.Checkpoint;
 import dev.agwp.spec.audit.CheckpointKey;
+import java.util.List;
 
 /**
  * Up to where the log was cut.
@@ -18,10 +19,11 @@ public record CutRow(long seq, byte[] chainHash, String checkpoint) {
     return Checkpoint.of(head.logId() + "/cut", seq, chainHash);
   }
 
-  /** Whether its checkpoint stands for this very cut. @param signer must have signed it; null to believe any */
-  public boolean isVouchedFor(HeadRow head, CheckpointKey signer) {
+  /** Whether its checkpoint stands for this very cut. @param signers one of them must have signed it; none to believe any */
+  public boolean isVouchedFor(HeadRow head, List<CheckpointKey> signers) {
     try {
-      return Checkpoint.parse(checkpoint).text().equals(checkpoint(head, seq, chainHash).text()) && (signer == null || signer.hasSigned(checkpoint));
+      return Checkpoint.parse(checkpoint).text().equals(checkpoint(head, seq, chainHash).text())
+          && (signers.isEmpty() || signers.stream().anyMatch(signer -> signer.hasSigned(checkpoint)));
     } catch (IllegalArgumentException none) {
       return false;
     }

@@ -60,12 +60,13 @@ public final class VerifyLog {
   public record Verdict(long events, Tampering tampering, String message) {}
 
   private static final String UNDEFINED_TABLE = "42P01";
+  private static final String INSUFFICIENT_PRIVILEGE = "42501";
 
   private final Database database;
   private final Collection<Checkpoint> checkpoints;
   private final Map<Long, List<Checkpoint>> bySize;
   private final Progress progress;
-  private final CheckpointKey signer;
+  private final List<CheckpointKey> signers;
   private final Archive archive;
   /** The hashes that the archive has led to so far, by their places, and the files that did. */
   private final Map<Long, List<byte[]>> ends = new TreeMap<>(Map.of(0L, List.of(Chain.empty())));
@@ -74,30 +75,36 @@ public final class VerifyLog {
   private long seq;
   private byte[] chain = Chain.empty();
   private long cutOff;
+  private boolean isCutUnread;
 
   /** @param checkpoints what the log was known to hold; none is fine, but then a log that was written anew, or cut with its head, passes */
   public VerifyLog(Database database, Collection<Checkpoint> checkpoints, Progress progress) {
-    this(database, checkpoints, progress, null, null);
+    this(database, checkpoints, progress, List.of(), null);
   }
 
   /**
    * For a log that may have been cut.
    *
-   * @param signer must have signed the checkpoint that stands for what was cut off; null to believe any
+   * @param signers one of them must have signed the checkpoint that stands for what was cut off; none to believe any
    * @param archive has what was cut off; null to begin behind it
    */
-  public VerifyLog(Database database, Collection<Checkpoint> checkpoints, Progress progress, CheckpointKey signer, Archive archive) {
+  public VerifyLog(Database database, Collection<Checkpoint> checkpoints, Progress progress, List<CheckpointKey> signers, Archive archive) {
     this.database = database;
     this.checkpoints = checkpoints;
     bySize = checkpoints.stream().collect(Collectors.groupingBy(Checkpoint::size));
     this.progress = progress;
-    this.signer = signer;
+    this.signers = signers;
     this.archive = archive;
   }
 
   /** How many events at the beginning were cut off and not looked at. */
   public long cutOff() {
     return cutOff;
+  }
+
+  /** Whether it may not read where servers take the log to begin. */
+  public boolean isCutUnread() {
+    return isCutUnread;
   }
 
   /** The files of the archive that tell of other events than those of an intact log: a restore leaves such, and so does a forger. */
@@ -159,9 +166,9 @@ public final class VerifyLog {
     if (cut.seq() == 0) {
       return null;
     }
-    if (!cut.isVouchedFor(head, signer)) {
+    if (!cut.isVouchedFor(head, signers)) {
       return found(Tampering.DELETION, "events 1 to " + cut.seq() + " are missing, and no checkpoint "
-          + (signer == null ? "stands for them" : "that the key of --key has signed stands for them"));
+          + (signers.isEmpty() ? "stands for them" : "that the key of --key has signed stands for them"));
     }
     goTo(cut.seq(), cut.chainHash());
     cutOff = seq;
@@ -172,13 +179,22 @@ public final class VerifyLog {
     try {
       return database.read(tx -> AuditMapper.of(tx).cut());
     } catch (PersistenceException failed) {
-      // An older release has no such table, and cuts nothing. Who merely may not read it must not be told of a deletion.
-      if (failed.getCause() instanceof SQLException cause
-          && (UNDEFINED_TABLE.equals(cause.getSQLState()) || cause.getMessage().contains("no such table"))) {
+      if (!(failed.getCause() instanceof SQLException cause)) {
+        throw failed;
+      }
+      // Who may not read it must not be told of a deletion, but has never needed it for a whole log.
+      isCutUnread = INSUFFICIENT_PRIVILEGE.equals(cause.getSQLState()) && !lacksItsBeginning();
+      // An older release has no such table, and cuts nothing.
+      if (isCutUnread || UNDEFINED_TABLE.equals(cause.getSQLState()) || cause.getMessage().contains("no such table")) {
         return CutRow.NONE;
       }
       throw failed;
     }
+  }
+
+  private boolean lacksItsBeginning() {
+    return database.read(tx -> AuditMapper.of(tx).head().seq() != 0
+        && AuditMapper.of(tx).events(0, 1).stream().noneMatch(event -> event.seq() == 1));
   }
 
   /** Goes from file to file. There may be several ways, since a database that was restored goes on otherwise; one must lead to where it was cut. */

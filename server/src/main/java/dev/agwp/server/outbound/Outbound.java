@@ -49,18 +49,18 @@ public final class Outbound {
   }
 
   /** Nothing was sent, and the connection is closed. */
-  private static final class SpokeOutOfTurn extends IOException {
+  private static final class SpentConnection extends IOException {
     private static final long serialVersionUID = 1L;
   }
 
-  /** Sends nothing where more has come since the last answer, as a second one: that would be taken for the answer to this request. */
+  /** Sends nothing where more has come since the last answer: the end of the connection, or a second answer, which would pass for the next. */
   private static final class OnSilentConnections extends HttpRequestExecutor {
     @Override
     public ClassicHttpResponse execute(ClassicHttpRequest request, HttpClientConnection connection, HttpResponseInformationCallback hints,
         HttpContext context) throws IOException, HttpException {
-      if (connection.getEndpointDetails().getResponseCount() > 0 && connection.isDataAvailable(Timeout.ONE_MILLISECOND)) {
+      if (connection.getEndpointDetails().getResponseCount() > 0 && (connection.isStale() || connection.isDataAvailable(Timeout.ONE_MILLISECOND))) {
         connection.close(CloseMode.IMMEDIATE);
-        throw new SpokeOutOfTurn();
+        throw new SpentConnection();
       }
       return super.execute(request, connection, hints, context);
     }
@@ -121,7 +121,7 @@ public final class Outbound {
     ReadLimit.begin(bytesMax);
     try {
       return call.make();
-    } catch (SpokeOutOfTurn closed) {
+    } catch (SpentConnection closed) {
       return onASilentConnection(bytesMax, call);
     }
   }

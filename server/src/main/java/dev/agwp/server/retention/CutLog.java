@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.ibatis.exceptions.PersistenceException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -121,7 +122,7 @@ public final class CutLog implements AutoCloseable {
 
   /** The next cut signs for this one too, and who owns the database can write any. */
   private void checkSigned(CutRow cut, HeadRow head) {
-    if (cut.seq() != 0 && !cut.isVouchedFor(head, key) && otherKeys.stream().noneMatch(other -> cut.isVouchedFor(head, other))) {
+    if (cut.seq() != 0 && !cut.isVouchedFor(head, Stream.concat(Stream.of(key), otherKeys.stream()).toList())) {
       throw new IllegalStateException("--audit-key has not signed for events 1 to " + cut.seq() + ", which were cut off. If you have replaced that "
           + "key, give the public half of the old one with --audit-other-key; else somebody has tampered with the log");
     }

@@ -21,6 +21,7 @@ import java.security.KeyPairGenerator;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -56,6 +57,24 @@ final class AuditCommandsTest {
     assertThat(intact).isEqualTo(new Ran(0, "intact: 2 events, against its head alone\n", ""));
     assertThat(against).isEqualTo(new Ran(0, "intact: 2 events, against 1 checkpoint\n", ""));
     assertThat(tampered).isEqualTo(new Ran(1, "deletion: event 1 is missing: event 2 is the next there is\n", ""));
+  }
+
+  @Test
+  void who_may_read_the_log_but_not_its_cut_verifies_a_whole_log_as_ever_and_no_other() {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      database.serve().aClaimedJob("w1");
+      AuditRows.awaitSealed(database);
+      String role = "auditor_" + UUID.randomUUID().toString().replace("-", "");
+      database.change("create role " + role + " login");
+      database.change("grant select on audit_event, audit_head to " + role);
+      String[] verify = {"audit", "verify", "--db", database.url().replace("user=postgres", "user=" + role)};
+
+      assertThat(here(verify)).isEqualTo(new Ran(0, "intact: 2 events, against its head alone\n",
+          "Not vouched for: where servers take the log to begin; grant select on audit_cut\n"));
+      AuditRows.unlock(database);
+      database.change("delete from audit_event where seq = 1");
+      assertThat(here(verify).status()).isEqualTo(2);
+    }
   }
 
   @EveryDatabase

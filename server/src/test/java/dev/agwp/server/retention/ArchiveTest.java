@@ -7,8 +7,11 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.attestation.Sha256;
+import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.archive.Archive;
 import dev.agwp.server.archive.ArchiveLines;
+import dev.agwp.server.audit.AuditMapper;
+import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.AgwpCommand.Ran;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;
@@ -117,6 +120,16 @@ final class ArchiveTest {
     }
     database.serve(cancelledForAMoment);
     await().until(() -> api.get("/v1/jobs/" + jobId).status() == 404);
+  }
+
+  @EveryDatabase
+  void a_server_that_stood_still_as_it_cut_the_log_does_not_bring_its_cut_back(TestDatabase database) {
+    try (Database opened = AgwpDatabase.open(database.url())) {
+      assertThat(opened.<Integer>inTransaction(tx -> AuditMapper.of(tx).noteCut(4, new byte[32], "later"))).isEqualTo(1);
+
+      assertThat(opened.<Integer>inTransaction(tx -> AuditMapper.of(tx).noteCut(2, new byte[32], "earlier"))).isZero();
+    }
+    assertThat(database.rows("select seq, checkpoint from audit_cut")).containsExactly("4|later");
   }
 
   static long now(TestDatabase database) {

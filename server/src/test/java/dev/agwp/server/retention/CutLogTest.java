@@ -160,16 +160,6 @@ final class CutLogTest {
   }
 
   @EveryDatabase
-  void a_server_that_stood_still_as_it_cut_the_log_does_not_bring_its_cut_back(TestDatabase database) {
-    try (Database opened = AgwpDatabase.open(database.url())) {
-      assertThat(opened.<Integer>inTransaction(tx -> AuditMapper.of(tx).noteCut(4, new byte[32], "later"))).isEqualTo(1);
-
-      assertThat(opened.<Integer>inTransaction(tx -> AuditMapper.of(tx).noteCut(2, new byte[32], "earlier"))).isZero();
-    }
-    assertThat(database.rows("select seq, checkpoint from audit_cut")).containsExactly("4|later");
-  }
-
-  @EveryDatabase
   void an_event_from_the_future_does_not_keep_those_behind_it(TestDatabase database) throws IOException {
     Api api = database.serve();
     api.aQueuedJob();
@@ -264,14 +254,16 @@ final class CutLogTest {
   void a_new_key_goes_on_from_the_cut_of_the_old_once_it_is_told_of_that(TestDatabase database) throws IOException, NoSuchAlgorithmException {
     withEvents(database, () -> 0, 2).close();
     cut(database, 2);
-    CheckpointKey old = CheckpointKey.ofPublic(Files.readString(publicKey));
+    Path oldKey = Files.move(publicKey, folder.resolve("old.pub"));
     makeKey();
+    String[] withBoth = {"--since", checkpoint(database, "new").toString(), "--key", publicKey.toString(), "--key", oldKey.toString()};
+    assertThat(verify(database, withBoth).out()).startsWith("intact: ");
     awaitOld(database);
 
     hasItsTurn(database, new AuditOptions(key, null));
     assertThat(database.number("select seq from audit_cut")).isEqualTo(2);
 
-    database.serve(new AuditOptions(key, null, List.of(old)), FOR_A_MOMENT);
+    database.serve(new AuditOptions(key, null, List.of(CheckpointKey.ofPublic(Files.readString(oldKey)))), FOR_A_MOMENT);
     await().until(() -> database.number("select seq from audit_cut") > 2);
     assertThat(key.hasSigned(database.rows("select checkpoint from audit_cut").get(0))).isTrue();
   }
@@ -350,7 +342,7 @@ final class CutLogTest {
         if (seq < MORE_THAN_A_PAGE) {
           cut(database, MORE_THAN_A_PAGE);
         }
-      }, key, toRead).run();
+      }, List.of(key), toRead).run();
     }
   }
 

@@ -246,6 +246,23 @@ final class WebhooksTest {
   }
 
   @Test
+  void nothing_is_sent_on_a_connection_that_its_receiver_has_closed() throws IOException {
+    try (TestDatabase database = TestDatabase.sqlite(); ServerSocket curt = listening()) {
+      Api api = database.serve(Webhooks.LOOPBACK);
+      make(api, "http://127.0.0.1:" + curt.getLocalPort()).ok();
+
+      for (int i = 0; i < 3; i++) {
+        api.aQueuedJob();
+        try (Socket call = curt.accept()) {
+          readRequest(call);
+          assertThat(api.get(PATH).ok().has("last_error")).isFalse();
+          answer(call, "200 OK");
+        }
+      }
+    }
+  }
+
+  @Test
   void a_status_that_there_cannot_be_is_a_failure_like_any_other() throws IOException {
     try (TestDatabase database = TestDatabase.sqlite(); ServerSocket odd = listening()) {
       Api api = database.serve(Webhooks.LOOPBACK);

@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.ibatis.exceptions.PersistenceException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -53,9 +52,9 @@ final class AuditVerify implements Callable<Integer> {
   private List<Path> since = List.of();
 
   @Option(names = "--key", paramLabel = "PUBLIC.pem",
-      description = "Every checkpoint must be signed with this Ed25519 key. Without it, signatures are not looked at: then the checkpoint "
-          + "is trusted because of where it was kept.")
-  private Path key;
+      description = "Every checkpoint must be signed with this Ed25519 key; give it again for one that it has replaced. Without it, signatures "
+          + "are not looked at: then the checkpoint is trusted because of where it was kept.")
+  private List<Path> keys = List.of();
 
   @Option(names = "--archive", paramLabel = "FOLDER",
       description = "Begins with the events in this folder, to which servers with --archive write what they take from the log. Without it the log "
@@ -72,13 +71,13 @@ final class AuditVerify implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (key != null && since.isEmpty()) {
+    if (!keys.isEmpty() && since.isEmpty()) {
       throw new ParameterException(command.commandLine(), "--key says who signed a checkpoint: give one with --since");
     }
-    CheckpointKey signer = key == null ? null : TextFile.read(command, "--key", key, CheckpointKey::ofPublic);
-    List<Checkpoint> checkpoints = checkpoints(signer);
+    List<CheckpointKey> signers = keys.stream().map(key -> TextFile.read(command, "--key", key, CheckpointKey::ofPublic)).toList();
+    List<Checkpoint> checkpoints = checkpoints(signers);
     try (Database database = db.openToRead(); ProgressLine progress = ProgressLine.on(command.commandLine().getErr(), "events")) {
-      VerifyLog log = new VerifyLog(database, checkpoints, progress::at, signer, archive == null ? null : Archive.toRead(archive));
+      VerifyLog log = new VerifyLog(database, checkpoints, progress::at, signers, archive == null ? null : Archive.toRead(archive));
       Verdict verdict = log.run();
       progress.close();
       int status = tell(verdict, checkpoints, log.cutOff());
@@ -93,11 +92,11 @@ final class AuditVerify implements Callable<Integer> {
     }
   }
 
-  private List<Checkpoint> checkpoints(CheckpointKey signer) {
+  private List<Checkpoint> checkpoints(List<CheckpointKey> signers) {
     List<Checkpoint> checkpoints = new ArrayList<>();
     for (Path file : since) {
       checkpoints.add(TextFile.read(command, "--since", file, note -> {
-        if (signer != null && !signer.hasSigned(note)) {
+        if (!signers.isEmpty() && signers.stream().noneMatch(signer -> signer.hasSigned(note))) {
           throw new IllegalArgumentException("it is not signed with the key of --key");
         }
         return Checkpoint.parse(note);
@@ -121,16 +120,19 @@ final class AuditVerify implements Callable<Integer> {
     command.commandLine().getOut().println("intact: " + (verdict.events() - cutOff) + " events, "
         + (against == 0 ? "against its head alone" : "against " + against + (against == 1 ? " checkpoint" : " checkpoints"))
         + (cutOff == 0 ? "" : "; for events 1 to " + cutOff + ", which were cut off, stands "
-            + (key == null ? "a checkpoint, of which --since and --key tell whose it is" : "a checkpoint that is signed with the key")));
+            + (keys.isEmpty() ? "a checkpoint, of which --since and --key tell whose it is" : "a checkpoint that is signed with the key")));
     return INTACT;
   }
 
   /** Whether there is something. */
   private boolean tellUnchecked(VerifyLog log, List<Checkpoint> checkpoints) {
-    List<String> unchecked = Stream.concat(
-        IntStream.range(0, since.size()).filter(i -> checkpoints.get(i).size() < log.cutOff())
-            .mapToObj(i -> since.get(i) + " covers only events that were cut off; if it is younger than --retain-audit, they were cut too soon"),
-        log.filesAside().stream().map(file -> file + " has other events than this log; unless a restore has left it, it is forged")).toList();
+    List<String> unchecked = new ArrayList<>();
+    IntStream.range(0, since.size()).filter(i -> checkpoints.get(i).size() < log.cutOff()).mapToObj(since::get).forEach(
+        file -> unchecked.add(file + " covers only events that were cut off; if it is younger than --retain-audit, they were cut too soon"));
+    log.filesAside().forEach(file -> unchecked.add(file + " has other events than this log; unless a restore has left it, it is forged"));
+    if (log.isCutUnread()) {
+      unchecked.add("where servers take the log to begin; grant select on audit_cut");
+    }
     unchecked.forEach(line -> command.commandLine().getErr().println("Not vouched for: " + Table.printable(line)));
     return !unchecked.isEmpty();
   }
