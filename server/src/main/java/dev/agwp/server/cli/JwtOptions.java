@@ -29,14 +29,14 @@ final class JwtOptions {
   @Option(names = "--jwt-principals", paramLabel = "PATTERN", split = ",",
       description = "The principals that the issuer may name, as patterns in which * stands for any run of characters (default: *, all). "
           + "Say them where anybody can get a token of the issuer, and where there are several issuers.")
-  private List<String> principals = List.of("*");
+  private List<String> principals;
 
   @Option(names = "--jwt-principal-claim", paramLabel = "CLAIM", description = "The claim that names the principal (default: sub).")
   private String principalClaim = "sub";
 
   @Option(names = "--jwt-scopes", paramLabel = "SCOPE", split = ",", converter = ScopeOption.class,
       description = "What every principal of the issuer may do, of enqueue, work, read, operate (default: what the token says).")
-  private List<Scope> scopes = List.of();
+  private List<Scope> scopes;
 
   @Option(names = "--jwt-scope-claim", paramLabel = "CLAIM",
       description = "The claim that names further scopes, each with or without agwp: before it (default: scope).")
@@ -67,7 +67,8 @@ final class JwtOptions {
   }
 
   JwtIssuer issuer() {
-    return new JwtIssuer(issuer, audience, jwks, new NamePatterns(principals), principalClaim, Set.copyOf(scopes), scopeClaim,
-        queuesClaim, lifetimeMax);
+    // No defaults in the fields: from the second issuer on picocli adds to the list that it finds there.
+    return new JwtIssuer(issuer, audience, jwks, new NamePatterns(principals == null ? List.of("*") : principals), principalClaim,
+        scopes == null ? Set.of() : Set.copyOf(scopes), scopeClaim, queuesClaim, lifetimeMax);
   }
 }

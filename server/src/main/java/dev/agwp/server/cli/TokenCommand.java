@@ -7,6 +7,7 @@ import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.Scope;
 import dev.agwp.server.http.message.Timestamps;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.problem.ErrorCode;
 import dev.agwp.server.storage.CannotOpenDatabase;
 import dev.agwp.server.storage.Database;
 import java.time.Duration;
@@ -141,19 +142,34 @@ public final class TokenCommand implements Runnable {
           "Ends a token. Servers refuse it within three seconds; its claims stay until their leases run out.",
           "Revoking the last token does not open the server again."})
   static final class Revoke extends OnDatabase {
+    private static final int TRIES_MAX = 12;
+
     @Parameters(paramLabel = "ID", description = "The token's id, as `token list` shows it: what stands between the two _ of the token.")
     private String id;
 
     @Override
     public Integer call() {
       return onTokens(tokens -> {
-        TokenRow token = tokens.revoke(id);
+        TokenRow token = revoke(tokens, TRIES_MAX);
         if (token == null) {
           return failed("No token has the id " + id + "; see agwp-server token list");
         }
         print("The token " + id + " of " + token.principal() + " is revoked since " + Show.time(token.revokedAt()));
         return 0;
       });
+    }
+
+    /** Who has stolen the token can keep an SQLite busy with it. */
+    private TokenRow revoke(Tokens tokens, int tries) {
+      try {
+        return tokens.revoke(id);
+      } catch (ApiException busy) {
+        if (busy.code() != ErrorCode.UNAVAILABLE || tries == 1) {
+          throw busy;
+        }
+        failed("Not revoked yet, trying again: " + busy.getMessage());
+        return revoke(tokens, tries - 1);
+      }
     }
   }
 }

@@ -19,6 +19,12 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
@@ -26,6 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import picocli.CommandLine;
+import picocli.CommandLine.ArgGroup;
 
 /** {@code agwp-server token} and the options of access, as an operator uses them. */
 @Order(2)
@@ -152,6 +160,34 @@ final class TokenCommandTest {
     twice[10] = "a";
     assertThat(here(twice).output()).contains("--jwt-issuer a is given twice");
     assertThat(here("serve", "--rate-limit", "-1").err()).contains("--rate-limit must be 0..100000, got -1");
+  }
+
+  @Test
+  void each_issuer_has_its_own_principals_and_scopes() {
+    class Issuers {
+      @ArgGroup(exclusive = false, multiplicity = "0..*")
+      private List<JwtOptions> all;
+    }
+    String issuer = "--jwt-issuer i --jwt-audience a --jwt-jwks k ";
+    String line = issuer + "--jwt-principals x* --jwt-scopes read " + issuer + "--jwt-principals y* --jwt-scopes work " + issuer;
+
+    assertThat(CommandLine.populateCommand(new Issuers(), line.split(" ")).all).map(JwtOptions::issuer)
+        .extracting(each -> Stream.of("x1", "y1").filter(each.principals()::allow).toList() + " " + each.scopes().size())
+        .containsExactly("[x1] 1", "[y1] 1", "[x1, y1] 0");
+  }
+
+  @Test
+  void a_token_is_revoked_though_others_keep_the_database_busy_for_longer_than_a_write_waits() throws IOException, SQLException {
+    String id = here("token", "create", "--db", database(), "--principal", "a", "--scope", "work").out().split("_")[1];
+    try (Connection busy = DriverManager.getConnection(database()); Statement lock = busy.createStatement()) {
+      lock.execute("begin immediate");
+      Process revoke = agwp.command("token", "revoke", "--db", database(), id).start();
+      assertThat(revoke.errorReader().lines().anyMatch(line -> line.startsWith("Not revoked yet"))).isTrue();
+
+      lock.execute("rollback");
+
+      assertThat(revoke.onExit()).succeedsWithin(Duration.ofSeconds(30)).extracting(Process::exitValue).isEqualTo(0);
+    }
   }
 
   @Test

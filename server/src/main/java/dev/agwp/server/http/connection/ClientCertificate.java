@@ -60,10 +60,11 @@ public final class ClientCertificate {
     }
   }
 
+  /** Of several the one farthest from the root: in {@code CN=alice,CN=Users} the other is that of a folder, which many share. */
   private static Optional<String> commonName(X509Certificate certificate) {
     try {
       return new LdapName(certificate.getSubjectX500Principal().getName()).getRdns().stream()
-          .filter(part -> part.getType().equalsIgnoreCase("CN")).map(part -> String.valueOf(part.getValue())).findFirst();
+          .filter(part -> part.getType().equalsIgnoreCase("CN")).map(part -> String.valueOf(part.getValue())).reduce((above, own) -> own);
     } catch (InvalidNameException malformed) {
       return Optional.empty();
     }

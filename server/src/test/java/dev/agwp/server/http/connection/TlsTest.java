@@ -72,7 +72,7 @@ final class TlsTest {
     authority.sign("ec", "EC", "CN=server", "ip:127.0.0.1");
     authority.sign("by-uri", "EC", "CN=c", "dns:d.example", "uri:spiffe://example/worker");
     authority.sign("by-dns", "EC", "CN=c", "dns:d.example");
-    authority.sign("by-name", "EC", "CN=build-7, O=Example");
+    authority.sign("by-name", "EC", "CN=build-7, CN=Computers, O=Example");
     authority.sign("by-nothing", "EC", "CN=a|b");
     foreign = new Certificates(others);
     foreign.sign("by-name", "EC", "CN=build-7");
