@@ -61,7 +61,9 @@ final class Reports {
   /** @param next what the worker is ready to do next; null for nothing */
   Report report(Claim claim, Outcome outcome, ClaimNext next) {
     try {
-      return reportAsIs(claim, outcome, next);
+      Report report = reportAsIs(claim, outcome, next);
+      // close() interrupts the threads of handlers once, whatever they do, and then waits for them.
+      return report.result() == Result.UNKNOWN && Thread.interrupted() ? reportAsIs(claim, outcome, next) : report;
     } catch (AgwpException refused) {
       // The outcome itself was refused, for example a summary that is too long. Silence would leave the job to its lease.
       return reportRefusal(claim, Outcome.retry("outcome_refused", Outcome.cut("the outcome was refused: " + refused.getMessage()), null), next);

@@ -37,17 +37,18 @@ import picocli.CommandLine.Spec;
         "Claims jobs and runs COMMAND for each.",
         "",
         "COMMAND gets the payload as JSON on standard input, and in its environment AGWP_JOB_ID, AGWP_QUEUE, AGWP_ATTEMPTS, "
-            + "AGWP_SUBJECT_DIGEST and TRACEPARENT (when the job has them), AGWP_PAYLOAD (when it is at most 64 KiB) and "
-            + "AGWP_PAYLOAD_<NAME> for each text, number or boolean NAME at the top of the payload, in upper case, if the locale has its characters.",
+            + "AGWP_SUBJECT_DIGEST and TRACEPARENT (when the job has them). A payload of at most 64 KiB is there too: as AGWP_PAYLOAD, and as "
+            + "AGWP_PAYLOAD_<NAME> for each text, number or boolean NAME at its top, in upper case, if the locale has its characters; of two "
+            + "names that differ in case alone it is either.",
         "It says what it found by its exit status: 0 passed, 1 failed, anything else or a signal: no verdict, try again. The last 4,096 "
             + "characters of its output become the summary.",
         "A job with a subject_digest is completed with an in-toto Statement about that digest, which --key signs.",
         "Whatever COMMAND left running is killed when it ends, when the claim is lost, and on SIGTERM or SIGINT, when the claim is "
-            + "handed back.",
+            + "handed back. Once ag-worker itself is killed, COMMAND goes on, and another worker may get its job.",
         ""},
     footer = {
         "",
-        "Exit status: 0 stopped by a signal, or with --once: 0 passed, 1 failed, 3 no verdict reported. 2 wrong usage, 4 the "
+        "Exit status: 0 stopped by a signal; with --once, signal or not: 0 passed, 1 failed, 3 no verdict reported. 2 wrong usage, 4 the "
             + "server refused the claims or the token, or does not check the fencing tokens that --require-fencing asks for, "
             + "70 a fault of ag-worker."})
 final class AgWorker implements Callable<Integer> {
@@ -120,8 +121,8 @@ final class AgWorker implements Callable<Integer> {
       Runtime.getRuntime().addShutdownHook(new Thread(() -> {
         if (ended.compareAndSet(false, true)) {
           worker.close();
-          // A signal that was obeyed is no failure: without this the JVM would exit with 128 + signal.
-          Runtime.getRuntime().halt(0);
+          // A signal that was obeyed is no failure: without this the JVM would exit with 128 + signal. Nor is it a job that passed.
+          Runtime.getRuntime().halt(once ? status(progress.lastReported()) : 0);
         }
       }, "ag-worker-stop"));
       progress.ready(server.uri(), queues, label());

@@ -9,7 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -17,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * A command and all processes it started. It runs in a session of its own where {@code setsid} is at hand, so that a grandchild whose
- * parent has gone is still found by its process group. Who left that too is found on Linux by a mark in its environment; elsewhere
+ * parent has gone is still found by that. Who left that too is found on Linux by a mark in its environment; elsewhere
  * only the descendants that can be seen are killed.
  */
 final class ProcessTree implements AutoCloseable {
@@ -27,6 +29,9 @@ final class ProcessTree implements AutoCloseable {
   private static final String SETSID = onPath("setsid");
   private static final String MARK = "AGWP_PROCESS_TREE";
   private static final Path PROCESSES = Path.of("/proc");
+  private static final boolean ALL_ARE_SEEN = Files.exists(PROCESSES.resolve("self/stat"));
+  private static final int STAT_STATE = 0;
+  private static final int STAT_SESSION = 3;
 
   private final Process process;
   private final String mark;
@@ -34,7 +39,7 @@ final class ProcessTree implements AutoCloseable {
 
   private ProcessTree(Process process, String mark) {
     this.process = process;
-    this.mark = MARK + "=" + mark + "\0";
+    this.mark = mark;
   }
 
   /**
@@ -54,7 +59,8 @@ final class ProcessTree implements AutoCloseable {
     ProcessBuilder builder = new ProcessBuilder(line).redirectErrorStream(true);
     prepare.accept(builder);
     String mark = UUID.randomUUID().toString();
-    builder.environment().put(MARK, mark);
+    // Beside the marks of trees that this process is in: what it starts belongs to those too.
+    builder.environment().put(MARK, (System.getenv().getOrDefault(MARK, "") + " " + mark).strip());
     return new ProcessTree(builder.start(), mark);
   }
 
@@ -77,16 +83,36 @@ final class ProcessTree implements AutoCloseable {
       return;
     }
     killed = true;
-    List<ProcessHandle> descendants = Stream.concat(process.descendants(), marked()).distinct().toList();
-    if (signal("TERM", descendants)) {
-      waitUntilGone(descendants, TERM_MS);
+    Set<ProcessHandle> found = new LinkedHashSet<>(List.of(process.toHandle()));
+    lookFor(found);
+    // Once: many programs take a second signal for an order to leave out their cleaning up.
+    if (ALL_ARE_SEEN || !groupSignalled("TERM")) {
+      found.forEach(ProcessHandle::destroy);
     }
-    signal("KILL", descendants);
-    waitUntilGone(descendants, KILL_MS);
+    waitUntilGone(found, after(TERM_MS));
+    if (!ALL_ARE_SEEN) {
+      groupSignalled("KILL");
+    }
+    // They may start others until the last moment.
+    long untilNanos = after(KILL_MS);
+    do {
+      found.forEach(ProcessHandle::destroyForcibly);
+      waitUntilGone(found, untilNanos);
+    } while (lookFor(found) && untilNanos - System.nanoTime() > 0);
   }
 
-  private Stream<ProcessHandle> marked() {
-    return Files.isDirectory(PROCESSES) ? ProcessHandle.allProcesses().filter(this::isMarked) : Stream.empty();
+  private static long after(long ms) {
+    return System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms);
+  }
+
+  /** Adds those that there are now, parents first; whether any of them is new. */
+  private boolean lookFor(Set<ProcessHandle> found) {
+    Stream<ProcessHandle> strays = ALL_ARE_SEEN ? ProcessHandle.allProcesses().filter(each -> isOfSession(each) || isMarked(each)) : Stream.empty();
+    return found.addAll(Stream.concat(process.descendants(), strays).toList());
+  }
+
+  private boolean isOfSession(ProcessHandle handle) {
+    return SETSID != null && stat(handle, STAT_SESSION).equals(String.valueOf(process.pid()));
   }
 
   private boolean isMarked(ProcessHandle handle) {
@@ -98,17 +124,10 @@ final class ProcessTree implements AutoCloseable {
     }
   }
 
-  /** False when there was nobody to signal. */
-  private boolean signal(String name, List<ProcessHandle> descendants) {
-    boolean force = name.equals("KILL");
-    boolean any = SETSID != null && groupSignalled(name);
-    for (ProcessHandle handle : (Iterable<ProcessHandle>) Stream.concat(Stream.of(process.toHandle()), descendants.stream())::iterator) {
-      any |= handle.isAlive() && (force ? handle.destroyForcibly() : handle.destroy());
-    }
-    return any;
-  }
-
   private boolean groupSignalled(String name) {
+    if (SETSID == null) {
+      return false;
+    }
     try {
       Process kill = new ProcessBuilder("kill", "-" + name, "--", "-" + process.pid())
           .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
@@ -118,10 +137,7 @@ final class ProcessTree implements AutoCloseable {
     }
   }
 
-  private void waitUntilGone(List<ProcessHandle> descendants, long ms) {
-    long untilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms);
-    List<ProcessHandle> all = new ArrayList<>(descendants);
-    all.add(process.toHandle());
+  private static void waitUntilGone(Set<ProcessHandle> all, long untilNanos) {
     for (ProcessHandle handle : all) {
       while (untilNanos - System.nanoTime() > 0 && isRunning(handle)) {
         uninterrupted(() -> {
@@ -134,14 +150,17 @@ final class ProcessTree implements AutoCloseable {
 
   /** Not so when only its entry is left, until its parent asks how it ended: a first process that never does keeps it for ever. */
   private static boolean isRunning(ProcessHandle handle) {
-    if (!handle.isAlive()) {
-      return false;
-    }
+    return handle.isAlive() && !stat(handle, STAT_STATE).equals("Z");
+  }
+
+  /** Empty where it is not told. @param field counted from the first behind the name */
+  private static String stat(ProcessHandle handle, int field) {
     try {
       String stat = Files.readString(PROCESSES.resolve(handle.pid() + "/stat"), StandardCharsets.ISO_8859_1);
-      return !stat.startsWith("Z", stat.lastIndexOf(')') + 2);
-    } catch (IOException notToldHere) {
-      return true;
+      String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ");
+      return field < fields.length ? fields[field] : "";
+    } catch (IOException goneOrNotToldHere) {
+      return "";
     }
   }
 

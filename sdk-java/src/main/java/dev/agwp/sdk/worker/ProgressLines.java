@@ -18,6 +18,7 @@ final class ProgressLines implements WorkerListener {
 
   private final PrintWriter out;
   private final boolean json;
+  private volatile Outcome lastReported;
 
   ProgressLines(PrintWriter out, boolean json) {
     this.out = out;
@@ -45,9 +46,15 @@ final class ProgressLines implements WorkerListener {
 
   @Override
   public void reported(Job job, Outcome outcome) {
+    lastReported = outcome;
     String verdict = outcome.verdictWord();
     say(event("reported", job).put("outcome", verdict).put("text", outcome.text()),
         job.getJobId() + (verdict.equals("none") ? " ended without a verdict" : " " + verdict) + lastLine(outcome.text()));
+  }
+
+  /** Null while the server has taken none. */
+  Outcome lastReported() {
+    return lastReported;
   }
 
   @Override

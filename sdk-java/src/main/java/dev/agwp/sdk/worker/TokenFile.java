@@ -25,7 +25,8 @@ final class TokenFile implements Supplier<String> {
 
   @Override
   public String get() {
-    String now = read();
+    // To open a pipe again would wait for another writer.
+    String now = Files.isRegularFile(file) ? read() : "";
     if (!now.isEmpty()) {
       last = now;
     }

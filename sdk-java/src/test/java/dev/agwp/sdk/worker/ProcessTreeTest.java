@@ -1,0 +1,57 @@
+package dev.agwp.sdk.worker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** How ag-worker and ag-lease end a command. Each of these says a line when it is ready for that. */
+@EnabledOnOs(OS.LINUX)
+@Execution(ExecutionMode.CONCURRENT)
+final class ProcessTreeTest {
+  @TempDir
+  private Path folder;
+
+  @Test
+  void a_command_is_asked_to_end_once_and_may_clean_up() throws IOException {
+    // A second signal ends bash in the middle of its trap.
+    assertThat(saidUntilItsEnd("trap 'echo begun; sleep 0.5; echo cleaned' EXIT; echo ready; read -r")).containsExactly("ready", "begun", "cleaned");
+  }
+
+  @Test
+  void what_it_starts_in_another_session_as_it_is_asked_to_end_is_killed_too() throws IOException {
+    List<String> said =
+        saidUntilItsEnd("trap 'setsid sleep 600 > /dev/null 2>&1 & echo $!; read -r' TERM; echo ready; while :; do read -rt 0.05; done");
+
+    await().until(() -> isGone(said.get(1)));
+  }
+
+  @Test
+  void an_orphan_of_its_session_is_killed_though_it_has_another_group_and_no_environment() throws IOException {
+    List<String> said = saidUntilItsEnd("pid=$(set -m; env -i sh -c 'echo $$; exec sleep 600 > /dev/null 2>&1' &); echo $pid; read -r");
+
+    await().until(() -> isGone(said.get(0)));
+  }
+
+  private List<String> saidUntilItsEnd(String script) throws IOException {
+    Path log = folder.resolve("said");
+    ProcessTree tree = ProcessTree.start(List.of("bash", "-c", script), builder -> builder.redirectOutput(log.toFile()));
+    try (tree) {
+      await().until(() -> Files.readString(log).contains("\n"));
+    }
+    return Files.readAllLines(log);
+  }
+
+  static boolean isGone(String pid) {
+    return ProcessHandle.of(Long.parseLong(pid)).isEmpty();
+  }
+}
