@@ -29,6 +29,8 @@ import org.slf4j.LoggerFactory;
 final class Reports {
   private static final Logger LOG = LoggerFactory.getLogger(Reports.class);
   private static final long TRY_FOR_SECONDS_MIN = 60;
+  /** Short, so that a worker can say what it could not report before whoever stops it loses patience. */
+  private static final long CLOSING_SECONDS = 5;
   private static final long PAUSE_MS_MAX = 2_000;
   /** A report with more evidence than this makes no others wait for it; 100 with less fit in a call. */
   private static final int SHARED_BYTES_MAX = 16 * 1024;
@@ -61,9 +63,7 @@ final class Reports {
   /** @param next what the worker is ready to do next; null for nothing */
   Report report(Claim claim, Outcome outcome, ClaimNext next) {
     try {
-      Report report = reportAsIs(claim, outcome, next);
-      // close() interrupts the threads of handlers once, whatever they do, and then waits for them.
-      return report.result() == Result.UNKNOWN && Thread.interrupted() ? reportAsIs(claim, outcome, next) : report;
+      return reportAsIs(claim, outcome, next);
     } catch (AgwpException refused) {
       // The outcome itself was refused, for example a summary that is too long. Silence would leave the job to its lease.
       return reportRefusal(claim, Outcome.retry("outcome_refused", Outcome.cut("the outcome was refused: " + refused.getMessage()), null), next);
@@ -92,7 +92,7 @@ final class Reports {
     request.worker(claim.label()).fencingToken(claim.fencingToken());
     String digest = request.getAttestation() == null ? null : "sha256:" + sha256(request.getAttestation().getBody());
     JobCompletion completion = new JobCompletion().jobId(claim.job().getJobId()).completion(request);
-    return untilKnown(claim, () -> isLarge(request) ? client.completeJob(completion.getJobId(), request) : completions.send(completion),
+    return outcomeKnown(claim, () -> isLarge(request) ? client.completeJob(completion.getJobId(), request) : completions.send(completion),
         now -> JobState.SUCCEEDED.equals(now.getState()) && isOfHolder(claim, now)
             && request.getOutcome().getValue().equals(now.getOutcome()) && Objects.equals(digest, now.getAttestationDigest()));
   }
@@ -110,7 +110,7 @@ final class Reports {
   private Known fail(Claim claim, FailJobRequest request) {
     request.worker(claim.label()).fencingToken(claim.fencingToken());
     JobFailure failure = new JobFailure().jobId(claim.job().getJobId()).failure(request);
-    return untilKnown(claim, () -> failures.send(failure),
+    return outcomeKnown(claim, () -> failures.send(failure),
         now -> !JobState.CLAIMED.equals(now.getState()) && now.getAttempts().equals(claim.job().getAttempts())
             && now.getLastError() != null && request.getReason().equals(now.getLastError().getReason()));
   }
@@ -118,7 +118,7 @@ final class Reports {
   Result release(Claim claim) {
     ReleaseJobRequest request = new ReleaseJobRequest().worker(claim.label()).fencingToken(claim.fencingToken());
     try {
-      return untilKnown(claim, () -> client.releaseJob(claim.job().getJobId(), request),
+      return untilKnown(claim, tryForSeconds(), () -> client.releaseJob(claim.job().getJobId(), request),
           now -> JobState.QUEUED.equals(now.getState()) && now.getAttempts().equals(claim.job().getAttempts())).result();
     } catch (AgwpException refused) {
       LOG.warn("job {}: its release was refused: {}", claim.job().getJobId(), refused.getMessage());
@@ -128,8 +128,18 @@ final class Reports {
     }
   }
 
-  private Known untilKnown(Claim claim, Supplier<Job> report, Predicate<Job> wasTaken) {
-    long giveUpNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(Math.max(TRY_FOR_SECONDS_MIN, leaseSeconds));
+  private long tryForSeconds() {
+    return Math.max(TRY_FOR_SECONDS_MIN, leaseSeconds);
+  }
+
+  private Known outcomeKnown(Claim claim, Supplier<Job> report, Predicate<Job> wasTaken) {
+    Known known = untilKnown(claim, tryForSeconds(), report, wasTaken);
+    // close() interrupts the threads of handlers once, whatever they do, and then waits for them.
+    return known.result() == Result.UNKNOWN && Thread.interrupted() ? untilKnown(claim, CLOSING_SECONDS, report, wasTaken) : known;
+  }
+
+  private Known untilKnown(Claim claim, long seconds, Supplier<Job> report, Predicate<Job> wasTaken) {
+    long giveUpNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
     while (true) {
       try {
         return new Known(Result.TAKEN, report.get());

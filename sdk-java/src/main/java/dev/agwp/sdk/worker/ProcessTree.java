@@ -31,6 +31,7 @@ final class ProcessTree implements AutoCloseable {
   private static final Path PROCESSES = Path.of("/proc");
   private static final boolean ALL_ARE_SEEN = Files.exists(PROCESSES.resolve("self/stat"));
   private static final int STAT_STATE = 0;
+  private static final int STAT_GROUP = 2;
   private static final int STAT_SESSION = 3;
 
   private final Process process;
@@ -85,20 +86,23 @@ final class ProcessTree implements AutoCloseable {
     killed = true;
     Set<ProcessHandle> found = new LinkedHashSet<>(List.of(process.toHandle()));
     lookFor(found);
-    // Once: many programs take a second signal for an order to leave out their cleaning up.
-    if (ALL_ARE_SEEN || !groupSignalled("TERM")) {
-      found.forEach(ProcessHandle::destroy);
+    // The group as one, since no search is as fast as a fork. And each once: many take a second signal for an order to leave out their cleaning up.
+    boolean isAsked = groupSignalled("TERM");
+    if (!isAsked && found.stream().noneMatch(ProcessHandle::isAlive)) {
+      return;
     }
+    found.stream().filter(each -> !isAsked || ALL_ARE_SEEN && !isLed(each, STAT_GROUP)).forEach(ProcessHandle::destroy);
     waitUntilGone(found, after(TERM_MS));
-    if (!ALL_ARE_SEEN) {
-      groupSignalled("KILL");
-    }
+    groupSignalled("KILL");
+    found.forEach(ProcessHandle::destroyForcibly);
     // They may start others until the last moment.
     long untilNanos = after(KILL_MS);
-    do {
+    boolean areMore = true;
+    while (areMore) {
+      areMore = lookFor(found) && untilNanos - System.nanoTime() > 0;
       found.forEach(ProcessHandle::destroyForcibly);
-      waitUntilGone(found, untilNanos);
-    } while (lookFor(found) && untilNanos - System.nanoTime() > 0);
+    }
+    waitUntilGone(found, untilNanos);
   }
 
   private static long after(long ms) {
@@ -107,18 +111,20 @@ final class ProcessTree implements AutoCloseable {
 
   /** Adds those that there are now, parents first; whether any of them is new. */
   private boolean lookFor(Set<ProcessHandle> found) {
-    Stream<ProcessHandle> strays = ALL_ARE_SEEN ? ProcessHandle.allProcesses().filter(each -> isOfSession(each) || isMarked(each)) : Stream.empty();
+    Stream<ProcessHandle> strays = ALL_ARE_SEEN ? ProcessHandle.allProcesses().filter(this::isOfTree) : Stream.empty();
     return found.addAll(Stream.concat(process.descendants(), strays).toList());
   }
 
-  private boolean isOfSession(ProcessHandle handle) {
-    return SETSID != null && stat(handle, STAT_SESSION).equals(String.valueOf(process.pid()));
+  /** Whether the command leads its group, or its session. */
+  private boolean isLed(ProcessHandle handle, int field) {
+    return SETSID != null && stat(handle, field).equals(String.valueOf(process.pid()));
   }
 
-  private boolean isMarked(ProcessHandle handle) {
+  /** Not so one of another user, which could be waited for but not ended. */
+  private boolean isOfTree(ProcessHandle handle) {
     try {
       byte[] environment = Files.readAllBytes(PROCESSES.resolve(handle.pid() + "/environ"));
-      return new String(environment, StandardCharsets.ISO_8859_1).contains(mark);
+      return new String(environment, StandardCharsets.ISO_8859_1).contains(mark) || isLed(handle, STAT_SESSION);
     } catch (IOException goneOrNotOurs) {
       return false;
     }

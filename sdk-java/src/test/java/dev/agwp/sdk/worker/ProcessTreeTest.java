@@ -42,6 +42,16 @@ final class ProcessTreeTest {
     await().until(() -> isGone(said.get(0)));
   }
 
+  @Test
+  void one_that_starts_its_successor_and_ends_faster_than_it_can_be_found_is_killed() throws IOException, InterruptedException {
+    // Each holds the lock, and there are a few thousand at most.
+    Path lock = folder.resolve("lock");
+    saidUntilItsEnd("trap '' TERM; exec 9> " + lock + "; flock 9; "
+        + "hop() { (($1 < 3000)) && { sleep 0.01; hop $(($1 + 1)) & }; }; hop 0; echo ready; read -r");
+
+    assertThat(new ProcessBuilder("flock", "-w", "2", lock.toString(), "true").start().waitFor()).isZero();
+  }
+
   private List<String> saidUntilItsEnd(String script) throws IOException {
     Path log = folder.resolve("said");
     ProcessTree tree = ProcessTree.start(List.of("bash", "-c", script), builder -> builder.redirectOutput(log.toFile()));
