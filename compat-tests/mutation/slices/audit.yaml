@@ -38,6 +38,3 @@ survivors:
     - line: is none", noEvent
       change: addition
       why: Only the number in the message about a line that is no event.
-    - line: head != null && head.seq() != 0
-      change: negated
-      why: It then finds the first event missing, and goes to the cut from there.

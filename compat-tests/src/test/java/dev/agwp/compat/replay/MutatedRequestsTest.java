@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -133,7 +134,9 @@ final class MutatedRequestsTest {
 
   /** Has the conversation up to a call of a kind that is still wanted. What comes after would find things otherwise than it expects. */
   private void mutateOne(List<Exchange> conversation, URI server) throws IOException {
-    Exchange wanted = conversation.stream().filter(this::isWanted).findFirst().orElse(null);
+    // The rarest, or the few conversations that have it would be used up by the calls that all begin with.
+    Exchange wanted = conversation.stream().filter(this::isWanted).min(Comparator.comparing(each -> mutated.getOrDefault(kind(each), 0)))
+        .orElse(null);
     if (wanted == null) {
       return;
     }

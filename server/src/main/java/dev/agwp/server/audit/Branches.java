@@ -15,7 +15,7 @@ import java.util.Set;
  */
 final class Branches {
   private final Set<Long> places = new HashSet<>();
-  /** Null for one that went on from nothing. */
+  /** Null for one that continues no chain. */
   private final Map<Path, ByteBuffer> ends = new LinkedHashMap<>();
   private final Map<ByteBuffer, ByteBuffer> before = new HashMap<>();
   private ByteBuffer last;

@@ -80,7 +80,7 @@ public final class CoalescedCalls {
     return calls.stream().map(call -> call.bytes() <= BYTES_MAX ? answers.next() : null).collect(Collectors.toList());
   }
 
-  /** As {@link #apply}, in a transaction of their own: that leaves out large calls, and may spread the others over two. */
+  /** All in a transaction of their own, where {@link #apply} leaves out large calls and may spread the others over two. */
   public List<Answer> applyUndivided(List<? extends JobCall> calls) {
     return written(List.copyOf(calls));
   }
