@@ -296,15 +296,16 @@ final class SequencerTest {
   }
 
   @EveryDatabase
-  void events_that_are_cut_off_and_not_removed_yet_are_verified_as_all_others(TestDatabase file) {
+  void a_cut_is_judged_though_its_events_are_not_removed_yet_since_servers_no_longer_tell_them(TestDatabase file) {
     try (ALog log = new ALog(file)) {
-      log.write(3).seal().database().inTransaction(tx -> AuditMapper.of(tx).noteCut(2, new byte[32], "none"));
+      Database database = log.write(3).seal().database();
+      byte[] hash = database.read(tx -> AuditMapper.of(tx).events(1, 1)).get(0).chainHash();
+      database.inTransaction(tx -> AuditMapper.of(tx).noteCut(2, hash, "none"));
+      assertThat(log.verify().tampering()).isEqualTo(VerifyLog.Tampering.DELETION);
 
+      String checkpoint = CutRow.checkpoint(database.read(tx -> AuditMapper.of(tx).head()), 2, hash).text();
+      file.change("update audit_cut set checkpoint = '" + checkpoint + "'");
       assertThat(log.verify()).isEqualTo(new VerifyLog.Verdict(3, null, null));
-
-      AuditRows.unlock(file);
-      file.change("update audit_event set chain_hash = preimage where seq = 1");
-      assertThat(log.verify().tampering()).isEqualTo(VerifyLog.Tampering.EDIT);
     }
   }
 
