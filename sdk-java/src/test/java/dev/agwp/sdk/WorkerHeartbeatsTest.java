@@ -98,13 +98,10 @@ final class WorkerHeartbeatsTest extends WorkerOnServer {
   @Test
   void a_call_for_many_that_is_refused_for_one_of_them_loses_none() {
     List<String> jobs = enqueue(2);
-    run(builder(3).concurrency(2).handler(job -> {
-      if (job.id().equals(jobs.get(0))) {
-        // No text of the contract holds this: the server refuses the whole request.
-        job.progress(1, "\0");
-      }
-      return workUntilFinish(job);
-    }));
+    // As a server does with a whole request for a fault in a part of it.
+    proxy.faults(request -> request.line().contains("/heartbeat") && (request.line() + request.body()).contains(jobs.get(0))
+        ? Fault.ANSWER_400 : Fault.PASS);
+    run(builder(3).concurrency(2).handler(this::workUntilFinish));
 
     await().atMost(Duration.ofSeconds(20)).until(() -> heard.contains("lost " + jobs.get(0)));
     finish.countDown();

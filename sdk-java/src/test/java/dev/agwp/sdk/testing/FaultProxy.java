@@ -19,12 +19,12 @@ import java.util.regex.Pattern;
 /**
  * Stands between a client and the real server, one request for each connection, and does to a request what the test says: pass it, drop
  * it unsent, send it and drop the answer, send it and answer 503, as a server does that has lost its database at the commit, or answer 429,
- * 503 or, as a server does that has no such operation, 405 unsent. Or it answers as a proxy that is out of order.
+ * 503, 400 or, as a server does that has no such operation, 405 unsent. Or it answers as a proxy that is out of order.
  */
 public final class FaultProxy implements AutoCloseable {
   /** What becomes of a request. */
   public enum Fault {
-    PASS, DROP_REQUEST, DROP_ANSWER, ANSWER_503, ANSWER_429, ANSWER_405, UNSENT_503, PAGE_404, PAGE_408, STALLED_BODY, TWO_LENGTHS
+    PASS, DROP_REQUEST, DROP_ANSWER, ANSWER_503, ANSWER_429, ANSWER_405, ANSWER_400, UNSENT_503, PAGE_404, PAGE_408, STALLED_BODY, TWO_LENGTHS
   }
 
   /**
@@ -34,15 +34,16 @@ public final class FaultProxy implements AutoCloseable {
   public record Seen(String line, String body, long nanos) {}
 
   private static final String UNAVAILABLE = "503 Service Unavailable";
-  private static final Map<Fault, String> UNSENT =
-      Map.of(Fault.ANSWER_429, "429 Too Many Requests", Fault.ANSWER_405, "405 Method Not Allowed", Fault.UNSENT_503, UNAVAILABLE);
+  private static final Map<Fault, String> UNSENT = Map.of(Fault.ANSWER_429, "429 Too Many Requests", Fault.ANSWER_405, "405 Method Not Allowed",
+      Fault.ANSWER_400, "400 Bad Request", Fault.UNSENT_503, UNAVAILABLE);
   /** The connection stays open after them. */
   private static final Map<Fault, String> OUT_OF_ORDER = Map.of(
       Fault.PAGE_404, "HTTP/1.1 404 Not Found\r\nContent-Type: text/html\r\nContent-Length: 11\r\nConnection: close\r\n\r\n<p>No route",
       Fault.PAGE_408, "HTTP/1.1 408 Request Timeout\r\nContent-Type: text/html\r\nContent-Length: 11\r\nConnection: close\r\n\r\n<p>Too slow",
       Fault.STALLED_BODY, "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: 100\r\n\r\n{",
       Fault.TWO_LENGTHS, "HTTP/1.1 200 OK\r\nContent-Length: 2, 3\r\nConnection: close\r\n\r\n{");
-  private static final Map<String, String> CODES = Map.of("405", "method_not_allowed", "429", "resource_exhausted", "503", "unavailable");
+  private static final Map<String, String> CODES =
+      Map.of("400", "invalid_argument", "405", "method_not_allowed", "429", "resource_exhausted", "503", "unavailable");
   private static final Pattern CONTENT_LENGTH = Pattern.compile("(?i)\r\ncontent-length: *(\\d+)");
 
   private final URI server;
