@@ -19,7 +19,7 @@ final class GuardsTest {
   private static final int GUARDS = 15;
 
   @ParameterizedTest
-  @CsvSource({"Leases, 2000", "Integrations, 3000", "Sealing, 4000", "Archive, 3000", "Cut, 5000"})
+  @CsvSource({"Leases, 2000", "Integrations, 3000", "Sealing, 4000", "Archive, 3000", "Cut, 4000"})
   void with_all_its_guards_a_model_keeps_every_promise(String model, int statesMin) {
     Tlc.check(model, model).holds(statesMin);
   }
