@@ -58,7 +58,7 @@ final class LogInServerTest {
     assertThat(sealing.outcomes()).contains("commit -> took over", "seal -> sealed", "seal -> a row is gone", "seal -> stale head",
         "seal -> sealed before", "is broken off -> ", "dies -> ");
     assertThat(cut.outcomes()).contains("note cut -> noted", "note cut -> behind", "note cut -> there", "end -> gap", "dies -> kept",
-        "begin -> to the cut", "reading -> missing", "missing -> to the cut", "reading -> intact");
+        "to the cut -> reading", "reading -> missing", "missing -> to the cut", "reading -> intact");
   }
 
   @Thorough
