@@ -63,7 +63,7 @@ final class AuditVerify implements Callable<Integer> {
 
   @Option(names = "--strict",
       description = "Ends with 2 where an intact log says nothing of a checkpoint that was given, since it lies before the cut, or of a file of the "
-          + "archive. Without it they are only named.")
+          + "archive, and where it may not read the table audit_cut. Without it these are only named.")
   private boolean strict;
 
   @Spec
