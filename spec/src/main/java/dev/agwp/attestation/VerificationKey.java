@@ -8,6 +8,7 @@ import java.security.Signature;
 import java.security.SignatureException;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.X509EncodedKeySpec;
+import java.util.Arrays;
 
 /** A public key, Ed25519 or ECDSA P-256. */
 public final class VerificationKey {
@@ -50,6 +51,27 @@ public final class VerificationKey {
     throw new IllegalArgumentException("this is not an Ed25519 or an ECDSA P-256 key as SubjectPublicKeyInfo");
   }
 
+  /**
+   * This key, where it is one to register. Reading does not ask, so that a key that was registered unasked can still be listed and revoked.
+   *
+   * @throws IllegalArgumentException when no private key belongs to it, or an unusual encoding gives it a second {@link #id()}
+   */
+  public VerificationKey requireSound() {
+    try {
+      if (CurvePoint.hasSmallOrder(key) || !CurvePoint.isOnItsCurve(key)) {
+        throw new IllegalArgumentException("no private key belongs to this key: it is damaged or a placeholder; "
+            + "write it anew with: openssl pkey -in PRIVATE -pubout");
+      }
+      if (!Arrays.equals(der(), CurvePoint.usualDer(key))) {
+        throw new IllegalArgumentException("this key is written in an unusual way, and so has another id than its signer gives it; "
+            + "write it anew with: openssl pkey -in PRIVATE -pubout");
+      }
+      return this;
+    } catch (GeneralSecurityException everyJdkHasIt) {
+      throw new IllegalStateException(everyJdkHasIt);
+    }
+  }
+
   /** {@code sha256:} and the digest of {@link #der()} in hex. */
   public String id() {
     return Sha256.of(der());
@@ -70,10 +92,13 @@ public final class VerificationKey {
     return Pem.text("PUBLIC KEY", der());
   }
 
-  /** Whether the signature of these very bytes is valid by this key. One of no length or form there is, is not. */
+  /** Whether the signature of these very bytes is valid by this key. One of no form there is, or that anybody can make, is not. */
   public boolean verifies(byte[] bytes, byte[] signature) {
     if (kind == KeyKind.ED25519 && signature.length != ED25519_BYTES) {
       // The JDK does not look at what follows the first 64.
+      return false;
+    }
+    if (CurvePoint.hasSmallOrder(key)) {
       return false;
     }
     try {

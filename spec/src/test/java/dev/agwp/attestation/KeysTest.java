@@ -10,6 +10,8 @@ import java.security.KeyPairGenerator;
 import java.security.spec.ECGenParameterSpec;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.HexFormat;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,13 +39,34 @@ final class KeysTest {
     der[12] = 2;
 
     assertThat(VerificationKey.ofDer(der).verifies(TEXT, SigningKey.ofPem(ED25519).sign(TEXT))).isFalse();
+    assertThatThrownBy(VerificationKey.ofDer(der)::requireSound).hasMessageStartingWith("no private key belongs to this key");
+
+    byte[] damaged = VerificationKey.ofPem(P256_PUBLIC).der();
+    damaged[damaged.length - 1]++;
+    assertThatThrownBy(VerificationKey.ofDer(damaged)::requireSound).hasMessageStartingWith("no private key belongs to this key");
+  }
+
+  /** The points of the orders 1, 2 and 4, and two of the order 8. */
+  @ParameterizedTest
+  @ValueSource(strings = {
+      "0100000000000000000000000000000000000000000000000000000000000000", "ecffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff7f",
+      "0000000000000000000000000000000000000000000000000000000000000000", "0000000000000000000000000000000000000000000000000000000000000080",
+      "26e8958fc2b227b045c3f489f2ef98f0d5dfac05d3c63339b13802886d53fc05", "c7176a703d4dd84fba3c0b760d10670f2a2053fa2c39ccc64ec7fd7792ac03fa"})
+  void a_key_for_which_anybody_can_sign_verifies_nothing(String point) {
+    VerificationKey key = VerificationKey.ofDer(HexFormat.of().parseHex("302a300506032b6570032100" + point));
+    // R is the neutral point and S is 0: by RFC 8032 valid for one text in 8 or more.
+    byte[] forged = new byte[64];
+    forged[0] = 1;
+
+    assertThat(IntStream.range(0, 40).filter(text -> key.verifies(new byte[] {(byte) text}, forged))).isEmpty();
+    assertThatThrownBy(key::requireSound).hasMessageStartingWith("no private key belongs to this key");
   }
 
   @Test
   void a_key_of_openssl_signs_and_its_public_half_verifies_under_the_same_id() {
     for (String[] pair : new String[][] {{ED25519, ED25519_PUBLIC, ED25519_ID, "Ed25519"}, {P256, P256_PUBLIC, P256_ID, "ECDSA P-256"}}) {
       SigningKey signing = SigningKey.ofPem(pair[0]);
-      VerificationKey verification = VerificationKey.ofPem(pair[1]);
+      VerificationKey verification = VerificationKey.ofPem(pair[1]).requireSound();
 
       assertThat(verification.verifies(TEXT, signing.sign(TEXT))).isTrue();
       assertThat(verification.id()).isEqualTo(signing.id()).isEqualTo(pair[2]);
@@ -61,7 +84,7 @@ final class KeysTest {
       for (KeyPair pair : new KeyPair[] {edwards.generateKeyPair(), elliptic.generateKeyPair()}) {
         String pem = pem("PRIVATE KEY", Base64.getMimeEncoder().encodeToString(pair.getPrivate().getEncoded()));
 
-        assertThat(SigningKey.ofPem(pem).publicHalf().der()).isEqualTo(pair.getPublic().getEncoded());
+        assertThat(SigningKey.ofPem(pem).publicHalf().requireSound().der()).isEqualTo(pair.getPublic().getEncoded());
       }
     }
   }

@@ -43,7 +43,7 @@ public final class KeyCommand implements Runnable {
           description = "Whose key it is: the principal of the worker's credential, local where the server asks for none.") String principal,
       @Option(names = "--public-key", required = true, paramLabel = "FILE",
           description = "A PEM file, BEGIN PUBLIC KEY, with an Ed25519 or an ECDSA P-256 key.") Path file) {
-    VerificationKey key = TextFile.read(command, "--public-key", file, VerificationKey::ofPem);
+    VerificationKey key = TextFile.read(command, "--public-key", file, pem -> VerificationKey.ofPem(pem).requireSound());
     return on(db, keys -> {
       keys.add(principal, key);
       say(key.id());

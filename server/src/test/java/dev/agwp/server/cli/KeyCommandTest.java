@@ -73,6 +73,28 @@ final class KeyCommandTest {
   }
 
   @EveryDatabase
+  void neither_a_placeholder_nor_a_revoked_key_that_is_written_otherwise_is_added(TestDatabase database) throws IOException {
+    Signer revoked = Signer.p256().addedFor("ci", database);
+    revoked.revoke(database);
+    List<String> before = keys(database);
+    // A byte more behind the point, and in the two lengths around it.
+    byte[] padded = Arrays.copyOf(revoked.key().publicHalf().der(), 92);
+    padded[1]++;
+    padded[24]++;
+    byte[] zeros = Signer.ed25519().key().publicHalf().der();
+    Arrays.fill(zeros, zeros.length - 32, zeros.length, (byte) 0);
+
+    for (byte[] der : List.of(padded, zeros)) {
+      Path file = Files.writeString(folder.resolve("odd.pem"), Signer.pem("PUBLIC KEY", der));
+      Ran added = run(database, "key", "add", "--principal", "ci", "--public-key", file.toString());
+
+      assertThat(added.status()).isEqualTo(2);
+      assertThat(added.err()).contains("write it anew with: openssl pkey");
+    }
+    assertThat(keys(database)).isEqualTo(before);
+  }
+
+  @EveryDatabase
   void a_principal_has_at_most_8_keys_that_count(TestDatabase database) throws IOException {
     Signer first = Signer.ed25519().addedFor("ci", database);
     for (int i = 0; i < 7; i++) {
