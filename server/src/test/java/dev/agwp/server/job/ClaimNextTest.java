@@ -1,18 +1,22 @@
 package dev.agwp.server.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -97,6 +101,32 @@ final class ClaimNextTest {
       assertThat(results.at("/0/error/reason").asText()).isEqualTo(reason);
       api.call("complete", released, "w", "\"fencing_token\": 2").ok();
     });
+  }
+
+  /** Two calls about one job are never written together: behind the heartbeat, the second completion would come a transaction after the first. */
+  @Test
+  void nor_does_one_whose_job_another_call_waits_for() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      Api api = database.serve();
+      String held = api.aClaimedJob("w");
+      String released = api.aClaimedJob("w");
+      api.call("release", released, "w").ok();
+      String waitingForLocks = "select count(*) from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'";
+
+      try (Connection inTheWay = CoalescedCallsTest.heldUp(database)) {
+        api.postLater("/v1/jobs", "{\"queue\": \"first\"}");
+        await().until(() -> CoalescedCallsTest.metric(api, "agwp_calls_in_work") == 1);
+        api.postLater("/v1/jobs/" + released + "/heartbeat", "{\"worker\": \"w\"}");
+        await().until(() -> CoalescedCallsTest.metric(api, "agwp_calls_waiting") == 1);
+        long before = database.number(waitingForLocks);
+        CompletableFuture<JsonNode> results = CompletableFuture.supplyAsync(() -> completeBoth(api, held, "", released, ""));
+        await().until(() -> CoalescedCallsTest.metric(api, "agwp_calls_waiting") == 3 || database.number(waitingForLocks) > before);
+        inTheWay.rollback();
+
+        assertThat(results.join().at("/0/job/next_job/job_id").asText()).isEqualTo(released);
+        assertThat(results.join().at("/1/error/reason").asText()).isEqualTo("not_holder");
+      }
+    }
   }
 
   @EveryDatabase

@@ -355,7 +355,7 @@ final class CoalescedCallsTest {
   }
 
   /** Nobody else can write until this connection rolls back. */
-  private static Connection heldUp(TestDatabase database) throws SQLException {
+  static Connection heldUp(TestDatabase database) throws SQLException {
     Connection connection = database.connect();
     try (Statement statement = connection.createStatement()) {
       connection.setAutoCommit(false);
@@ -368,7 +368,7 @@ final class CoalescedCallsTest {
     return api.postLater("/v1/jobs/" + jobId + "/" + operation, "{\"worker\": \"" + worker + "\", " + more + "}");
   }
 
-  private static double metric(Api api, String name) {
+  static double metric(Api api, String name) {
     Matcher line = Pattern.compile("(?m)^" + name + " (\\S+)$").matcher(
         new String(api.get("/metrics").http().body(), java.nio.charset.StandardCharsets.UTF_8));
     return line.find() ? Double.parseDouble(line.group(1)) : 0;
