@@ -2,6 +2,7 @@
 
 const TOKEN = "agwp-token";
 const TRIES_MAX = 5;
+const BAD_REQUEST = 400;
 const TOO_MANY_REQUESTS = 429;
 
 let aheadMs = 0;
@@ -31,7 +32,10 @@ export const post = (path, body) => call("POST", path, body && JSON.stringify(bo
 
 export const patch = (path, body) => call("PATCH", path, JSON.stringify(body)).then(message);
 
-export const bytes = (path) => call("GET", path, undefined, "*/*").then((answer) => answer.arrayBuffer());
+export const blob = (path) => call("GET", path, undefined, "*/*").then((answer) => answer.blob());
+
+/** A queue may have such a name, but a browser takes it out of every path. */
+export const isDots = (name) => name === "." || name === "..";
 
 export const pause = (ms) => new Promise((over) => setTimeout(over, ms));
 
@@ -75,6 +79,9 @@ export function query(parameters) {
 }
 
 async function call(method, path, body, accept = "application/json", signal) {
+  if (path.split("/").some(isDots)) {
+    throw new Refused(BAD_REQUEST, { detail: "A browser cannot ask for what is named by one or two dots; curl --path-as-is can." });
+  }
   const headers = { Accept: accept };
   if (credential.isGiven()) {
     headers.Authorization = `Bearer ${sessionStorage.getItem(TOKEN)}`;

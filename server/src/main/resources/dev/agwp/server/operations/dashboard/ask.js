@@ -9,6 +9,8 @@ export function tell(...words) {
 
 // What was done on one page says nothing of the next. What still goes on stays, with its button.
 addEventListener("hashchange", () => note.childElementCount || tell());
+// A question would seem to be about the page that is now behind it.
+addEventListener("hashchange", () => document.querySelector("dialog[open]")?.close());
 
 /** A button for what takes a while, and may be refused. */
 export function button(label, run) {

@@ -1,11 +1,13 @@
-import { bytes } from "/ui/api.js";
+import { blob, parse } from "/ui/api.js";
 import { code, facts, h } from "/ui/elements.js";
+
+const ENVELOPE = /^application\/vnd\.dsse\.envelope\.v1\+json\s*(;|$)/;
 
 /** The evidence of a job: whose signature the server verified, whether these are the bytes that the job names, and what they say. */
 export async function attestation(job) {
   let body;
   try {
-    body = await bytes(`/v1/jobs/${encodeURIComponent(job.job_id)}/attestation`);
+    body = await blob(`/v1/jobs/${encodeURIComponent(job.job_id)}/attestation`);
   } catch (refused) {
     return [h("p", { class: "none" }, refused.message)];
   }
@@ -13,10 +15,10 @@ export async function attestation(job) {
     facts({
       Signature: job.attestation_key_id ? "verified by the server as it came" : "none that the server verified",
       Key: job.attestation_key_id,
-      Bytes: await digest(body) === job.attestation_digest ? "are those that the job names" : undefined,
+      Bytes: await digest(await body.arrayBuffer()) === job.attestation_digest ? "are those that the job names" : undefined,
       Digest: job.attestation_digest,
     }),
-    code(statement(new TextDecoder().decode(body))),
+    code(statement(await body.text(), ENVELOPE.test(body.type))),
   ];
 }
 
@@ -26,12 +28,14 @@ async function digest(body) {
   return `sha256:${Array.from(sum, (byte) => byte.toString(16).padStart(2, "0")).join("")}`;
 }
 
-/** Of an envelope what was signed, which stands there in Base64. */
-function statement(text) {
+/** Of an envelope what was signed, which stands there in Base64. Only what the server has opened is opened: what lies deeper nobody has checked. */
+function statement(text, isEnvelope) {
   try {
-    const evidence = JSON.parse(text);
-    return evidence.signatures ? statement(new TextDecoder().decode(Uint8Array.from(atob(evidence.payload), (c) => c.charCodeAt(0)))) : evidence;
+    const evidence = parse(text);
+    return isEnvelope ? statement(decoded(evidence.payload), false) : evidence;
   } catch {
     return text;
   }
 }
+
+const decoded = (base64) => new TextDecoder().decode(Uint8Array.from(atob(base64.replaceAll("-", "+").replaceAll("_", "/")), (c) => c.charCodeAt(0)));

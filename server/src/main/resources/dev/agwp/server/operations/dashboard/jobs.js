@@ -1,16 +1,18 @@
-import { get, now } from "/ui/api.js";
+import { Refused, get, now } from "/ui/api.js";
 import { button } from "/ui/ask.js";
 import { attestation } from "/ui/attestation.js";
 import { STATES, choice, code, facts, field, h, link, row, search as find, state, table, when } from "/ui/elements.js";
 import { graph } from "/ui/graph.js";
 import { jobActions, jobsActions } from "/ui/operate.js";
-import { timeline } from "/ui/timeline.js";
+import { isSealed, timeline } from "/ui/timeline.js";
 
 const AGES = [["", "any"], ["300", "5 minutes"], ["3600", "an hour"], ["86400", "a day"], ["604800", "a week"]];
 const COLUMNS = ["Job", "Is", "Queue", "Enqueued", "Tries", "Holder", "What is known"];
 const SHOWN_MAX = 100;
 /** Each looks at 10,000 jobs. */
 const PAGES_MAX = 10;
+/** Refusals that other filters may mend: a credential for some queues must name one. */
+const OF_FILTERS = ["invalid_argument", "permission_denied"];
 const WAITS = {
   after: "the jobs that it comes after", run_at: "its time", paused: "its queue, which is paused", concurrency_limit: "the limit of its queue",
   concurrency_key: "another job with its key", rate_limit: "the rate limit of its queue",
@@ -37,7 +39,14 @@ export async function jobs(_, filters) {
     }
     found.caption.textContent = `${rows.length.toLocaleString()} found${page_token ? " so far" : ""}, the latest first`;
   };
-  await add();
+  try {
+    await add();
+  } catch (failed) {
+    if (!(failed instanceof Refused && OF_FILTERS.includes(failed.code))) {
+      throw failed;
+    }
+    return { title: "Jobs", content: [form(filters), h("p", { role: "alert" }, failed.message)], isStill: true };
+  }
   return { title: "Jobs", content: [form(filters), h("div", { class: "actions" }, rows.length > 0 && jobsActions("found", which)), found, more] };
 }
 
@@ -52,7 +61,7 @@ function searched({ queue, state, labels, worker, outcome, error_reason, text, o
 }
 
 /** One job, and what happened to it. */
-export async function job(id) {
+export async function job(id, { later }) {
   const one = await get(`/v1/jobs/${encodeURIComponent(id)}`);
   const isEnded = one.finished_at !== undefined;
   return {
@@ -73,12 +82,13 @@ export async function job(id) {
         Log: one.log_url && h("a", { href: one.log_url, target: "_blank", rel: "noopener noreferrer" }, one.log_url),
       }),
       one.after && [h("h2", {}, "What it comes after"), await graph(one)],
-      h("h2", {}, "What happened"), await timeline(one),
+      h("h2", {}, "What happened"), await timeline(one, later),
       one.payload && [h("h2", {}, "Payload"), code(one.payload)],
       one.result && [h("h2", {}, "Result"), code(one.result)],
       one.attestation_digest && [h("h2", {}, "Attestation"), await attestation(one)],
     ],
-    isStill: isEnded,
+    // One that is dead or cancelled may be retried. Reading on is too much work to do at each event.
+    isStill: Boolean(later) || one.state === "succeeded" && isSealed(one),
   };
 }
 

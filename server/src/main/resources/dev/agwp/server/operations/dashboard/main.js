@@ -30,12 +30,12 @@ async function show(isNew) {
   clearTimeout(timer);
   staleAt = Date.now() + REFRESH_MS;
   const [path, parameters] = location.hash.replace(/^#\/?/, "").split("?");
-  const [name, ...rest] = path.split("/").map(decodeURIComponent);
+  const [name, ...rest] = path.split("/");
   const page = PAGES[rest.length ? `${name}/` : name] ?? queues;
   content.setAttribute("aria-busy", "true");
   let answer;
   try {
-    answer = await page(rest.join("/"), Object.fromEntries(new URLSearchParams(parameters)));
+    answer = await page(decodeURIComponent(rest.join("/")), Object.fromEntries(new URLSearchParams(parameters)));
   } catch (failed) {
     answer = failure(failed);
   }
@@ -95,7 +95,8 @@ function failure(failed) {
   if (failed instanceof Refused && failed.code === "unauthenticated") {
     return signIn(failed);
   }
-  const why = failed instanceof Refused ? failed.message : `No answer from the server: ${failed.message}.`;
+  const why = failed instanceof Refused ? failed.message
+    : failed instanceof URIError ? "This address is damaged: a % in it stands for nothing." : `No answer from the server: ${failed.message}.`;
   return { title: "That did not work", content: [h("p", { role: "alert" }, why)], isStill: failed.status < INTERNAL };
 }
 

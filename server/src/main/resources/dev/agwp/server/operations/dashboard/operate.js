@@ -82,7 +82,7 @@ function attesting(queue) {
 function removing(queue) {
   const days = (kind) => {
     const seconds = queue[`retain_${kind}_seconds`];
-    return field(kind, kind, seconds && seconds / DAY_SECONDS, { type: "number", min: 0.01, max: DAYS_MAX, step: "any" });
+    return field(kind, kind, seconds && seconds / DAY_SECONDS, { type: "number", min: 1 / DAY_SECONDS, max: DAYS_MAX, step: "any" });
   };
   return action("Remove old jobs", () => [p("So many days after they ended, with their attestations. Empty: as the server is set."),
     [...ENDED, "attestations"].map(days)], (chosen) => retain(queue, chosen));
@@ -108,14 +108,19 @@ export function jobActions(job) {
  * @param called names them on the buttons
  * @param which as changeJobs takes it
  */
-export const jobsActions = (called, which) => (CHANGES[which.state] ?? []).map((change) => action(`${SAID[change][0]} all ${called}`, async () => {
-  const { found } = await untilEnded({ ...which, change, dry_run: true, priority: change === "move" ? 0 : undefined });
-  return SAID[change][1](`${count(found, "job")} of ${which.queue ?? "all queues"}`);
-}, async ({ priority, run_at }) => {
-  const to = { priority: priority ? Number(priority) : undefined, run_at: run_at ? new Date(run_at).toISOString() : undefined };
-  const { state, changed, found } = await untilEnded({ ...which, change, ...to });
-  return `${state === "done" ? "Done" : "Stopped"}: ${changed.toLocaleString()} of ${found.toLocaleString()}.`;
-}));
+export const jobsActions = (called, which) => (CHANGES[which.state] ?? []).map((change) => {
+  let counted;
+  return action(`${SAID[change][0]} all ${called}`, async () => {
+    const { found, created_at } = await untilEnded({ ...which, change, dry_run: true, priority: change === "move" ? 0 : undefined });
+    // Not those that are enqueued while the question stands.
+    counted = { created_before: created_at, ...which };
+    return SAID[change][1](`${count(found, "job")} of ${which.queue ?? "all queues"}`);
+  }, async ({ priority, run_at }) => {
+    const to = { priority: priority ? Number(priority) : undefined, run_at: run_at ? new Date(run_at).toISOString() : undefined };
+    const { state, changed, found } = await untilEnded({ ...counted, change, ...to });
+    return `${state === "done" ? "Done" : "Stopped"}: ${changed.toLocaleString()} of ${found.toLocaleString()}.`;
+  });
+});
 
 /** The server does it, and goes on when the tab is closed. */
 async function untilEnded(request) {
@@ -160,7 +165,8 @@ async function retain(queue, days) {
   if (jobs + attestations && !await ask("Remove them", p(gone))) {
     return "Nothing was changed.";
   }
-  const settings = Object.entries(days).map(([kind, value]) => [`retain_${kind}_seconds`, Math.round(value * DAY_SECONDS)]);
+  const settings = Object.entries(days).map(([kind, value]) => [`retain_${kind}_seconds`, Math.round(value * DAY_SECONDS)])
+    .filter(([name, seconds]) => seconds !== (queue[name] ?? 0));
   return set(queue, Object.fromEntries(settings), `What is kept of ${queue.queue} is changed.`);
 }
 

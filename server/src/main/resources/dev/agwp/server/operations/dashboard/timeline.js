@@ -1,4 +1,4 @@
-import { get, ifAllowed } from "/ui/api.js";
+import { get, ifAllowed, now } from "/ui/api.js";
 import { h, table, when, who } from "/ui/elements.js";
 
 const PAGE = 1_000;
@@ -7,22 +7,32 @@ const PAGES_MAX = 20;
 const SEALED_MS = 10_000;
 const COLUMNS = ["When", "What", "Who", "Token", "How it ended"];
 
-/** What the audit log has of a job. The log is read from when the job was made until it was last changed. */
-export async function timeline(job) {
+/** Whether all that changed the job is in the log by now. */
+export const isSealed = (job) => Date.parse(job.updated_at) + SEALED_MS < now();
+
+/**
+ * What the audit log has of a job. The log is read from when the job was made until it was last changed.
+ *
+ * @param readsOn beyond that too, for calls that were refused and so changed nothing
+ */
+export async function timeline(job, readsOn) {
   const head = await ifAllowed(get("/v1/audit/head"));
   if (!head) {
     return h("p", { class: "none" }, "Only a credential for all queues sees the audit log.");
   }
-  const end = Date.parse(job.updated_at) + SEALED_MS;
+  const end = readsOn ? Infinity : Date.parse(job.updated_at) + SEALED_MS;
   const found = [];
   let after = await lastBefore(Date.parse(job.created_at) - SEALED_MS, head.seq);
-  for (let pages = 0; pages < PAGES_MAX && after < head.seq; pages++) {
+  let isAtEnd = false;
+  for (let pages = 0; pages < PAGES_MAX && after < head.seq && !isAtEnd; pages++) {
     const { events = [] } = await get("/v1/audit/events", { after, limit: PAGE });
     found.push(...events.filter((event) => event.job_id === job.job_id));
-    after = events.length && Date.parse(events.at(-1).at) <= end ? events.at(-1).seq : head.seq;
+    after = events.at(-1)?.seq ?? head.seq;
+    isAtEnd = Date.parse(events.at(-1)?.at) > end;
   }
-  return [rows(found), after < head.seq && h("p", { class: "none" },
-    `This is what the first ${(PAGES_MAX * PAGE).toLocaleString()} events since it was enqueued tell; later ones are in the audit log.`)];
+  return [rows(found), after < head.seq && h("p", { class: "none" }, isAtEnd
+    ? ["Calls that were refused after its last change may be missing. ", h("a", { href: `#/jobs/${job.job_id}?later=yes` }, "Look for them")]
+    : `This is what the first ${(PAGES_MAX * PAGE).toLocaleString()} events since it was enqueued tell; later ones are in the audit log.`)];
 }
 
 /** By halves: the log has no index by time, and needs none. */

@@ -1,5 +1,5 @@
 import { latestEvents } from "/ui/activity.js";
-import { get, ifAllowed, list } from "/ui/api.js";
+import { get, ifAllowed, isDots, list } from "/ui/api.js";
 import { badge, h, link, table, when, who } from "/ui/elements.js";
 
 const OF_WORKERS = ["job_claimed", "job_completed", "job_failed"];
@@ -8,9 +8,9 @@ const OF_WORKERS = ["job_claimed", "job_completed", "job_failed"];
 export async function workers() {
   const all = new Map();
   const worker = (name) => all.get(name) ?? all.set(name, { jobs: [], unfenced: 0, faults: new Set(), at: "" }).get(name);
-  const names = (await Array.fromAsync(list("/v1/queues", "queues"))).map((each) => each.queue);
-  for (const name of names) {
-    const queue = await get(`/v1/queues/${encodeURIComponent(name)}`);
+  for (const listed of await Array.fromAsync(list("/v1/queues", "queues"))) {
+    const name = listed.queue;
+    const queue = isDots(name) ? listed : await get(`/v1/queues/${encodeURIComponent(name)}`);
     for (const each of queue.unfenced_calls ?? []) {
       heard(worker(who(each)), each.last_at).unfenced += each.calls;
     }
