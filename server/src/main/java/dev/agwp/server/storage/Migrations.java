@@ -102,6 +102,7 @@ final class Migrations {
     return Flyway.configure()
         .dataSource(pool)
         .locations("classpath:" + FOLDER + kind.databaseId())
+        .callbackLocations("classpath:" + FOLDER + (kind == DatabaseKind.POSTGRESQL ? "callbacks" : kind.databaseId()))
         .sqlMigrationPrefix("")
         .sqlMigrationSeparator("_")
         .table("schema_history")

@@ -173,18 +173,18 @@ final class DatabaseTest {
   }
 
   @Test
-  void a_migration_may_take_longer_than_any_call() {
+  void a_migration_may_take_longer_than_any_call_but_not_stand_still_with_its_locks() {
     try (TestDatabase file = TestDatabase.emptyPostgresql()) {
       // Not in the schema of the server, which has to be empty at first.
       file.change("create schema seen");
       file.change("create table seen.time_limit (setting text)");
       file.change("create function seen.look() returns event_trigger language plpgsql as $$ begin insert into seen.time_limit "
-          + "values (current_setting('statement_timeout')), (current_setting('idle_in_transaction_session_timeout')); end $$");
-      file.change("create event trigger look on ddl_command_end when tag in ('CREATE INDEX') execute function seen.look()");
+          + "values (current_setting('statement_timeout') || ', idle ' || current_setting('idle_in_transaction_session_timeout')); end $$");
+      file.change("create event trigger look on ddl_command_end when tag in ('CREATE TRIGGER') execute function seen.look()");
 
       AgwpDatabase.open(file.url()).close();
 
-      assertThat(file.rows("select distinct setting from seen.time_limit")).containsExactly("0");
+      assertThat(file.rows("select distinct setting from seen.time_limit")).containsExactly("0, idle 10s");
     }
   }
 
