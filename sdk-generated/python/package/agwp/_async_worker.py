@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import threading
 from types import TracebackType
-from typing import Awaitable, Callable, Optional, Sequence, Type
+from typing import Awaitable, Callable, Optional, Sequence, Type, Union
 
 from agwp._claim import ClaimedJob, claim_of
 from agwp._client import Client
@@ -80,9 +80,12 @@ class AsyncWorker:
         loop = self._loop
         assert loop is not None
         # Not the future's cancel(): that would let this thread go on, and hand the claim back, while the handler still cleans up.
-        return asyncio.run_coroutine_threadsafe(self._task(job, loop), loop).result()
+        ended = asyncio.run_coroutine_threadsafe(self._task(job, loop), loop).result()
+        if isinstance(ended, SystemExit):
+            raise ended
+        return ended
 
-    async def _task(self, job: ClaimedJob, loop: asyncio.AbstractEventLoop) -> Outcome:
+    async def _task(self, job: ClaimedJob, loop: asyncio.AbstractEventLoop) -> Union[Outcome, SystemExit]:
         task = asyncio.current_task()
         assert task is not None
 
@@ -94,7 +97,11 @@ class AsyncWorker:
                 pass
 
         claim_of(job).on_stop(cancel)
-        return await self._handler(job)
+        try:
+            return await self._handler(job)
+        except SystemExit as ended:
+            # As argparse raises it. Out of a task it would end the loop, and all other jobs with it.
+            return ended
 
 
 async def _on_a_thread(work: Callable[[], None]) -> None:

@@ -223,11 +223,11 @@ class ClaimedJob:
         """
         return self._claim.stopped
 
-    def progress(self, percent: int, message: Optional[str] = None) -> None:
+    def progress(self, percent: float, message: Optional[str] = None) -> None:
         """Says how far the work is; sent with the next heartbeat.
 
         Args:
-            percent: 0..100.
+            percent: 0..100; a fraction is cut off.
             message: for people, at most 4096 characters. None leaves the last one. U+0000 and surrogates are sent as U+FFFD.
         """
         if not 0 <= percent <= 100:
@@ -235,7 +235,7 @@ class ClaimedJob:
         # The server would refuse the heartbeat, and the claim would be lost by it.
         if message is not None and text_chars(message) > TEXT_CHARS_MAX:
             raise ValueError(f"message must be at most {TEXT_CHARS_MAX} characters, got {text_chars(message)}")
-        self._claim.progress(percent, message and _NO_CHARACTER.sub("\ufffd", message))
+        self._claim.progress(int(percent), None if message is None else _NO_CHARACTER.sub("\ufffd", message))
 
 
 def claim_of(job: ClaimedJob) -> Claim:

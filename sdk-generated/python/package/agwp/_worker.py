@@ -116,7 +116,7 @@ class Worker:
         self._lease = lease_seconds
         self._wait = wait_seconds
         self._concurrency = concurrency
-        self._grace = grace
+        self._grace = min(grace, threading.TIMEOUT_MAX)
         self._require_fencing = require_fencing
         self._listener = listener or WorkerListener()
         self._heartbeats = Heartbeats(client, lease_seconds)
@@ -339,7 +339,7 @@ class Worker:
                 _log.debug("job %s: the handler stopped with %r", claim.job.job_id, raised)
             else:
                 _log.warning("job %s: the handler failed", claim.job.job_id, exc_info=True)
-            return Outcome.retry("handler_failed", cut(f"{type(raised).__name__}: {raised}"))
+            return Outcome.retry("handler_failed", cut(f"{type(raised).__name__}: {_words_of(raised)}"))
 
     def _release(self, claim: Claim) -> None:
         if not claim.begin_end():
@@ -358,6 +358,13 @@ class Worker:
             getattr(self._listener, what)(*about)
         except Exception:  # A listener is no reason to leave a job unreported.
             _log.exception("the listener raised on %s", what)
+
+
+def _words_of(raised: BaseException) -> str:
+    try:
+        return str(raised)
+    except Exception:  # Its __str__ is the handler's code too.
+        return "it has no words"
 
 
 def _as_outcome(returned: object) -> Outcome:

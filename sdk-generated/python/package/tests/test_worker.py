@@ -18,6 +18,11 @@ def _raise(error: Exception) -> agwp.Outcome:
     raise error
 
 
+class Wordless(Exception):
+    def __str__(self) -> str:
+        raise AttributeError("missing")
+
+
 class Running:
     """A worker on a thread; ``close`` tells how run() ended."""
 
@@ -99,6 +104,7 @@ class WorkerTest(unittest.TestCase):
         for handler, state, reason in (
             (raises, "queued", "handler_failed"),
             (lambda job: _raise(OSError("no \udcff")), "queued", "handler_failed"),
+            (lambda job: _raise(Wordless()), "queued", "handler_failed"),
             (lambda job: None, "queued", "no_outcome"),
             (lambda job: agwp.Outcome.passed("x" * 4097), "queued", "handler_failed"),
             (lambda job: agwp.Outcome.passed(result={"x": object()}), "queued", "handler_failed"),
@@ -137,6 +143,22 @@ class WorkerTest(unittest.TestCase):
             running.heard.await_word("reported")
         self.assertEqual(("succeeded", 1, "half"), (self.job(job_id).state, self.job(job_id).attempts, self.job(job_id).status_message))
         self.assertEqual({1}, {beat["fencing_token"] for beat in self.proxy.calls("/heartbeat")})
+
+    def test_progress_with_a_fraction_costs_no_heartbeat(self) -> None:
+        job_id = a_job(self.client, self.queue)
+        handler = Slow()
+        with Running(self.client, self.queue, handler):
+            eventually(lambda: handler.jobs)
+            handler.jobs[0].progress(100 / 3)
+            eventually(lambda: self.job(job_id).progress == 33)
+
+    def test_a_grace_without_end_waits_for_the_handler(self) -> None:
+        job_id = a_job(self.client, self.queue)
+        handler = Slow()
+        with Running(self.client, self.queue, handler, grace=float("inf")):
+            eventually(lambda: handler.jobs)
+            threading.Timer(0.5, handler.go.set).start()
+        self.assertEqual("succeeded", self.job(job_id).state)
 
     def test_a_cancelled_job_stops_the_handler_and_nothing_is_reported(self) -> None:
         job_id = a_job(self.client, self.queue)
@@ -499,6 +521,17 @@ class AsyncWorkerTest(unittest.IsolatedAsyncioTestCase):
             await self.hear("reported")
         job = self.client.get_job(job_id)
         self.assertEqual(("dead", "handler_failed", "ValueError: no"), (job.state, job.last_error.reason, job.last_error.message))
+
+    async def test_a_handler_that_exits_ends_its_attempt_and_not_the_program(self) -> None:
+        job_id = a_job(self.client, self.queue, max_attempts=1)
+
+        async def handler(job: agwp.ClaimedJob) -> agwp.Outcome:
+            raise SystemExit(2)
+
+        async with self.worker(handler) as worker:
+            asyncio.ensure_future(worker.run())
+            await self.hear("reported")
+        self.assertEqual("SystemExit: 2", self.client.get_job(job_id).last_error.message)
 
     async def test_cancelling_run_ends_the_claims(self) -> None:
         async def handler(job: agwp.ClaimedJob) -> agwp.Outcome:

@@ -64,7 +64,7 @@ fn within_an_answer() -> u16 {
 }
 
 /// Why no answer came; its text says what to check.
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 pub struct NoAnswer {
     detail: String,
     cause: Option<Arc<dyn std::error::Error + Send + Sync>>,
@@ -162,6 +162,13 @@ impl fmt::Display for Error {
 impl fmt::Display for NoAnswer {
     fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
         to.write_str(&self.detail)
+    }
+}
+
+/// Without the cause: what the source of a token says may hold one.
+impl fmt::Debug for NoAnswer {
+    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
+        to.debug_struct("NoAnswer").field("detail", &self.detail).finish_non_exhaustive()
     }
 }
 

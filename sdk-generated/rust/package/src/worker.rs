@@ -154,8 +154,10 @@ where
     })
 }
 
+/// Down to an error of this crate, which says all that may be told: its cause may hold a token, and whoever may read the job reads this.
 fn with_causes(error: &BoxError) -> String {
-    causes(&**error).map(ToString::to_string).collect::<Vec<_>>().join(": ")
+    let told = causes(&**error).position(<dyn std::error::Error>::is::<Error>).map_or(usize::MAX, |ours| ours + 1);
+    causes(&**error).take(told).map(ToString::to_string).collect::<Vec<_>>().join(": ")
 }
 
 fn on_its_own_thread(session: Session) -> oneshot::Receiver<Result<(), Error>> {

@@ -8,8 +8,8 @@ import type { ClaimNext } from './models/ClaimNext.js';
 import type { Job } from './models/Job.js';
 import type { JobCompletion } from './models/JobCompletion.js';
 import type { JobFailure } from './models/JobFailure.js';
-import { clipped } from './outcome.js';
-import type { Completion, Failure, Outcome } from './outcome.js';
+import { clipped, Outcome } from './outcome.js';
+import type { Completion, Failure } from './outcome.js';
 import { pause } from './pause.js';
 import { CallsForMany, SharedCalls } from './shared.js';
 
@@ -25,6 +25,8 @@ const SHARED_CHARS_MAX = 16 * 1024;
 export interface Report {
   readonly result: 'taken' | 'lost' | 'unknown';
   readonly answer?: Job;
+  /** What was reported in the place of an outcome that the server refused. */
+  readonly instead?: Outcome;
 }
 
 /**
@@ -70,8 +72,8 @@ export class Reports {
         return { result: 'unknown' };
       }
       // The outcome itself was refused, for example a summary that is too long. Silence would leave the job to its lease.
-      const message = clipped(`the outcome was refused: ${messageOf(refused)}`);
-      return this.#fail(claim, { reason: 'outcome_refused', message, claimNext });
+      const instead = Outcome.retry('outcome_refused', clipped(`the outcome was refused: ${messageOf(refused)}`));
+      return { ...(await this.#fail(claim, { ...instead.failure(), claimNext })), instead };
     }
   }
 

@@ -44,7 +44,7 @@ export interface WorkerListener {
   claimed?(job: Job): void;
   /** The handler threw; the attempt is about to be reported as failed. */
   handlerFailed?(job: Job, thrown: unknown): void;
-  /** The server has taken the outcome. */
+  /** The server has taken the outcome: the handler's, or a failure with the reason `outcome_refused` where it refused that. */
   reported?(job: Job, outcome: Outcome): void;
   /** The claim went back unused, since the worker drains. */
   released?(job: Job): void;
@@ -391,11 +391,11 @@ export class Worker {
     const sentMs = performance.now();
     const report: Report = await this.#reports.report(claim, outcome, claimNext).catch(() => ({ result: 'unknown' }));
     if (report.result === 'taken') {
-      this.#hear(() => this.#listener.reported?.(claim.job, outcome));
+      this.#hear(() => this.#listener.reported?.(claim.job, report.instead ?? outcome));
     } else if (report.result === 'lost') {
       this.#hear(() => this.#listener.lost?.(claim.job, 'the server refused its outcome: the claim was lost before'));
     } else {
-      this.#hear(() => this.#listener.unknown?.(claim.job, outcome));
+      this.#hear(() => this.#listener.unknown?.(claim.job, report.instead ?? outcome));
     }
     return requestId === undefined ? undefined : this.#given(requestId, report.answer, sentMs);
   }
@@ -445,12 +445,11 @@ export class Worker {
     }
   }
 
-  #hear(tell: () => void): void {
-    try {
-      tell();
-    } catch (thrown) {
+  /** A listener may be `async`, whatever its type says. */
+  #hear(tell: () => unknown): void {
+    new Promise((told) => told(tell())).catch((thrown: unknown) => {
       process.emitWarning(`a listener of the worker ${this.#label} threw: ${wordsOf(thrown)}`, 'AgwpWarning');
-    }
+    });
   }
 }
 

@@ -233,11 +233,12 @@ test('an_outcome_the_server_refuses_ends_the_attempt_and_says_why', async (t) =>
   const queue = aQueue();
   const id = await aJob(queue, { maxAttempts: 1 });
 
-  aWorker(t, aClient(), { queues: [queue], handler: () => Outcome.passed('x'.repeat(5000)) });
+  const { heard } = aWorker(t, aClient(), { queues: [queue], handler: () => Outcome.passed('x'.repeat(5000)) });
 
   const error = (await inState(id, 'dead')).lastError;
   assert.equal(error?.reason, 'outcome_refused');
   assert.match(error?.message ?? '', /summary/);
+  assert.equal((await eventually('it is heard', () => heard.reported[0])).verdict, 'none');
 });
 
 test('an_outcome_that_cannot_be_written_ends_the_attempt_and_says_why', async (t) => {
@@ -405,6 +406,17 @@ test('a_listener_that_throws_does_not_stop_the_worker', async (t) => {
     },
     handler: () => Outcome.passed(),
   });
+
+  await inState(id, 'succeeded');
+  assert.match((await warned).message, /deaf/);
+});
+
+test('nor_does_one_whose_promise_is_rejected', async (t) => {
+  const queue = aQueue();
+  const id = await aJob(queue);
+  const warned = new Promise<Error>((resolve) => process.once('warning', resolve));
+
+  aWorker(t, aClient(), { queues: [queue], listener: { claimed: () => Promise.reject(new Error('deaf')) }, handler: () => Outcome.passed() });
 
   await inState(id, 'succeeded');
   assert.match((await warned).message, /deaf/);

@@ -59,6 +59,22 @@ async fn a_panic_fails_the_attempt_and_says_what_it_was() {
 }
 
 #[tokio::test]
+async fn what_the_source_of_a_token_says_is_not_in_the_error_of_a_job() {
+    async fn handler(_: ClaimedJob) -> Handled {
+        let other = Client::builder("http://localhost:1").token_source(|| async { Err("s3cret has expired".into()) }).build()?;
+        let error = other.list_queues().await.unwrap_err();
+        Err(if format!("{error:?}").contains("s3cret") { "Debug shows s3cret".into() } else { error.into() })
+    }
+    let job = a_job().await;
+    let (worker, mut events) = a_worker(&client(), &job);
+
+    worker.build().unwrap().run_until(handler, end_of_attempt(&mut events)).await.unwrap();
+
+    let error = client().get_job(&job.job_id).await.unwrap().last_error.unwrap();
+    assert_eq!(error.message.unwrap(), "no answer from http://localhost:1: the source of the token failed");
+}
+
+#[tokio::test]
 async fn a_handler_whose_claim_is_lost_is_dropped_and_its_tasks_are_told() {
     let job = a_job().await;
     let (worker, mut events) = a_worker(&client(), &job);

@@ -45,10 +45,10 @@ public final class Worker implements AutoCloseable {
   Worker(AgwpClient client, WorkerOptions options, JobHandler handler, WorkerListener listener) {
     this.options = options;
     this.handler = handler;
-    this.listener = listener;
+    this.listener = new GuardedListener(listener);
     heartbeats = new Heartbeats(client, options.leaseSeconds());
     reports = new Reports(client, options.leaseSeconds());
-    claims = new Claims(client, options, listener, reports, heartbeats, this::claimsNoMore);
+    claims = new Claims(client, options, this.listener, reports, heartbeats, this::claimsNoMore);
     slots = new Semaphore(options.concurrency());
     handlers = Executors.newCachedThreadPool(named("agwp-handler"));
   }
@@ -301,8 +301,17 @@ public final class Worker implements AutoCloseable {
       return outcome != null ? outcome : Outcome.retry("no_outcome", "the handler returned null", null);
     } catch (Throwable thrown) {
       // The worker's boundary: whatever a handler throws ends its attempt, never this thread, and never in silence.
+      return Outcome.retry("handler_failed", Outcome.cut(told(claim, thrown)), null);
+    }
+  }
+
+  private static String told(Claim claim, Throwable thrown) {
+    try {
       LOG.warn("job {}: the handler failed", claim.job().getJobId(), thrown);
-      return Outcome.retry("handler_failed", Outcome.cut(thrown.toString()), null);
+      return String.valueOf(thrown.toString());
+    } catch (RuntimeException wordless) {
+      // Its getMessage() is the handler's code too.
+      return thrown.getClass().getName();
     }
   }
 

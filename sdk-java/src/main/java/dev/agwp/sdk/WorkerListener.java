@@ -3,7 +3,7 @@ package dev.agwp.sdk;
 import dev.agwp.sdk.model.Job;
 import org.jspecify.annotations.NullMarked;
 
-/** Hears what a {@link Worker} does, for logs and progress lines. Called on the worker's threads; be quick and do not throw. */
+/** Hears what a {@link Worker} does, for logs and progress lines. Called on the worker's threads; be quick. What it throws is logged. */
 @NullMarked
 public interface WorkerListener {
   /** A job was claimed and its handler begins. */

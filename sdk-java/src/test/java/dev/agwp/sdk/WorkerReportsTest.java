@@ -93,6 +93,34 @@ final class WorkerReportsTest {
     assertThat(error.getMessage()).startsWith("java.io.IOException: ").endsWith("\ud83d\ude00").hasSize(4095);
   }
 
+  @Test
+  void neither_a_listener_that_throws_nor_an_exception_without_words_keeps_a_job_claimed() {
+    String jobId = client.enqueueJob(new EnqueueJobRequest().queue(queue)).getJobId();
+    WorkerListener throwing = new WorkerListener() {
+      @Override
+      public void claimed(Job job) {
+        throw new IllegalStateException("deaf");
+      }
+    };
+
+    try (Worker worker = Worker.builder(client, "w", List.of(queue)).listener(throwing).handler(job -> {
+      throw new Wordless();
+    })) {
+      worker.runOne();
+    }
+
+    assertThat(client.getJob(jobId).getLastError().getMessage()).isEqualTo(Wordless.class.getName());
+  }
+
+  private static final class Wordless extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    @Override
+    public String getMessage() {
+      throw new NullPointerException();
+    }
+  }
+
   private Outcome work(JobHandler handler) {
     try (Worker worker = Worker.builder(client, "w", List.of(queue)).listener(new Heard()).handler(handler)) {
       return worker.runOne();

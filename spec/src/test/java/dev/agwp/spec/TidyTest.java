@@ -15,9 +15,10 @@ import org.junit.jupiter.api.Test;
 
 /** The whole repository keeps the rules of the house; each rule is shown a sample that breaks it. */
 final class TidyTest {
-  /** The places that may catch everything: the worker's loop, where a handler of somebody else runs. */
+  /** The places that may catch everything: the worker's loop, where a handler or a listener of somebody else runs. */
   private static final Set<String> MAY_CATCH_EVERYTHING = Set.of(
       "sdk-java/src/main/java/dev/agwp/sdk/Worker.java",
+      "sdk-java/src/main/java/dev/agwp/sdk/GuardedListener.java",
       // The source of a token is somebody else's too, and a heartbeat must outlive its failure.
       "sdk-java/src/main/java/dev/agwp/sdk/Bearer.java",
       // The boundary of a waiting request: what fails goes to its answer.

@@ -125,8 +125,9 @@ final class ProcessTree implements AutoCloseable {
     try {
       byte[] environment = Files.readAllBytes(PROCESSES.resolve(handle.pid() + "/environ"));
       return new String(environment, StandardCharsets.ISO_8859_1).contains(mark) || isLed(handle, STAT_SESSION);
-    } catch (IOException goneOrNotOurs) {
-      return false;
+    } catch (IOException goneOrHidden) {
+      // A program that holds secrets hides its environment from its own user too.
+      return isLed(handle, STAT_SESSION) && handle.info().user().equals(ProcessHandle.current().info().user());
     }
   }
 

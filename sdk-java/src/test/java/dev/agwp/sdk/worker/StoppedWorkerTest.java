@@ -71,6 +71,20 @@ final class StoppedWorkerTest {
   }
 
   @Test
+  void where_the_server_hangs_it_says_in_time_that_the_verdict_is_not_delivered() throws IOException {
+    try (FaultProxy proxy = new FaultProxy(SharedServer.uri())) {
+      proxy.faults(request -> request.line().contains(jobId) ? Fault.STALLED_BODY : Fault.PASS);
+      start(proxy.uri(), List.of("--", "true"));
+      await().atMost(WITHIN).until(() -> proxy.count("/complete") > 0);
+
+      worker.destroy();
+
+      assertEndsWith(3);
+      assertThat(folder.resolve("said")).content().contains(jobId + ": no answer to its outcome");
+    }
+  }
+
+  @Test
   @EnabledOnOs(OS.LINUX)
   void what_an_ag_lease_of_the_command_has_left_when_it_was_killed_is_killed_too() throws IOException {
     List<String> line = new ArrayList<>(List.of("--"));
@@ -99,7 +113,7 @@ final class StoppedWorkerTest {
     List<String> line = new ArrayList<>(program("AgWorker"));
     line.addAll(List.of("--server", server.toString(), "--queue", queue, "--once"));
     line.addAll(more);
-    worker = new ProcessBuilder(line).directory(folder.toFile()).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+    worker = new ProcessBuilder(line).directory(folder.toFile()).redirectOutput(folder.resolve("said").toFile()).start();
   }
 
   private static List<String> program(String name) {
