@@ -12,13 +12,11 @@ import dev.agwp.sdk.model.JobFailure;
 import dev.agwp.sdk.model.ReleaseJobRequest;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -34,7 +32,6 @@ final class Reports {
   /** Short, so that a worker can say what it could not report before whoever stops it loses patience. */
   private static final long CLOSING_SECONDS = 5;
   private static final long PAUSE_MS_MAX = 2_000;
-  private static final long TRY_MS_MIN = 500;
   /** A report with more evidence than this makes no others wait for it; 100 with less fit in a call. */
   private static final int SHARED_BYTES_MAX = 16 * 1024;
   private static final ObjectMapper JSON = ApiClient.createDefaultObjectMapper();
@@ -96,7 +93,6 @@ final class Reports {
     String digest = request.getAttestation() == null ? null : "sha256:" + sha256(request.getAttestation().getBody());
     JobCompletion completion = new JobCompletion().jobId(claim.job().getJobId()).completion(request);
     return outcomeKnown(claim, () -> isLarge(request) ? client.completeJob(completion.getJobId(), request) : completions.send(completion),
-        alone -> alone.completeJob(completion.getJobId(), request),
         now -> JobState.SUCCEEDED.equals(now.getState()) && isOfHolder(claim, now)
             && request.getOutcome().getValue().equals(now.getOutcome()) && Objects.equals(digest, now.getAttestationDigest()));
   }
@@ -114,7 +110,7 @@ final class Reports {
   private Known fail(Claim claim, FailJobRequest request) {
     request.worker(claim.label()).fencingToken(claim.fencingToken());
     JobFailure failure = new JobFailure().jobId(claim.job().getJobId()).failure(request);
-    return outcomeKnown(claim, () -> failures.send(failure), alone -> alone.failJob(failure.getJobId(), request),
+    return outcomeKnown(claim, () -> failures.send(failure),
         now -> !JobState.CLAIMED.equals(now.getState()) && now.getAttempts().equals(claim.job().getAttempts())
             && now.getLastError() != null && request.getReason().equals(now.getLastError().getReason()));
   }
@@ -122,7 +118,7 @@ final class Reports {
   Result release(Claim claim) {
     ReleaseJobRequest request = new ReleaseJobRequest().worker(claim.label()).fencingToken(claim.fencingToken());
     try {
-      return untilKnown(claim, after(tryForSeconds()), () -> client, () -> client.releaseJob(claim.job().getJobId(), request),
+      return untilKnown(claim, tryForSeconds(), () -> client.releaseJob(claim.job().getJobId(), request),
           now -> JobState.QUEUED.equals(now.getState()) && now.getAttempts().equals(claim.job().getAttempts())).result();
     } catch (AgwpException refused) {
       LOG.warn("job {}: its release was refused: {}", claim.job().getJobId(), refused.getMessage());
@@ -136,29 +132,20 @@ final class Reports {
     return Math.max(TRY_FOR_SECONDS_MIN, leaseSeconds);
   }
 
-  /** @param alone the same report in a call of its own, by the client that it is given */
-  private Known outcomeKnown(Claim claim, Supplier<Job> report, Function<AgwpClient, Job> alone, Predicate<Job> wasTaken) {
-    Known known = untilKnown(claim, after(tryForSeconds()), () -> client, report, wasTaken);
+  private Known outcomeKnown(Claim claim, Supplier<Job> report, Predicate<Job> wasTaken) {
+    Known known = untilKnown(claim, tryForSeconds(), report, wasTaken);
     // close() interrupts the threads of handlers once, whatever they do, and then waits for them.
-    if (known.result() != Result.UNKNOWN || !Thread.interrupted()) {
-      return known;
-    }
-    long giveUpNanos = after(CLOSING_SECONDS);
-    Supplier<AgwpClient> hurried = () -> client.within(Duration.ofNanos(giveUpNanos - System.nanoTime()));
-    return untilKnown(claim, giveUpNanos, hurried, () -> alone.apply(hurried.get()), wasTaken);
+    return known.result() == Result.UNKNOWN && Thread.interrupted() ? untilKnown(claim, CLOSING_SECONDS, report, wasTaken) : known;
   }
 
-  private static long after(long seconds) {
-    return System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-  }
-
-  private Known untilKnown(Claim claim, long giveUpNanos, Supplier<AgwpClient> reader, Supplier<Job> report, Predicate<Job> wasTaken) {
+  private Known untilKnown(Claim claim, long seconds, Supplier<Job> report, Predicate<Job> wasTaken) {
+    long giveUpNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
     while (true) {
       try {
         return new Known(Result.TAKEN, report.get());
       } catch (LostClaimException lost) {
         // An earlier try may have been taken, and a server of 1.0.0 refuses the repeat.
-        return new Known(Boolean.TRUE.equals(lookUp(reader.get(), claim, wasTaken)) ? Result.TAKEN : Result.LOST, null);
+        return new Known(Boolean.TRUE.equals(lookUp(claim, wasTaken)) ? Result.TAKEN : Result.LOST, null);
       } catch (AccessRefusedException refused) {
         // It says nothing of the outcome: to report another one in its place would make a failure of a success.
         LOG.warn("job {}: the server refuses this worker, its lease will run out: {}", claim.job().getJobId(), refused.getMessage());
@@ -167,14 +154,11 @@ final class Reports {
         if (!failed.mayPass() && !Transport.isPageOfProxy(failed)) {
           throw failed;
         }
-        Boolean taken = lookUp(reader.get(), claim, wasTaken);
+        Boolean taken = lookUp(claim, wasTaken);
         if (taken != null) {
           return new Known(taken ? Result.TAKEN : Result.LOST, null);
         }
-        long pauseMs = Transport.retryAfterMs(failed) + ThreadLocalRandom.current().nextLong(PAUSE_MS_MAX);
-        long leftMs = TimeUnit.NANOSECONDS.toMillis(giveUpNanos - System.nanoTime());
-        // Half of what is left at most, so that a last try has its time.
-        if (leftMs < TRY_MS_MIN || !pause(Math.min(pauseMs, leftMs / 2))) {
+        if (System.nanoTime() - giveUpNanos > 0 || !pause(Transport.retryAfterMs(failed))) {
           return new Known(Result.UNKNOWN, null);
         }
       }
@@ -182,10 +166,10 @@ final class Reports {
   }
 
   /** True or false when the job tells; null when it is held as before or cannot be read. */
-  private static Boolean lookUp(AgwpClient reader, Claim claim, Predicate<Job> wasTaken) {
+  private Boolean lookUp(Claim claim, Predicate<Job> wasTaken) {
     Job now;
     try {
-      now = reader.getJob(claim.job().getJobId());
+      now = client.getJob(claim.job().getJobId());
     } catch (AgwpException unreadable) {
       return null;
     }
@@ -201,9 +185,9 @@ final class Reports {
         && now.getClaimedBy().endsWith("|" + claim.label());
   }
 
-  private static boolean pause(long ms) {
+  private static boolean pause(long askedMs) {
     try {
-      new CountDownLatch(1).await(ms, TimeUnit.MILLISECONDS);
+      new CountDownLatch(1).await(askedMs + ThreadLocalRandom.current().nextLong(PAUSE_MS_MAX), TimeUnit.MILLISECONDS);
       return true;
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();

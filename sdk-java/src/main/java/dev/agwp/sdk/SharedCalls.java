@@ -1,13 +1,12 @@
 package dev.agwp.sdk;
 
-import dev.agwp.sdk.AgwpException.Refusal;
 import dev.agwp.sdk.model.Error;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.model.JobResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -57,13 +56,9 @@ final class SharedCalls<R> {
     Waiting<R> mine = new Waiting<>(report, new CompletableFuture<>());
     add(mine);
     try {
-      return mine.answer().get();
-    } catch (ExecutionException failed) {
+      return mine.answer().join();
+    } catch (CompletionException failed) {
       throw (AgwpException) failed.getCause();
-    } catch (InterruptedException closing) {
-      // The call goes on. To its caller it is one whose answer was lost.
-      Thread.currentThread().interrupt();
-      throw new NoAnswerException(Refusal.unavailable("interrupted while the report was under way"), closing);
     }
   }
 

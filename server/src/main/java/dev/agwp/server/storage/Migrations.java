@@ -17,6 +17,8 @@ import javax.sql.DataSource;
 import org.apache.ibatis.io.Resources;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
+import org.flywaydb.core.api.configuration.FluentConfiguration;
+import org.flywaydb.database.postgresql.PostgreSQLConfigurationExtension;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** Brings the schema up to date as the server starts; replicas that start at once take turns. */
@@ -60,11 +62,11 @@ final class Migrations {
     }
   }
 
-  /** A migration takes as long as the tables are large. It does not wait long for a lock: the calls of replicas at work would queue behind it. */
+  /** A migration takes as long as the tables are large. It neither waits long for a lock nor stands still with one: calls of others would queue. */
   private static DataSource withoutTimeLimits(String url) {
     PGSimpleDataSource connections = new PGSimpleDataSource();
     connections.setApplicationName("agwp-server");
-    connections.setOptions("-c lock_timeout=5s -c statement_timeout=0 -c idle_in_transaction_session_timeout=0");
+    connections.setOptions("-c lock_timeout=5s -c statement_timeout=0 -c idle_in_transaction_session_timeout=10s");
     connections.setUrl(url);
     return connections;
   }
@@ -99,10 +101,12 @@ final class Migrations {
   }
 
   private static Flyway flyway(DatabaseKind kind, DataSource pool) {
-    return Flyway.configure()
+    FluentConfiguration flyway = Flyway.configure();
+    // Else a migration and its row of the history are committed on two connections, and who is killed between them cannot start again.
+    flyway.getConfigurationExtension(PostgreSQLConfigurationExtension.class).setTransactionalLock(false);
+    return flyway
         .dataSource(pool)
         .locations("classpath:" + FOLDER + kind.databaseId())
-        .callbackLocations("classpath:" + FOLDER + (kind == DatabaseKind.POSTGRESQL ? "callbacks" : kind.databaseId()))
         .sqlMigrationPrefix("")
         .sqlMigrationSeparator("_")
         .table("schema_history")

@@ -188,6 +188,21 @@ final class DatabaseTest {
     }
   }
 
+  @Test
+  void a_migration_is_committed_with_its_row_of_the_history_so_that_no_kill_parts_them() {
+    try (TestDatabase file = TestDatabase.emptyPostgresql()) {
+      file.change("create schema seen");
+      file.change("create table seen.migration (id xid)");
+      file.change("create function seen.look() returns event_trigger language plpgsql as $$ begin insert into seen.migration "
+          + "values (cast(pg_current_xact_id() as xid)); end $$");
+      file.change("create event trigger look on ddl_command_end when tag in ('CREATE TRIGGER') execute function seen.look()");
+
+      AgwpDatabase.open(file.url()).close();
+
+      assertThat(file.rows("select id from seen.migration")).isNotEmpty().isSubsetOf(file.rows("select xmin from schema_history"));
+    }
+  }
+
   @EveryDatabase
   void a_schema_that_is_up_to_date_is_left_alone(TestDatabase file) {
     AgwpDatabase.open(file.url()).close();

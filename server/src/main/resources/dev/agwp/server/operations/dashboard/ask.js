@@ -29,9 +29,10 @@ export function button(label, run) {
  * @param run gets the fields and answers what was done
  */
 export const action = (label, question, run) => button(label, async () => {
+  const page = location.hash;
   const asked = await question();
   tell("");
-  const fields = await ask(label, asked);
+  const fields = location.hash === page && await ask(label, asked);
   if (fields) {
     tell(await run(fields));
     dispatchEvent(new Event("agwp-changed"));

@@ -150,6 +150,7 @@ async function* all(filters) {
 /** Asks again when something would go at once. */
 async function retain(queue, days) {
   const isOver = (job, kind) => days[kind] && Date.parse(job.finished_at) < now() - days[kind] * DAY_SECONDS * 1000;
+  const page = location.hash;
   let jobs = 0;
   let attestations = 0;
   for (const state of ENDED.filter((each) => days[each] || days.attestations)) {
@@ -162,7 +163,7 @@ async function retain(queue, days) {
     }
   }
   const gone = `At once that is ${count(jobs, "job")}, and at most ${count(attestations, "attestation")} of jobs that stay. They do not come back.`;
-  if (jobs + attestations && !await ask("Remove them", p(gone))) {
+  if (jobs + attestations && (location.hash !== page || !await ask("Remove them", p(gone)))) {
     return "Nothing was changed.";
   }
   const settings = Object.entries(days).map(([kind, value]) => [`retain_${kind}_seconds`, Math.round(value * DAY_SECONDS)])
