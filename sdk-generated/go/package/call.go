@@ -47,7 +47,7 @@ func callForBytes(ctx context.Context, t *transport, op operation) ([]byte, erro
 func read[T any](t *transport, body []byte) (*T, error) {
 	message := new(T)
 	if err := json.Unmarshal(body, message); err != nil {
-		return nil, noAnswer(fmt.Sprintf("%s answered what is not of its contract: %v", t.server, err)+checkTheURL, err)
+		return nil, noAnswer(fmt.Sprintf("%s answered what is not of its contract: %v", shown(t.server), err)+checkTheURL, err)
 	}
 	if special, is := any(message).(interface{ received() }); is {
 		special.received()

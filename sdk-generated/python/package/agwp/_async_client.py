@@ -66,12 +66,12 @@ class AsyncClient(AsyncOperations):
     ) -> None:
         await self.close()
 
-    async def _run(self, work: Callable[[Operations], A]) -> A:
+    async def _run(self, work: Callable[[Operations], A], breaker: Optional[Breaker] = None) -> A:
         if self._pid != os.getpid():
             # After a fork the pool counts on threads that are gone.
             self._pid = os.getpid()
             self._threads = ThreadPoolExecutor(self._concurrency, "agwp-call")
-        breaker = Breaker()
+        breaker = breaker or Breaker()
         try:
             return await asyncio.get_running_loop().run_in_executor(self._threads, work, BreakableCalls(self._client, breaker))
         except asyncio.CancelledError:

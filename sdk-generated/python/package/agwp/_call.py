@@ -9,6 +9,7 @@ if TYPE_CHECKING:
     from agwp._message import Message
 
 _TRIES_MAX_MAX = 100
+_A_YEAR_SECONDS = 365 * 86_400.0
 
 A = TypeVar("A")
 M = TypeVar("M", bound="Message")
@@ -60,7 +61,8 @@ class Call(Generic[A]):
 def positive(name: str, seconds: float) -> float:
     if not seconds > 0:
         raise ValueError(f"{name} must be more than 0, got {seconds}")
-    return float(seconds)
+    # Sockets and locks take no time without end.
+    return min(float(seconds), _A_YEAR_SECONDS)
 
 
 def checked_tries(tries_max: int) -> int:

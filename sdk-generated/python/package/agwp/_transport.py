@@ -13,7 +13,7 @@ from urllib.parse import quote, urlencode
 import urllib3
 from urllib3.exceptions import ConnectTimeoutError, HTTPError, NewConnectionError, TimeoutError as Urllib3Timeout
 
-from agwp._call import Call
+from agwp._call import Call, positive
 from agwp._connection import Alarms, Breaker, call_within
 from agwp._errors import AccessRefused, AgwpError, LostClaim, NoAnswer, field_errors_in, is_loss, is_page_of_proxy, retry_after, with_retry_after
 from agwp._pools import pools_for
@@ -99,7 +99,7 @@ class Transport:
         sent = None if call.body is None else to_send(call.body)
         body = None if sent is None else json_of(sent).encode()
         repeat = call.may_repeat(sent)
-        within = self._request_timeout if call.timeout is None else call.timeout
+        within = self._request_timeout if call.timeout is None else positive("timeout", call.timeout)
         if call.waits is not None:
             within += (sent or parameters).get(call.waits, 0)
         tries_max = self._tries_max if call.tries_max is None else call.tries_max
@@ -189,6 +189,9 @@ def _object_in(body: bytes) -> Dict[str, Any]:
 def _target(path: str, parameters: Dict[str, Any]) -> str:
     """The path with its parameters in it, and the others as its query."""
     query = {name: value for name, value in parameters.items() if "{" + name + "}" not in path}
+    for name, value in parameters.items():
+        if name not in query and value in (".", ".."):
+            raise ValueError(f"{name} must not be {value!r}, which in a path names another resource")
     path = path.format_map({name: quote(str(value), safe="") for name, value in parameters.items()})
     return f"{path}?{urlencode(query)}" if query else path
 

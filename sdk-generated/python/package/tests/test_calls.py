@@ -107,6 +107,17 @@ class OptionsTest(unittest.TestCase):
                 client.get_job("j1", timeout=0.1, tries_max=1)
             self.assertLess(time.monotonic() - began, 5)
 
+    def test_a_time_without_end_is_taken(self) -> None:
+        with Stub(TAKEN) as stub, agwp.Client(stub.url, connect_timeout=float("inf")) as client:
+            self.assertEqual(JOB["job_id"], client.get_job("j1", timeout=float("inf")).job_id)
+
+    def test_a_name_that_would_reach_another_resource_is_refused(self) -> None:
+        with Stub(TAKEN) as stub, agwp.Client(stub.url) as client:
+            for name in (".", ".."):
+                with self.subTest(name), self.assertRaises(ValueError):
+                    client.get_queue(name)
+        self.assertEqual([], stub.requests)
+
     def test_a_call_has_tries_of_its_own(self) -> None:
         with Stub(LOST) as stub, agwp.Client(stub.url) as client:
             with self.assertRaises(agwp.NoAnswer):
@@ -143,6 +154,15 @@ class AsyncClientTest(unittest.IsolatedAsyncioTestCase):
         self.assertFalse(all_there.broken)
 
     async def test_a_call_that_is_cancelled_is_broken_off(self) -> None:
+        await self.assert_broken_off(lambda client: client.get_job("j1"))
+
+    async def test_so_is_that_for_a_later_page(self) -> None:
+        async def every_job(client: agwp.AsyncClient) -> List[agwp.Job]:
+            return [job async for job in client.list_jobs()]
+
+        await self.assert_broken_off(every_job, THREE_PAGES[0])
+
+    async def assert_broken_off(self, calling: Any, *answers_before: Any) -> None:
         came, gone = asyncio.Event(), asyncio.Event()
         loop = asyncio.get_running_loop()
 
@@ -152,15 +172,15 @@ class AsyncClientTest(unittest.IsolatedAsyncioTestCase):
             loop.call_soon_threadsafe(gone.set)
             handler.close_connection = True
 
-        with Stub(wait_for_the_end) as stub:
+        with Stub(*answers_before, wait_for_the_end) as stub:
             async with agwp.AsyncClient(stub.url) as client:
-                call = asyncio.ensure_future(client.get_job("j1"))
+                call = asyncio.ensure_future(calling(client))
                 await asyncio.wait_for(came.wait(), 10)
                 call.cancel()
                 with self.assertRaises(asyncio.CancelledError):
                     await call
                 await asyncio.wait_for(gone.wait(), 10)
-        self.assertEqual(1, len(stub.requests))
+        self.assertEqual(len(answers_before) + 1, len(stub.requests))
 
 
 @unittest.skipUnless(SERVER, "AGWP_SERVER names no server")

@@ -72,7 +72,8 @@ function baseOf(server: string | URL): string {
   const text = String(server);
   const url = URL.canParse(text) ? new URL(text) : undefined;
   if (url === undefined || !['http:', 'https:'].includes(url.protocol) || url.username || url.password || url.search || url.hash) {
-    throw new TypeError(`the server must be an http or https URL such as http://127.0.0.1:8080, got ${text}`);
+    const shown = text.replace(/^([^/@]*\/\/)?.*@/s, '$1…@');
+    throw new TypeError(`the server must be an http or https URL such as http://127.0.0.1:8080, got ${shown}`);
   }
   return url.href.replace(/\/+$/, '');
 }

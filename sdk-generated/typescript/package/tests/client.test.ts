@@ -303,6 +303,7 @@ test('a_server_that_is_no_url_is_refused', () => {
   for (const server of ['', 'localhost:8080', 'ftp://host', 'http://u:p@host', 'http://host?x=1']) {
     assert.throws(() => new AgwpClient(server), TypeError, server);
   }
+  assert.throws(() => new AgwpClient('https://bob:s3cret@host'), /got https:\/\/…@host$/);
   for (const options of [{ triesMax: 0 }, { triesMax: 101 }, { requestTimeoutSeconds: 0 }, { requestTimeoutSeconds: Number.NaN }]) {
     assert.throws(() => new AgwpClient('http://host', options), RangeError);
   }

@@ -8,14 +8,15 @@ import java.util.concurrent.TimeUnit;
 /** The end of a job, which a server tells as soon as it comes. One before 1.7.0 does not wait, and is asked about once a second. */
 final class AwaitedJob {
   private static final int WAIT_SECONDS_MAX = 60;
+  private static final double NANOS_PER_SECOND = 1e9;
 
   private AwaitedJob() {}
 
   static Job await(AgwpClient client, String jobId, Duration most) {
-    long untilNanos = System.nanoTime() + most.toNanos();
+    long untilNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(Math.max(0, Math.min(most.toSeconds(), Integer.MAX_VALUE)));
     while (true) {
       long beganNanos = System.nanoTime();
-      int waitSeconds = (int) Math.max(0, Math.min(WAIT_SECONDS_MAX, TimeUnit.NANOSECONDS.toSeconds(untilNanos - beganNanos)));
+      int waitSeconds = (int) Math.max(0, Math.min(WAIT_SECONDS_MAX, Math.round((untilNanos - beganNanos) / NANOS_PER_SECOND)));
       Job job = client.getJob(jobId, new GetJobQuery().waitSeconds(waitSeconds));
       boolean waited = System.nanoTime() - beganNanos >= TimeUnit.SECONDS.toNanos(waitSeconds);
       if (job.getFinishedAt() != null || waitSeconds == 0 || !waited && !client.transport.pause(untilNanos - System.nanoTime())) {

@@ -48,7 +48,11 @@ final class Bearer {
     String token;
     try {
       token = source.get();
-    } catch (RuntimeException failed) {
+    } catch (Throwable failed) {
+      if (failed instanceof InterruptedException) {
+        // Kotlin throws checked exceptions as any other.
+        Thread.currentThread().interrupt();
+      }
       // The source is somebody else's code, and a heartbeat must go on with the next try. What it says may name the token.
       throw new UncheckedIOException(new IOException("the source of the token failed: " + failed.getClass().getSimpleName(), failed));
     }

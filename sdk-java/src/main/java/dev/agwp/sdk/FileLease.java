@@ -30,7 +30,6 @@ public final class FileLease implements AutoCloseable {
   private static final Duration RELEASE_MAX = Duration.ofSeconds(5);
   private static final long AGAIN_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(200);
   private static final String LEASE_HELD = "lease_held";
-  private static final String UNAVAILABLE = "unavailable";
 
   private enum State { HELD, LOST, CLOSED }
 
@@ -123,7 +122,7 @@ public final class FileLease implements AutoCloseable {
           return acquire(waitSeconds, requestId, beganNanos, giveUpNanos);
         } catch (AgwpException refused) {
           boolean held = LEASE_HELD.equals(refused.reason());
-          boolean away = waits && UNAVAILABLE.equals(refused.code());
+          boolean away = waits && refused.mayPass();
           if (!held && !away || System.nanoTime() - untilNanos >= 0 || away && !client.transport.pause(untilNanos - System.nanoTime())) {
             throw refused;
           }
@@ -174,8 +173,16 @@ public final class FileLease implements AutoCloseable {
   public void close() {
     synchronized (closing) {
       renewals.shutdownNow();
-      if (endsHold()) {
-        release();
+      // What interrupted the work is not meant for giving back what it held.
+      boolean wasInterrupted = Thread.interrupted();
+      try {
+        if (endsHold()) {
+          release();
+        }
+      } finally {
+        if (wasInterrupted) {
+          Thread.currentThread().interrupt();
+        }
       }
     }
   }
@@ -194,7 +201,7 @@ public final class FileLease implements AutoCloseable {
         client.within(Duration.ofNanos(untilNanos - System.nanoTime())).releaseLease(lease.getLeaseId(), request);
         return;
       } catch (AgwpException notReleased) {
-        if (!UNAVAILABLE.equals(notReleased.code()) || !client.transport.pause(untilNanos - System.nanoTime())) {
+        if (!notReleased.mayPass() || !client.transport.pause(untilNanos - System.nanoTime())) {
           LOG.warn("lease {} on {} was not given back and expires by itself, in {} seconds at the latest: {}",
               lease.getLeaseId(), lease.getPaths(), ttlSeconds, notReleased.getMessage());
           return;

@@ -3,6 +3,8 @@ package dev.agwp.sdk;
 import dev.agwp.sdk.model.ClaimNext;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -38,6 +40,8 @@ public final class Worker implements AutoCloseable {
   private final Semaphore slots;
   private final ExecutorService handlers;
   private final CountDownLatch ended = new CountDownLatch(1);
+  /** Outcomes of which the listener has not heard yet what became of them. */
+  private final Map<Claim, Outcome> underWay = new ConcurrentHashMap<>();
   private Thread claimer;
   private volatile boolean closing;
   private volatile boolean draining;
@@ -286,7 +290,12 @@ public final class Worker implements AutoCloseable {
   }
 
   private Reports.Report report(Claim claim, Outcome outcome, ClaimNext next) {
+    underWay.put(claim, outcome);
     Reports.Report report = reports.report(claim, outcome, next);
+    if (underWay.remove(claim) == null && report.result() == Reports.Result.UNKNOWN) {
+      // close() has said so.
+      return report;
+    }
     switch (report.result()) {
       case TAKEN -> listener.reported(claim.job(), report.outcome());
       case LOST -> listener.lost(claim.job(), "the server refused its outcome: the claim was lost before");
@@ -334,6 +343,11 @@ public final class Worker implements AutoCloseable {
       if (!handlers.awaitTermination(TimeUnit.MILLISECONDS.convert(grace), TimeUnit.MILLISECONDS)) {
         drain();
         handlers.awaitTermination(RELEASE_WITHIN_SECONDS, TimeUnit.SECONDS);
+        underWay.forEach((claim, outcome) -> {
+          if (underWay.remove(claim, outcome)) {
+            listener.unknown(claim.job(), outcome);
+          }
+        });
       }
       ended.await(RELEASE_WITHIN_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException impatient) {

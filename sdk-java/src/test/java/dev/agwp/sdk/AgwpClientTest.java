@@ -28,6 +28,7 @@ import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -218,6 +219,14 @@ final class AgwpClientTest {
 
     assertThat(ended.join().getState()).isEqualTo(JobState.CANCELLED);
     assertThat(proxy.count("GET /v1/jobs/")).isEqualTo(2);
+    assertThat(client.awaitJob(job.getJobId(), ChronoUnit.FOREVER.getDuration()).getState()).isEqualTo(JobState.CANCELLED);
+  }
+
+  @Test
+  void a_job_is_awaited_for_the_last_second_too() {
+    client.awaitJob(client.enqueueJob(new EnqueueJobRequest().queue(queue)).getJobId(), Duration.ofSeconds(1));
+
+    assertThat(proxy.count("wait_seconds=1")).isOne();
   }
 
   @Test

@@ -12,6 +12,7 @@ import dev.agwp.sdk.testing.FaultProxy;
 import dev.agwp.sdk.testing.FaultProxy.Fault;
 import dev.agwp.sdk.testing.ServerProcess;
 import dev.agwp.sdk.testing.SharedServer;
+import java.io.IOError;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -25,6 +26,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -120,6 +122,46 @@ final class FileLeaseTest {
       assertThat(why).contains("could not be renewed");
       assertThat(lease.isLost()).isTrue();
     }
+  }
+
+  @Test
+  void a_lease_is_lost_once_it_has_expired_whatever_the_source_of_the_token_throws() throws InterruptedException {
+    AtomicReference<Supplier<String>> source = new AtomicReference<>(() -> "any");
+    try (AgwpClient failing = AgwpClient.builder(proxy.uri()).token(() -> source.get().get()).build();
+        FileLease lease = FileLease.builder(failing, repo, "alice", List.of("a")).ttlSeconds(2).onLost(losses::add).acquire()) {
+      // No RuntimeException, as an IOException that Kotlin throws is none.
+      source.set(() -> {
+        throw new IOError(null);
+      });
+
+      assertThat(losses.poll(30, TimeUnit.SECONDS)).contains("could not be renewed");
+      assertThat(lease.isLost()).isTrue();
+    }
+  }
+
+  @Test
+  void a_thread_that_was_interrupted_gives_its_lease_back_and_stays_interrupted() {
+    FileLease lease = lease("alice", 600).acquire();
+    Thread.currentThread().interrupt();
+
+    lease.close();
+
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(stored().getState()).isEqualTo("released");
+  }
+
+  @Test
+  void the_page_of_a_proxy_ends_neither_the_wait_for_a_lease_nor_its_release() {
+    FileLease first = lease("alice", 600).acquire();
+    AtomicInteger acquires = new AtomicInteger();
+    proxy.faults(request -> (request.line().contains("/release") ? proxy.count("/release") == 1 : acquires.incrementAndGet() == 2)
+        ? Fault.PAGE_408 : Fault.PASS);
+    CompletableFuture<FileLease> second = CompletableFuture.supplyAsync(lease("bob", 600).maxWait(Duration.ofMinutes(1))::acquire);
+    await().atMost(Duration.ofSeconds(60)).until(() -> acquires.get() >= 2);
+
+    first.close();
+
+    second.join().close();
   }
 
   @Test

@@ -71,7 +71,7 @@ final class StoppedWorkerTest {
   }
 
   @Test
-  void where_the_server_hangs_it_says_in_time_that_the_verdict_is_not_delivered() throws IOException {
+  void where_the_server_hangs_it_says_before_it_ends_that_the_verdict_is_not_delivered() throws IOException {
     try (FaultProxy proxy = new FaultProxy(SharedServer.uri())) {
       proxy.faults(request -> request.line().contains(jobId) ? Fault.STALLED_BODY : Fault.PASS);
       start(proxy.uri(), List.of("--", "true"));

@@ -70,7 +70,8 @@ private fun uriOf(server: String): URI =
   try {
     URI(server)
   } catch (malformed: URISyntaxException) {
-    throw IllegalArgumentException("the server must be an http or https URL such as http://127.0.0.1:8080, got $server", malformed)
+    // Neither with a password in it, nor with a cause that would show one.
+    throw IllegalArgumentException("the server must be an http or https URL such as http://127.0.0.1:8080, got ${server.substringAfterLast('@')}")
   }
 
 /** Java counts in nanoseconds, which `Duration.INFINITE` overflows. */
