@@ -122,7 +122,7 @@ public final class FileLease implements AutoCloseable {
           return acquire(waitSeconds, requestId, beganNanos, giveUpNanos);
         } catch (AgwpException refused) {
           boolean held = LEASE_HELD.equals(refused.reason());
-          boolean away = waits && refused.mayPass();
+          boolean away = waits && isAway(refused);
           if (!held && !away || System.nanoTime() - untilNanos >= 0 || away && !client.transport.pause(untilNanos - System.nanoTime())) {
             throw refused;
           }
@@ -201,13 +201,17 @@ public final class FileLease implements AutoCloseable {
         client.within(Duration.ofNanos(untilNanos - System.nanoTime())).releaseLease(lease.getLeaseId(), request);
         return;
       } catch (AgwpException notReleased) {
-        if (!notReleased.mayPass() || !client.transport.pause(untilNanos - System.nanoTime())) {
+        if (!isAway(notReleased) || !client.transport.pause(untilNanos - System.nanoTime())) {
           LOG.warn("lease {} on {} was not given back and expires by itself, in {} seconds at the latest: {}",
               lease.getLeaseId(), lease.getPaths(), ttlSeconds, notReleased.getMessage());
           return;
         }
       }
     }
+  }
+
+  private static boolean isAway(AgwpException problem) {
+    return problem.mayPass() || Transport.isPageOfProxy(problem);
   }
 
   private void renew() {

@@ -33,6 +33,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @Execution(ExecutionMode.CONCURRENT)
 final class FileLeaseTest {
@@ -150,12 +152,13 @@ final class FileLeaseTest {
     assertThat(stored().getState()).isEqualTo("released");
   }
 
-  @Test
-  void the_page_of_a_proxy_ends_neither_the_wait_for_a_lease_nor_its_release() {
+  @ParameterizedTest
+  @EnumSource(names = {"PAGE_404", "PAGE_408"})
+  void the_page_of_a_proxy_ends_neither_the_wait_for_a_lease_nor_its_release(Fault page) {
     FileLease first = lease("alice", 600).acquire();
     AtomicInteger acquires = new AtomicInteger();
     proxy.faults(request -> (request.line().contains("/release") ? proxy.count("/release") == 1 : acquires.incrementAndGet() == 2)
-        ? Fault.PAGE_408 : Fault.PASS);
+        ? page : Fault.PASS);
     CompletableFuture<FileLease> second = CompletableFuture.supplyAsync(lease("bob", 600).maxWait(Duration.ofMinutes(1))::acquire);
     await().atMost(Duration.ofSeconds(60)).until(() -> acquires.get() >= 2);
 
