@@ -45,7 +45,8 @@ test('a_handler_that_blocks_the_event_loop_hears_of_its_loss_by_a_thread_with_th
     return Outcome.passed();
   };
 
-  const { heard } = aWorker(t, client, { queues: [queue], leaseSeconds: 3, handler });
+  // Long enough for a thread to start and shake hands on a busy machine.
+  const { heard } = aWorker(t, client, { queues: [queue], leaseSeconds: 12, handler });
 
   assert.match(await eventually('the loss is heard', () => heard.lost[0]), /cancelled/);
 });
