@@ -33,6 +33,15 @@ survivors:
     - line: if (call.next() == null) {
       change: negated
       why: Only two transactions at once come here, in a race that no test brings about at will.
+    - line: calls.size() > 1 && calls.stream()
+      change: boundary
+      why: A batch of one call then has a transaction of its own, which costs time and changes no answer.
+    - line: calls.size() > 1 && calls.stream()
+      change: with true
+      why: A batch that claims nothing then has a transaction of its own, which costs time and changes no answer.
+    - line: '!call.call().token().isGiven());'
+      change: with true
+      why: A batch with all its tokens then has a transaction of its own, which costs time and changes no answer.
   job.JobWaiters:
     - line: wake(jobId);
       change: JobWaiters::wake

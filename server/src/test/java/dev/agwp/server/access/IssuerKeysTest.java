@@ -59,6 +59,7 @@ final class IssuerKeysTest {
     private volatile int status = 200;
     private volatile String body;
     private volatile String accepted;
+    private volatile String query;
 
     private KeyServer(String body) throws IOException {
       this.body = body;
@@ -66,6 +67,7 @@ final class IssuerKeysTest {
       http.createContext("/jwks", exchange -> {
         asked.incrementAndGet();
         accepted = exchange.getRequestHeaders().getFirst("Accept");
+        query = exchange.getRequestURI().getQuery();
         byte[] bytes = this.body.getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("Location", "/elsewhere");
         exchange.sendResponseHeaders(status, bytes.length);
@@ -223,6 +225,8 @@ final class IssuerKeysTest {
   void a_url_may_have_a_user_and_what_no_uri_has_as_ever() throws IOException {
     try (KeyServer keys = new KeyServer(ISSUER.jwks()); TestDatabase database = TestDatabase.sqlite()) {
       serve(database, keys.url().replace("//", "//me:secret@") + "?of=a|b&c={x}^ ").as(ISSUER.token(AS_EVER)).get("/v1/queues").ok();
+
+      assertThat(keys.query).isEqualTo("of=a|b&c={x}^");
     }
   }
 

@@ -10,6 +10,7 @@ import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 final class ClaimNextTest {
   private static final String NEXT = "\"claim_next\": {\"queues\": [\"q\"], \"lease_seconds\": 600, \"request_id\": \"r1\"}";
   private static final String LARGE = "x".repeat(70_000);
+  private static final String WAITING_FOR_LOCKS =
+      "select count(*) from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'";
 
   @EveryDatabase
   void a_completion_gives_its_worker_the_next_job_in_one_call(TestDatabase database) {
@@ -111,22 +114,48 @@ final class ClaimNextTest {
       String held = api.aClaimedJob("w");
       String released = api.aClaimedJob("w");
       api.call("release", released, "w").ok();
-      String waitingForLocks = "select count(*) from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'";
 
       try (Connection inTheWay = CoalescedCallsTest.heldUp(database)) {
         api.postLater("/v1/jobs", "{\"queue\": \"first\"}");
         await().until(() -> CoalescedCallsTest.metric(api, "agwp_calls_in_work") == 1);
         api.postLater("/v1/jobs/" + released + "/heartbeat", "{\"worker\": \"w\"}");
         await().until(() -> CoalescedCallsTest.metric(api, "agwp_calls_waiting") == 1);
-        long before = database.number(waitingForLocks);
-        CompletableFuture<JsonNode> results = CompletableFuture.supplyAsync(() -> completeBoth(api, held, "", released, ""));
-        await().until(() -> CoalescedCallsTest.metric(api, "agwp_calls_waiting") == 3 || database.number(waitingForLocks) > before);
+        long before = database.number(WAITING_FOR_LOCKS);
+        CompletableFuture<JsonNode> results = bothGoingOn(api, held, released);
+        await().until(() -> CoalescedCallsTest.metric(api, "agwp_calls_waiting") == 3 || database.number(WAITING_FOR_LOCKS) > before);
         inTheWay.rollback();
 
         assertThat(results.join().at("/0/job/next_job/job_id").asText()).isEqualTo(released);
         assertThat(results.join().at("/1/error/reason").asText()).isEqualTo("not_holder");
       }
     }
+  }
+
+  @Test
+  void nor_one_that_is_applied_alone_after_a_call_whose_row_somebody_held() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection other = database.connect(); Statement statement = other.createStatement()) {
+      Api api = database.serve();
+      String held = api.aClaimedJob("w");
+      String released = api.aClaimedJob("w");
+      api.call("release", released, "w").ok();
+      other.setAutoCommit(false);
+      statement.execute("select * from job where job_id = '" + held + "' for update");
+
+      CompletableFuture<JsonNode> results = bothGoingOn(api, held, released);
+      await().until(() -> database.number(WAITING_FOR_LOCKS) > 0);
+      other.rollback();
+
+      assertThat(results.join().at("/0/job/next_job/job_id").asText()).isEqualTo(released);
+      assertThat(results.join().at("/1/error/reason").asText()).isEqualTo("not_holder");
+    }
+  }
+
+  /** Completions without tokens, of which each claims the next. */
+  private static CompletableFuture<JsonNode> bothGoingOn(Api api, String first, String second) {
+    String completion = """
+        {"job_id": "%s", "completion": {"worker": "w", "outcome": "passed", "claim_next": {"queues": ["q"]}}}""";
+    return api.postLater("/v1/jobs/complete", "{\"completions\": " + List.of(completion.formatted(first), completion.formatted(second)) + "}")
+        .thenApply(answer -> answer.ok().get("results"));
   }
 
   @EveryDatabase
