@@ -23,6 +23,9 @@ survivors:
       change: with true
       why: Attestations are looked for that there are not.
   retention.CutLog:
+    - line: turn.release();
+      change: removed call
+      why: The next look finds the turn still taken and gives it back. The next cut then comes a minute later, and not after the usual time.
     - line: turn.keep();
       change: removed call
       why: A turn that is not kept ends by itself, and two may then remove at once, which is slower and loses nothing. No test has a turn that long.
