@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 final class Reports {
   private static final Logger LOG = LoggerFactory.getLogger(Reports.class);
   private static final long TRY_FOR_SECONDS_MIN = 60;
-  /** Short, so that a worker can say what it could not report before whoever stops it loses patience. */
+  /** No new try begins after so long, since whoever stops a worker loses patience. One that is under way is waited for: it may bring a next job. */
   private static final long CLOSING_SECONDS = 5;
   private static final long PAUSE_MS_MAX = 2_000;
   /** A report with more evidence than this makes no others wait for it; 100 with less fit in a call. */

@@ -1,6 +1,6 @@
 package dev.agwp.kotlin
 
-/** Hears what a [Worker] does, for logs and metrics. Called on the worker's own threads; be quick and do not throw. */
+/** Hears what a [Worker] does, for logs and metrics. Called on the worker's own threads; be quick. What it throws is logged. */
 interface WorkerListener {
   /** A job was claimed and its handler begins. */
   fun claimed(jobId: String) {}
