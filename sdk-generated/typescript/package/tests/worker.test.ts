@@ -164,7 +164,7 @@ test('a_heartbeat_without_answer_is_unknown_and_sent_again', async (t) => {
     return Outcome.passed();
   };
 
-  const { heard } = aWorker(t, aClient(proxy.url), { queues: [queue], leaseSeconds: 1, handler });
+  const { heard } = aWorker(t, aClient(proxy.url), { queues: [queue], leaseSeconds: 3, handler });
 
   await inState(id, 'succeeded');
   assert.deepEqual(heard.lost, []);

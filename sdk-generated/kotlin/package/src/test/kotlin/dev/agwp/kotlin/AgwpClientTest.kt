@@ -96,6 +96,15 @@ class AgwpClientTest {
   }
 
   @Test
+  fun a_password_in_a_malformed_address_is_in_no_error() {
+    for (address in listOf("http://me:hunter2@no blanks", "ftp://me:hunter2@127.0.0.1")) {
+      val told = assertThrows<IllegalArgumentException> { AgwpClient(address) }.stackTraceToString()
+
+      assertTrue("hunter2" !in told, told)
+    }
+  }
+
+  @Test
   fun a_private_authority_is_trusted_by_its_file() = inTime {
     val server = System.getenv("AGWP_TLS_SERVER")
 

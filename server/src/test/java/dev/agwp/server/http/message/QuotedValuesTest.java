@@ -198,12 +198,12 @@ final class QuotedValuesTest {
 
   @Test
   void a_credential_is_never_shown() {
-    for (String credential : List.of("Bearer agwp_" + "a".repeat(40), "Basic c2VjcmV0", "Bearer a.b.c", "secret", "Bearer secret\u00e9")) {
+    for (String credential : List.of("Bearer agwp_" + "z".repeat(40), "Basic c2VjcmV0", "Bearer a.b.c", "secret", "Bearer secret\u00e9")) {
       for (String path : List.of("/v1/jobs", "/v1/jobs?page_size=x", "/healthz", "/v1/nothing")) {
         String answer = new RawHttp(api.base()).send("GET " + path + " HTTP/1.1", "Authorization: " + credential + "\r\n",
             new byte[0]);
 
-        assertThat(answer).doesNotContain("c2VjcmV0", "secret", "aaaa", "a.b.c");
+        assertThat(answer).doesNotContain("c2VjcmV0", "secret", "zzzz", "a.b.c");
       }
     }
   }
