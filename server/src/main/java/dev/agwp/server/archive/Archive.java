@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -14,12 +15,14 @@ import java.util.stream.Stream;
 /** A folder for what a database no longer holds (ADR-0035): in it one for each day, with compressed files of JSON lines and their digests. */
 public final class Archive {
   static final String SUFFIX = ".jsonl.gz";
-  private static final int DEPTH = 2;
+  /** What a file system keeps at its root, for root alone. */
+  private static final Path NO_DAY = Path.of("lost+found");
 
-  private final Path folder;
+  /** It is written to the first. */
+  private final List<Path> folders;
 
-  private Archive(Path folder) {
-    this.folder = folder;
+  private Archive(Path... folders) {
+    this.folders = List.of(folders);
   }
 
   /** @throws IOException when there is no such folder and it cannot be made */
@@ -39,23 +42,38 @@ public final class Archive {
     }
   }
 
-  /** One that is there. @throws IOException when it is not, or cannot be read */
-  public static Archive toRead(Path folder) throws IOException {
-    Files.list(folder).close();
-    return new Archive(folder);
+  /**
+   * One that is there, or those of several servers as one.
+   *
+   * @throws IOException when a folder is not there, or cannot be read
+   */
+  public static Archive toRead(Path... folders) throws IOException {
+    for (Path folder : folders) {
+      Files.list(folder).close();
+    }
+    return new Archive(folders);
   }
 
   /** Begins a file of a day, which is nothing until it is {@link ArchiveFile#keepAs kept}. */
   public ArchiveFile begin(Instant at) throws IOException {
-    return new ArchiveFile(made(folder.resolve(LocalDate.ofInstant(at, ZoneOffset.UTC).toString())));
+    return new ArchiveFile(made(folders.get(0).resolve(LocalDate.ofInstant(at, ZoneOffset.UTC).toString())));
   }
 
   /** The files whose names begin so, of all days, in the order of their names. */
   public List<Path> files(String prefix) throws IOException {
-    // A walk follows no link, not even where it begins.
-    try (Stream<Path> files = Files.walk(Files.isSymbolicLink(folder) ? folder.toRealPath() : folder, DEPTH)) {
-      return files.filter(file -> file.getFileName().toString().startsWith(prefix) && file.getFileName().toString().endsWith(SUFFIX))
-          .sorted(Comparator.comparing(Path::getFileName)).toList();
+    List<Path> files = new ArrayList<>();
+    for (Path folder : folders) {
+      for (Path entry : entries(folder)) {
+        files.addAll(Files.isDirectory(entry) && !entry.endsWith(NO_DAY) ? entries(entry) : List.of(entry));
+      }
+    }
+    return files.stream().filter(file -> file.getFileName().toString().startsWith(prefix) && isFile(file))
+        .sorted(Comparator.comparing(Path::getFileName)).toList();
+  }
+
+  private static List<Path> entries(Path folder) throws IOException {
+    try (Stream<Path> entries = Files.list(folder)) {
+      return entries.toList();
     }
   }
 

@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -65,8 +66,11 @@ public final class ArchiveFile implements Closeable {
     digested.flush();
     file.force(true);
     Path kept = day.resolve(name + Archive.SUFFIX);
-    Files.move(draft, kept, StandardCopyOption.ATOMIC_MOVE);
-    addSum(HexFormat.of().formatHex(digested.getMessageDigest().digest()) + "  " + kept.getFileName() + "\n");
+    // First: where the digest may not be written, each try would leave one more copy.
+    try (FileChannel sums = openSums()) {
+      Files.move(draft, kept, StandardCopyOption.ATOMIC_MOVE);
+      addSum(sums, HexFormat.of().formatHex(digested.getMessageDigest().digest()) + "  " + kept.getFileName() + "\n");
+    }
     // The names themselves; Windows writes them by itself and opens no folder.
     if (File.separatorChar == '/') {
       for (Path folder : new Path[] {day, day.getParent()}) {
@@ -77,17 +81,24 @@ public final class ArchiveFile implements Closeable {
     }
   }
 
-  /** Whole or not at all: a disk that gets full takes a part without complaint, and the next line would go on from there. */
-  private void addSum(String line) throws IOException {
-    ByteBuffer sum = ByteBuffer.wrap(line.getBytes(StandardCharsets.UTF_8));
-    try (FileChannel sums = FileChannel.open(day.resolve(SUMS), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
-      int written = sums.write(sum);
-      if (sum.hasRemaining()) {
-        sums.truncate(sums.size() - written);
-        throw new IOException("no space is left for the digest in " + day.resolve(SUMS));
-      }
-      sums.force(true);
+  /** The exception of the JDK names the file alone. */
+  private FileChannel openSums() throws IOException {
+    try {
+      return FileChannel.open(day.resolve(SUMS), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    } catch (AccessDeniedException denied) {
+      throw new IOException(day.resolve(SUMS) + " cannot be written; see who may write there", denied);
     }
+  }
+
+  /** Whole or not at all: a disk that gets full takes a part without complaint, and the next line would go on from there. */
+  private void addSum(FileChannel sums, String line) throws IOException {
+    ByteBuffer sum = ByteBuffer.wrap(line.getBytes(StandardCharsets.UTF_8));
+    int written = sums.write(sum);
+    if (sum.hasRemaining()) {
+      sums.truncate(sums.size() - written);
+      throw new IOException("no space is left for the digest in " + day.resolve(SUMS));
+    }
+    sums.force(true);
   }
 
   /** Without {@link #keepAs} nothing is left of it. */

@@ -11,15 +11,20 @@ import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.archive.Archive;
 import dev.agwp.server.archive.ArchiveLines;
 import dev.agwp.server.audit.AuditMapper;
+import dev.agwp.server.cli.AuditOptions;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.AgwpCommand.Ran;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
+import dev.agwp.server.testing.Signer;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.spec.audit.CheckpointKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPairGenerator;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -130,6 +135,27 @@ final class ArchiveTest {
       assertThat(opened.<Integer>inTransaction(tx -> AuditMapper.of(tx).noteCut(2, new byte[32], "earlier"))).isZero();
     }
     assertThat(database.rows("select seq, checkpoint from audit_cut")).containsExactly("4|later");
+  }
+
+  @EveryDatabase
+  void a_log_that_servers_have_cut_in_turns_is_verified_with_the_folders_of_all(TestDatabase database) throws GeneralSecurityException {
+    byte[] secret = KeyPairGenerator.getInstance("Ed25519").generateKeyPair().getPrivate().getEncoded();
+    AuditOptions signed = new AuditOptions(CheckpointKey.ofPrivate(Signer.pem("PRIVATE KEY", secret)), null);
+    Api api = database.serve();
+    for (String own : List.of("a", "b")) {
+      api.aQueuedJob();
+      AuditRows.awaitSealed(database);
+      long sealedAt = now(database);
+      long sealed = database.number("select seq from audit_head");
+      await().until(() -> now(database) > sealedAt + MOMENT.toMillis());
+      Api cuts = database.serve(signed, new Retention(null, null, null, null, null, null, MOMENT, folder.resolve(own)));
+      await().until(() -> database.number("select coalesce(max(seq), 0) from audit_cut") >= sealed);
+      cuts.server().close();
+    }
+    String ofOne = "--archive=" + folder.resolve("b");
+
+    assertThat(here("audit", "verify", "--db", database.url(), ofOne).err()).contains("no file goes on behind event 0");
+    assertThat(here("audit", "verify", "--db", database.url(), ofOne, "--archive=" + folder.resolve("a")).out()).startsWith("intact: ");
   }
 
   static long now(TestDatabase database) {

@@ -14,11 +14,16 @@ import dev.agwp.spec.audit.Checkpoint;
 import dev.agwp.spec.audit.CheckpointKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.ibatis.exceptions.PersistenceException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -57,9 +62,9 @@ final class AuditVerify implements Callable<Integer> {
   private List<Path> keys = List.of();
 
   @Option(names = "--archive", paramLabel = "FOLDER",
-      description = "Begins with the events in this folder, to which servers with --archive write what they take from the log. Without it the log "
-          + "begins behind that, with the checkpoint that stands for it.")
-  private Path archive;
+      description = "Begins with the events in this folder, to which servers with --archive write what they take from the log; give it again "
+          + "for each server that has its own. Without it the log begins behind that, with the checkpoint that stands for it.")
+  private Path[] archives;
 
   @Option(names = "--strict",
       description = "Ends with 2 where an intact log says nothing of a checkpoint that was given, since it lies before the cut, or of a file of the "
@@ -77,7 +82,7 @@ final class AuditVerify implements Callable<Integer> {
     List<CheckpointKey> signers = keys.stream().map(key -> TextFile.read(command, "--key", key, CheckpointKey::ofPublic)).toList();
     List<Checkpoint> checkpoints = checkpoints(signers);
     try (Database database = db.openToRead(); ProgressLine progress = ProgressLine.on(command.commandLine().getErr(), "events")) {
-      VerifyLog log = new VerifyLog(database, checkpoints, progress::at, signers, archive == null ? null : Archive.toRead(archive));
+      VerifyLog log = new VerifyLog(database, checkpoints, progress::at, signers, archives == null ? null : Archive.toRead(archives));
       Verdict verdict = log.run();
       progress.close();
       int status = tell(verdict, checkpoints, log.cutOff());
@@ -86,10 +91,23 @@ final class AuditVerify implements Callable<Integer> {
       command.commandLine().getErr().println("Could not read the audit log: " + DatabaseOption.why(unreadable));
       return UNREADABLE;
     } catch (IOException | UncheckedIOException unreadable) {
-      command.commandLine().getErr()
-          .println("Could not read --archive " + archive + ": " + unreadable.getMessage().replaceFirst("^\\S+Exception: ", ""));
+      command.commandLine().getErr().println("Could not read " + archivesAsGiven() + ": " + why(unreadable));
       return UNREADABLE;
     }
+  }
+
+  private String archivesAsGiven() {
+    return Stream.of(archives).map(folder -> "--archive " + folder).collect(Collectors.joining(" "));
+  }
+
+  /** The exception of the JDK names the file alone. */
+  private static String why(Exception unreadable) {
+    Throwable cause = unreadable instanceof UncheckedIOException ? unreadable.getCause() : unreadable;
+    if (cause instanceof AccessDeniedException) {
+      return cause.getMessage() + " may not be read; the files of an archive are for its server's user alone";
+    }
+    return cause.getMessage()
+        + (cause instanceof NoSuchFileException ? " is not there" : cause instanceof NotDirectoryException ? " is no folder" : "");
   }
 
   private List<Checkpoint> checkpoints(List<CheckpointKey> signers) {

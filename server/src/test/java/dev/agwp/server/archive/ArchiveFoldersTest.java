@@ -1,0 +1,47 @@
+package dev.agwp.server.archive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Where archives lie: on another volume, behind a symbolic link, or in a folder that others have written to. */
+final class ArchiveFoldersTest {
+  @TempDir
+  private Path folder;
+
+  @Test
+  void what_was_written_through_a_link_is_found_through_it() throws IOException {
+    Path link = Files.createSymbolicLink(folder.resolve("link"), Files.createDirectory(folder.resolve("volume")));
+    write(link, "jobs-1");
+
+    assertThat(Archive.toRead(link).files("jobs-")).singleElement().asString().contains("jobs-1");
+  }
+
+  @Test
+  void what_a_file_system_keeps_for_root_is_not_looked_into() throws IOException {
+    Files.createFile(Files.createDirectory(folder.resolve("lost+found")).resolve("jobs-1" + Archive.SUFFIX));
+
+    assertThat(Archive.toRead(folder).files("jobs-")).isEmpty();
+  }
+
+  @Test
+  void no_file_is_left_where_no_digest_can_be_written() throws IOException {
+    Path sums = Files.createDirectories(folder.resolve("1970-01-01/SHA256SUMS"));
+
+    assertThatIOException().isThrownBy(() -> write(folder, "jobs-1"));
+
+    assertThat(sums.getParent().toFile().list()).containsExactly("SHA256SUMS");
+  }
+
+  private static void write(Path archive, String name) throws IOException {
+    try (ArchiveFile file = Archive.toRead(archive).begin(Instant.EPOCH)) {
+      file.keepAs(name);
+    }
+  }
+}
