@@ -8,6 +8,7 @@ import (
 	"iter"
 	"net/http"
 	"net/url"
+	"reflect"
 	"slices"
 	"strings"
 	"time"
@@ -46,13 +47,30 @@ func callForBytes(ctx context.Context, t *transport, op operation) ([]byte, erro
 
 func read[T any](t *transport, body []byte) (*T, error) {
 	message := new(T)
-	if err := json.Unmarshal(body, message); err != nil {
+	err := json.Unmarshal(body, message)
+	if err == nil {
+		err = hasFirstField(reflect.ValueOf(message).Elem(), body)
+	}
+	if err != nil {
 		return nil, noAnswer(fmt.Sprintf("%s answered what is not of its contract: %v", shown(t.server), err)+checkTheURL, err)
 	}
 	if special, is := any(message).(interface{ received() }); is {
 		special.received()
 	}
 	return message, nil
+}
+
+// hasFirstField fails when the first field that a message must have, as job_id, is missing: the {"status": "ok"} of a gateway is no job.
+func hasFirstField(message reflect.Value, body []byte) error {
+	if message.Kind() != reflect.Struct || message.NumField() == 0 || !message.Field(0).IsZero() {
+		return nil
+	}
+	name, _, isOptional := strings.Cut(message.Type().Field(0).Tag.Get("json"), ",")
+	var given map[string]json.RawMessage
+	if !isOptional && (json.Unmarshal(body, &given) != nil || given[name] == nil) {
+		return fmt.Errorf("it has no %s", name)
+	}
+	return nil
 }
 
 func all[Page, Item any](ctx context.Context, t *transport, first operation, by paging, items func(*Page) []Item) iter.Seq2[Item, error] {

@@ -53,7 +53,7 @@ func Test_the_largest_counters_survive(t *testing.T) {
 }
 
 func Test_what_is_not_given_is_not_sent(t *testing.T) {
-	got := aStub(t, answers(200, minimalJob))
+	got := aStub(t, answers(200, `{"job_id":"j1","queue":"q","jobs":[]}`))
 	client := aClient(t, got.address)
 	ctx := context.Background()
 
@@ -271,7 +271,9 @@ func Test_only_a_refusal_of_the_holder_is_a_lost_claim(t *testing.T) {
 
 func Test_an_answer_that_is_not_of_the_contract_is_no_answer(t *testing.T) {
 	for name, answer := range map[string]func(http.ResponseWriter, call){
-		"a page": answers(200, "<html>"),
+		"a page":         answers(200, "<html>"),
+		"another object": answers(200, `{"name":"gateway","status":"ok"}`),
+		"null":           answers(200, "null"),
 		"a redirect": func(writer http.ResponseWriter, _ call) {
 			writer.Header().Set("Location", "/elsewhere")
 			writer.WriteHeader(302)
@@ -289,6 +291,19 @@ func Test_an_answer_that_is_not_of_the_contract_is_no_answer(t *testing.T) {
 		equal(t, name+": status", failed.Status, 0)
 		equal(t, name+": calls", len(s.all()), 1)
 	}
+}
+
+func Test_markup_in_a_payload_is_sent_as_it_is(t *testing.T) {
+	s := aStub(t, answers(200, minimalJob))
+	must(aClient(t, s.address).EnqueueJob(context.Background(), agwp.EnqueueJobRequest{Queue: "q", Payload: agwp.Object{"a": "<&>"}}))(t)
+	equal(t, "sent", s.all()[0].body, `{"queue":"q","payload":{"a":"<&>"}}`)
+}
+
+func Test_a_client_is_made_where_the_default_transport_is_wrapped(t *testing.T) {
+	usual := http.DefaultTransport
+	http.DefaultTransport = struct{ http.RoundTripper }{usual}
+	defer func() { http.DefaultTransport = usual }()
+	aJob(t, aClient(t, server(t)), aQueue())
 }
 
 func Test_a_page_of_a_proxy_is_a_refusal_of_its_status(t *testing.T) {

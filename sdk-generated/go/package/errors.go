@@ -48,7 +48,8 @@ func (e *Error) Is(target error) bool {
 }
 
 // AccessRefusedError says that the server does not know the caller, [CodeUnauthenticated], or does not let it do this,
-// [CodePermissionDenied]. Nothing was done, and a repeat with the same token would be refused too. It wraps an [Error].
+// [CodePermissionDenied]. This try did nothing, though an earlier one whose answer was lost may have. A repeat with the same token would
+// be refused too. It wraps an [Error].
 type AccessRefusedError struct{ refusal *Error }
 
 // Error gives the detail.

@@ -51,8 +51,15 @@ func (o Object) Decode(into any) error {
 	return json.Unmarshal(data, into)
 }
 
+// marshal leaves <, > and & as they are: escaped, they would take six times the room in a request.
 func marshal(message any) ([]byte, error) {
-	return json.Marshal(plain(message))
+	var data bytes.Buffer
+	encoder := json.NewEncoder(&data)
+	encoder.SetEscapeHTML(false)
+	if err := encoder.Encode(plain(message)); err != nil {
+		return nil, err
+	}
+	return bytes.TrimSuffix(data.Bytes(), []byte("\n")), nil
 }
 
 // plain gives a message as structs that have no MarshalJSON, and anything else as it is. What such a method gives is read again, byte by

@@ -47,7 +47,11 @@ func shown(server string) string {
 }
 
 func newTransport(server string, options clientOptions, trust *tls.Config) *transport {
-	carrier := http.DefaultTransport.(*http.Transport).Clone()
+	carrier := &http.Transport{Proxy: http.ProxyFromEnvironment, IdleConnTimeout: 90 * time.Second, TLSHandshakeTimeout: 10 * time.Second}
+	// Libraries that trace calls put a wrapper in its place.
+	if usual, is := http.DefaultTransport.(*http.Transport); is {
+		carrier = usual.Clone()
+	}
 	carrier.DialContext = (&net.Dialer{Timeout: options.connectTimeout, KeepAlive: 30 * time.Second}).DialContext
 	if trust != nil {
 		carrier.TLSClientConfig = trust

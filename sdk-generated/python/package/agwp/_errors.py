@@ -62,7 +62,7 @@ def _blank(kind: Type[Exception], *args: object) -> Exception:
 class AccessRefused(AgwpError):
     """The server does not know the caller (``code`` is ``unauthenticated``), or does not let it do this (``permission_denied``).
 
-    Nothing was done, and a repeat with the same token would be refused too.
+    This try did nothing, though an earlier one whose answer was lost may have. A repeat with the same token would be refused too.
     """
 
 

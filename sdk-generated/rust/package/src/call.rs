@@ -16,6 +16,7 @@ use serde::de::DeserializeOwned;
 use serde_json::value::RawValue;
 
 use crate::message::Message;
+use crate::object::readable;
 use crate::{Client, Error, Paged};
 
 const JSON: &str = "application/json";
@@ -103,13 +104,13 @@ impl Call {
     }
 
     pub(crate) fn json<T: DeserializeOwned>(self) -> Answer<T> {
-        Answer(Box::pin(async move { self.read(&self.send(JSON).await?) }))
+        Answer(Box::pin(async move { self.read(&readable(self.send(JSON).await?)) }))
     }
 
     pub(crate) fn pages<T: DeserializeOwned + Send + 'static>(self, paging: Paging) -> Paged<T> {
         Paged::new(stream::try_unfold(Some(self), move |call| async move {
             let Some(call) = call else { return Ok(None) };
-            let page = call.send(JSON).await?;
+            let page = readable(call.send(JSON).await?);
             Ok(Some((call.read(&page)?, call.after(&page, paging))))
         }))
     }

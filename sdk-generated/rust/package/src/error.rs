@@ -18,8 +18,8 @@ pub type BoxError = Box<dyn std::error::Error + Send + Sync>;
 pub enum Error {
     /// The server refused the call. Decide by [`code`](Self::code) and [`reason`](Self::reason).
     Refused(Box<Refusal>),
-    /// The server does not know the caller ([`Code::Unauthenticated`]), or does not let it do this ([`Code::PermissionDenied`]). Nothing was done,
-    /// and a repeat with the same token would be refused too.
+    /// The server does not know the caller ([`Code::Unauthenticated`]), or does not let it do this ([`Code::PermissionDenied`]). This try did
+    /// nothing, though an earlier one whose answer was lost may have. A repeat with the same token would be refused too.
     AccessRefused(Box<Refusal>),
     /// The caller does not hold the job, or not any more: stop working on it.
     LostClaim(Box<Refusal>),

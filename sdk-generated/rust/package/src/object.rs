@@ -1,5 +1,6 @@
 use std::fmt;
 
+use hyper::body::Bytes;
 use serde::{Deserialize, Serialize};
 use serde_json::value::{RawValue, to_raw_value};
 use serde_json::{Map, Value};
@@ -8,6 +9,9 @@ use serde_json::{Map, Value};
 ///
 /// It is kept as its text. So every number stays exact, and what a type of yours cannot read fails [`parse`](Self::parse) for that one job, not the
 /// answer that brought many. Two are equal when their texts are.
+///
+/// One thing comes back changed: `serde_json` reads no object that begins with its own key `$serde_json::private::RawValue`, so that
+/// gets a second `$`.
 #[derive(Clone, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Object(Box<RawValue>);
@@ -35,6 +39,15 @@ impl Object {
     #[must_use]
     pub fn as_str(&self) -> &str {
         self.0.get()
+    }
+}
+
+/// An answer in which every [`Object`] can be read: one that cannot would cost all jobs of its claim their attempt. Servers write no blanks.
+pub(crate) fn readable(answer: Bytes) -> Bytes {
+    const RESERVED: &str = r#"{"$serde_json::private::RawValue""#;
+    match std::str::from_utf8(&answer) {
+        Ok(text) if text.contains(RESERVED) => text.replace(RESERVED, &RESERVED.replace('$', "$$")).into(),
+        _ => answer,
     }
 }
 

@@ -63,8 +63,8 @@ export class AgwpError extends Error {
 }
 
 /**
- * The server does not know the caller, code `unauthenticated`, or does not let it do this, `permission_denied`. Nothing was done, and a
- * repeat with the same token would be refused too.
+ * The server does not know the caller, code `unauthenticated`, or does not let it do this, `permission_denied`. This try did nothing,
+ * though an earlier one whose answer was lost may have. A repeat with the same token would be refused too.
  */
 export class AccessRefused extends AgwpError {
   /** @internal */

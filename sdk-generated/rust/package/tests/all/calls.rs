@@ -1,9 +1,12 @@
+use std::io::{self, Write};
+use std::net::TcpStream;
+
 use agwp::models::*;
 use agwp::{Client, Error, Object};
 use futures_util::TryStreamExt;
 use serde_json::json;
 
-use crate::support::{Proxy, a_job, a_name, client};
+use crate::support::{Proxy, a_job, a_name, client, given};
 
 #[tokio::test]
 async fn every_item_of_a_list_comes_and_a_page_is_asked_for_only_when_it_is_needed() {
@@ -56,6 +59,20 @@ async fn a_payload_keeps_numbers_that_no_type_of_rust_holds() {
     let job = client().enqueue_job(EnqueueJobRequest::new(a_name()).payload(payload)).await.unwrap();
 
     assert_eq!(job.payload.unwrap().as_str(), text);
+}
+
+#[tokio::test]
+async fn a_payload_with_the_key_that_serde_json_keeps_for_itself_spoils_no_answer() {
+    let queue = a_name();
+    // As a producer in another language sends it.
+    let job = format!(r#"{{"queue": "{queue}", "payload": {{"a": {{ "$serde_json::private::RawValue": "x"}}}}}}"#);
+    let mut server = TcpStream::connect(given("AGWP_SERVER").trim_start_matches("http://").trim_end_matches('/')).unwrap();
+    write!(server, "POST /v1/jobs HTTP/1.1\r\nhost: 127.0.0.1\r\nconnection: close\r\ncontent-length: {}\r\n\r\n{job}", job.len()).unwrap();
+    assert!(io::read_to_string(server).unwrap().starts_with("HTTP/1.1 201"));
+
+    let jobs = client().list_jobs().queue(queue).await.unwrap().jobs;
+
+    assert_eq!(jobs[0].payload.as_ref().unwrap().as_str(), r#"{"a":{"$$serde_json::private::RawValue":"x"}}"#);
 }
 
 #[test]

@@ -108,6 +108,18 @@ final class MixedReplicasTest {
   }
 
   @Test
+  @Order(1)
+  void a_job_is_awaited_for_the_whole_time_on_a_server_that_does_not_wait() {
+    String jobId = old.enqueueJob(new EnqueueJobRequest().queue("awaited")).getJobId();
+    long beganNanos = System.nanoTime();
+
+    old.withTriesMax(100).awaitJob(jobId, Duration.ofSeconds(1));
+
+    assertThat(Duration.ofNanos(System.nanoTime() - beganNanos)).isGreaterThanOrEqualTo(Duration.ofSeconds(1));
+    old.cancelJob(jobId);
+  }
+
+  @Test
   @Order(2)
   void a_stale_token_is_refused_from_1_1_0_on_and_applied_by_1_0_0() {
     Job job = enqueue(today);

@@ -109,7 +109,7 @@ public final class FileLease implements AutoCloseable {
      */
     public FileLease acquire() {
       long beganNanos = System.nanoTime();
-      long untilNanos = beganNanos + TimeUnit.SECONDS.toNanos(maxWait.toSeconds());
+      long untilNanos = beganNanos + TimeUnit.SECONDS.toNanos(Math.min(maxWait.toSeconds(), Integer.MAX_VALUE));
       // One for all its calls: whose answer is lost may have been given the lease.
       String requestId = UUID.randomUUID().toString();
       boolean waits = false;

@@ -169,11 +169,14 @@ final class Transport {
   private boolean pause(int tries, long askedMs, long leftNanos) {
     long mostMs = Math.min(PAUSE_MS_MAX, FIRST_PAUSE_MS << Math.min(tries - 1, 16));
     long pauseMs = askedMs + ThreadLocalRandom.current().nextLong(mostMs + 1);
-    if (TimeUnit.MILLISECONDS.toNanos(pauseMs) >= leftNanos) {
-      return false;
-    }
+    long pauseNanos = TimeUnit.MILLISECONDS.toNanos(pauseMs);
+    return pauseNanos < leftNanos && rest(pauseNanos);
+  }
+
+  /** False when interrupted or closed. */
+  boolean rest(long nanos) {
     try {
-      return !closed.await(pauseMs, TimeUnit.MILLISECONDS);
+      return !closed.await(nanos, TimeUnit.NANOSECONDS);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       return false;

@@ -20,6 +20,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.OffsetDateTime;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -204,6 +205,17 @@ final class FileLeaseTest {
     try (FileLease second = waiting.orTimeout(60, TimeUnit.SECONDS).join()) {
       assertThat(second.fencingToken()).isEqualTo(2);
     }
+  }
+
+  @Test
+  void who_would_wait_for_ever_waits_at_the_server_too() {
+    FileLease first = lease("alice", 60).acquire();
+    CompletableFuture<FileLease> waiting = CompletableFuture.supplyAsync(lease("bob", 60).maxWait(ChronoUnit.FOREVER.getDuration())::acquire);
+    await().atMost(Duration.ofSeconds(60)).until(() -> proxy.seen().stream().anyMatch(request -> request.body().contains("\"wait_seconds\":60")));
+
+    first.close();
+
+    waiting.orTimeout(60, TimeUnit.SECONDS).join().close();
   }
 
   @Test

@@ -2,7 +2,10 @@ package dev.agwp.kotlin
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter
 import com.fasterxml.jackson.annotation.JsonAnySetter
+import com.fasterxml.jackson.core.JsonFactory
 import com.fasterxml.jackson.core.JsonProcessingException
+import com.fasterxml.jackson.core.StreamReadConstraints
+import com.fasterxml.jackson.databind.ObjectMapper
 import com.fasterxml.jackson.module.kotlin.readValue
 import dev.agwp.kotlin.infrastructure.ApiClient
 import dev.agwp.kotlin.infrastructure.Serializer
@@ -12,7 +15,7 @@ import okhttp3.OkHttpClient
 import retrofit2.Call
 
 /** Calls that block and are sent once: one property for each tag of the contract. Threads may share it. [AgwpClient] suspends and repeats. */
-class Agwp(server: String, http: OkHttpClient.Builder = http()) : Tags(ApiClient(server, http)) {
+class Agwp(server: String, http: OkHttpClient.Builder = http()) : Tags(ApiClient(server, http, readerOfAnyPayload())) {
   companion object {
     /** A claim waits at most 60 seconds for a job; the answer needs some time too. */
     private const val ANSWER_SECONDS = 90L
@@ -26,6 +29,18 @@ class Agwp(server: String, http: OkHttpClient.Builder = http()) : Tags(ApiClient
         if (answer.header("Retry-After")?.toIntOrNull() == 0) answer.newBuilder().header("Retry-After", "1").build() else answer
       }
   }
+}
+
+/** No key and no number is longer than its payload may be. */
+private const val PAYLOAD_BYTES_MAX = 256 * 1024
+
+/** One that could not be read would cost all jobs of its claim their attempt. A table of keys would refuse a payload with many of one hash. */
+private fun readerOfAnyPayload(): ObjectMapper {
+  val limits = StreamReadConstraints.builder().maxNumberLength(PAYLOAD_BYTES_MAX).maxNameLength(PAYLOAD_BYTES_MAX).build()
+  val mapper = Serializer.jacksonObjectMapper.copy()
+  @Suppress("DEPRECATION") // A JsonMapper cannot be copied with another factory. In this order: new limits make the table of keys anew.
+  mapper.factory.disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).setStreamReadConstraints(limits)
+  return mapper
 }
 
 /**

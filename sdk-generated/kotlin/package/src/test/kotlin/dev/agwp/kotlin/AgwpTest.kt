@@ -40,6 +40,14 @@ class AgwpTest {
   fun closeTheStubs() = stubs.forEach { it.stop(0) }
 
   @Test
+  fun a_payload_with_a_long_key_and_many_of_one_hash_is_read() {
+    val alike = (1..12).fold(listOf("")) { keys, _ -> keys.flatMap { listOf(it + "Aa", it + "B@") } }
+    val payload = (alike + "k".repeat(50_001)).associateWith { "v" }
+
+    assertEquals(payload, agwp.jobs.enqueueJob(EnqueueJobRequest(queue, payload = payload)).answer().payload)
+  }
+
+  @Test
   fun a_call_is_sent_once_though_503_names_no_time_to_wait() {
     Stub(Stub.Answer(503, retryAfterSeconds = 0)).use { proxy ->
       assertThrows(AgwpException::class.java) { Agwp(proxy.url).jobs.releaseJob("j1", ReleaseJobRequest(worker = "w1")).answer() }
