@@ -3,8 +3,11 @@ package dev.agwp.spec;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -26,7 +29,33 @@ public final class SplitDocument {
 
   /** @param read gives a file by its path from the folder of the document */
   static void join(ObjectNode document, Function<String, ObjectNode> read) {
-    new SplitDocument(document, read).rewrite(document, "");
+    SplitDocument split = new SplitDocument(document, read);
+    split.rewrite(document, "");
+    List.of("paths", "webhooks", "x-webhooks").forEach(split::bringIn);
+  }
+
+  /** What is elsewhere on the network may be another tomorrow, and is never read. */
+  public static boolean isUrl(String reference) {
+    return reference.matches("[a-z]+:.*");
+  }
+
+  /** The file that a reference names, from the folder of the document. */
+  public static String file(String named, String from) {
+    return named.isEmpty() ? from : Path.of("./" + from).resolveSibling(decoded(named)).normalize().toString();
+  }
+
+  /** A per cent sign that begins no escape stands for itself. */
+  private static String decoded(String text) {
+    return URLDecoder.decode(text.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), StandardCharsets.UTF_8);
+  }
+
+  /** OpenAPI allows no reference in place of all paths, but bundlers take one. */
+  private void bringIn(String section) {
+    String reference = document.path(section).path("$ref").asText();
+    if (reference.startsWith(FILES) && document.at(decoded(reference.substring(1))) instanceof ObjectNode referred) {
+      document.withObject("/" + section).remove("$ref");
+      referred.forEachEntry(document.withObject("/" + section)::putIfAbsent);
+    }
   }
 
   private void rewrite(JsonNode node, String file) {
@@ -43,11 +72,10 @@ public final class SplitDocument {
   private String rewritten(String reference, String file) {
     int end = reference.contains("#") ? reference.indexOf('#') : reference.length();
     String pointer = reference.substring(Math.min(end + 1, reference.length()));
-    if (end > 0 && reference.substring(0, end).matches("[a-z]+:.*")) {
-      // What is elsewhere on the network may be another tomorrow.
+    if (isUrl(reference)) {
       return reference;
     }
-    String target = end == 0 ? file : Path.of("./" + file).resolveSibling(reference.substring(0, end)).normalize().toString();
+    String target = file(reference.substring(0, end), file);
     if (target.isEmpty()) {
       return "#" + pointer;
     }

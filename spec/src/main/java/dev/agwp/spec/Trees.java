@@ -139,7 +139,7 @@ public final class Trees {
     while (next() != JsonToken.END_OBJECT) {
       String name = parser.currentName();
       next();
-      object.set(name, value());
+      object.set(name, name.equals("const") ? wordOrValue() : value());
     }
     return object;
   }
@@ -147,9 +147,15 @@ public final class Trees {
   private ArrayNode elements() throws IOException {
     ArrayNode list = NODES.arrayNode();
     while (next() != JsonToken.END_ARRAY) {
-      list.add(value());
+      list.add(wordOrValue());
     }
     return list;
+  }
+
+  /** YAML 1.1 has yes, no, on and off for booleans, and 1.2 has not. In a list, or as a constant, they are meant as words: NO is Norway. */
+  private JsonNode wordOrValue() throws IOException {
+    JsonNode value = value();
+    return value.isBoolean() && !parser.getText().equalsIgnoreCase(value.asText()) ? NODES.textNode(parser.getText()) : value;
   }
 
   private JsonNode integer() throws IOException {

@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Compares what few schemas say: conditions, and schemas of what a list contains, of names and of other parts. */
 final class ConditionDiff {
@@ -18,6 +19,8 @@ final class ConditionDiff {
       List.of("contains", "propertyNames", "unevaluatedProperties", "unevaluatedItems", "contentSchema", "then", "else");
   /** A schema for each name, or for each place of a list. */
   private static final List<String> LISTS = List.of("patternProperties", "dependentSchemas", "prefixItems", SchemaForm.ALSO);
+  /** What holds for the names and places that those leave out. */
+  private static final Map<String, String> OTHERS = Map.of("patternProperties", "additionalProperties", "prefixItems", "items");
   /** What fits them does not fit the whole: whatever changes in them tightens the one or the other. */
   private static final List<String> NEGATIONS = List.of("not", "if");
   private static final List<String> WHOLE = List.of("contentEncoding", "contentMediaType", "$dynamicRef", "dependencies");
@@ -35,7 +38,9 @@ final class ConditionDiff {
     for (String keyword : LISTS) {
       Set<String> names = new LinkedHashSet<>(names(old.path(keyword)));
       names.addAll(names(now.path(keyword)));
-      names.forEach(name -> part(place + " " + keyword + " " + name, member(old.path(keyword), name), member(now.path(keyword), name), direction));
+      // What took a sent value may be gone, and what describes an answered one may be new: the schema of all others counts in its place.
+      names.forEach(name -> part(place + " " + keyword + " " + name, member(old, keyword, name, direction == Direction.RESPONSE),
+          member(now, keyword, name, direction == Direction.REQUEST), direction));
     }
     for (String keyword : NEGATIONS) {
       if (old.has(keyword) && now.has(keyword)) {
@@ -109,12 +114,14 @@ final class ConditionDiff {
 
   private static List<String> names(JsonNode all) {
     if (all.isArray()) {
-      return java.util.stream.IntStream.range(0, all.size()).mapToObj(String::valueOf).toList();
+      return IntStream.range(0, all.size()).mapToObj(String::valueOf).toList();
     }
-    return all.properties().stream().map(java.util.Map.Entry::getKey).toList();
+    return all.properties().stream().map(Map.Entry::getKey).toList();
   }
 
-  private static JsonNode member(JsonNode all, String name) {
-    return all.isArray() ? all.path(Integer.parseInt(name)) : all.path(name);
+  private static JsonNode member(ObjectNode schema, String keyword, String name, boolean orOthers) {
+    JsonNode all = schema.path(keyword);
+    JsonNode member = all.isArray() ? all.path(Integer.parseInt(name)) : all.path(name);
+    return member.isMissingNode() && orOthers && OTHERS.containsKey(keyword) ? schema.path(OTHERS.get(keyword)) : member;
   }
 }

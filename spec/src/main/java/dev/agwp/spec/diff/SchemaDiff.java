@@ -55,6 +55,7 @@ final class SchemaDiff {
         // What is used in place of another schema that stays has not changed itself.
         boolean itself = was.name().equals(is.name()) || !before.schemas().containsKey(is.name());
         contents(itself ? is.name() : place, was.alone(), is.alone(), direction);
+        variants.subtypes(itself ? is.name() : place, was, is, direction);
       }
       beside(place, old, was.beside(), now, is.beside(), direction);
       return;

@@ -47,14 +47,18 @@ final class ServerDiff {
     return servers.isEmpty() ? Set.of("/") : urls(servers);
   }
 
-  /** With each value that a variable may have. */
+  /** With each value that a variable may have, or has where a client sets none. */
   private static Set<String> urls(JsonNode servers) {
     Set<String> urls = new TreeSet<>();
     servers.forEach(server -> {
       String url = withoutSlash(server.path("url").asText());
       urls.add(url);
-      server.path("variables").properties().forEach(
-          variable -> variable.getValue().path("enum").forEach(value -> urls.add(url + " " + variable.getKey() + "=" + value.asText())));
+      server.path("variables").forEachEntry((name, variable) -> {
+        variable.path("enum").forEach(value -> urls.add(url + " " + name + "=" + value.asText()));
+        if (variable.has("default") && url.contains("{" + name + "}")) {
+          urls.add(url + " " + name + "=" + variable.get("default").asText());
+        }
+      });
     });
     return urls;
   }

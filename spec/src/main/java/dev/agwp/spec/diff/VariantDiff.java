@@ -9,11 +9,12 @@ import dev.agwp.spec.diff.document.Reference;
 import dev.agwp.spec.diff.document.SchemaForm;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
-/** Compares the members of oneOf and anyOf: what changed inside one, which came and which went. */
+/** Compares the members of oneOf and anyOf, and the subtypes of a base: what changed inside one, which came and which went. */
 final class VariantDiff {
   private final Document before;
   private final Document after;
@@ -101,6 +102,26 @@ final class VariantDiff {
       changes.added(direction == Direction.REQUEST ? Rule.VARIANTS_CHANGED : Rule.VARIANTS_HARMLESS, place + " " + keyword(now, i),
           names(after, list(now, i)));
     }
+  }
+
+  /** A discriminator that came or went is told as such. */
+  void subtypes(String place, Reference old, Reference now, Direction direction) {
+    Map<String, String> was = before.subtypes().byValue(old.to()).orElse(null);
+    Map<String, String> is = after.subtypes().byValue(now.to()).orElse(null);
+    if (was == null || is == null) {
+      return;
+    }
+    boolean request = direction == Direction.REQUEST;
+    String discriminator = place + " discriminator";
+    was.forEach((value, subtype) -> {
+      if (is.containsKey(value)) {
+        schemas.compare(discriminator + " " + value, Reference.to(subtype), Reference.to(is.get(value)), direction);
+      } else {
+        changes.removed(request ? Rule.REQUEST_VARIANT_REMOVED : Rule.RESPONSE_VARIANT_REMOVED, discriminator, value);
+      }
+    });
+    is.keySet().stream().filter(value -> !was.containsKey(value))
+        .forEach(value -> changes.added(request ? Rule.REQUEST_VARIANT_ADDED : Rule.RESPONSE_VARIANT_ADDED, discriminator, value));
   }
 
   /** Whether a value may fit two of the newer variants, which anyOf takes and oneOf refuses. */

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -18,14 +19,16 @@ public final class Alike {
     sameVersion = before.root().path("openapi").equals(after.root().path("openapi"));
     Set<String> references = new HashSet<>();
     gather(before.root(), references);
+    List.copyOf(references).forEach(reference -> references.addAll(before.subtypes().of(reference)));
     Map<String, Set<String>> referring = new HashMap<>();
     Deque<String> spreading = new ArrayDeque<>();
     for (String reference : references) {
       JsonNode target = before.target(reference);
-      if (target.isMissingNode() || !target.equals(after.target(reference))) {
+      if (target.isMissingNode() || !target.equals(after.target(reference))
+          || !before.subtypes().byValue(reference).equals(after.subtypes().byValue(reference))) {
         spreading.add(reference);
       }
-      Set<String> further = new HashSet<>();
+      Set<String> further = new HashSet<>(before.subtypes().of(reference));
       gather(target, further);
       further.forEach(each -> referring.computeIfAbsent(each, none -> new HashSet<>()).add(reference));
     }

@@ -24,10 +24,12 @@ import java.util.stream.Collectors;
 
 /** An OpenAPI document 3.0 or 3.1 as the comparison sees it: references followed, and one form for what can be written in several. */
 public final class Document {
-  private static final int REFERENCES_MAX = 50;
+  static final int REFERENCES_MAX = 50;
+  static final String SCHEMAS = "#/components/schemas/";
+
   private static final int CIRCLES_MAX = 200_000;
   private static final Set<String> METHODS = Set.of("get", "put", "post", "delete", "options", "head", "patch", "trace");
-  private static final String SCHEMAS = "#/components/schemas/";
+  private static final List<String> CALLS = List.of("paths", "webhooks", "x-webhooks");
   private static final Pattern PATH_PARAMETER = Pattern.compile("\\{[^}]*}");
 
   private final Contract contract;
@@ -36,6 +38,7 @@ public final class Document {
   private final Map<String, JsonNode> targets = new HashMap<>();
   private final Set<String> flattening = new HashSet<>();
   private final boolean readsBeside;
+  private final Subtypes subtypes;
   private boolean hasBeside;
   private int circles;
   private int circlesOfOthers;
@@ -50,6 +53,7 @@ public final class Document {
     this.contract = contract;
     this.readsBeside = readsBeside;
     root().at("/components/schemas").forEachEntry(schemas::put);
+    subtypes = new Subtypes(this);
   }
 
   /**
@@ -75,6 +79,9 @@ public final class Document {
     if (List.of("paths", "webhooks", "x-webhooks", "components").stream().noneMatch(root()::has)) {
       throw new IllegalArgumentException("a document has no paths, no webhooks and no components: there is nothing to compare");
     }
+    CALLS.stream().filter(calls -> root().path(calls).has("$ref")).findFirst().ifPresent(calls -> {
+      throw new IllegalArgumentException(calls + " is a reference, and not one straight to another file; bundle the document first");
+    });
   }
 
   /** Whether it has no calls, but schemas for other documents. */
@@ -84,10 +91,7 @@ public final class Document {
 
   /** Names of schemas that some call leads to. */
   public Set<String> schemasInUse() {
-    Set<String> reached = new HashSet<>();
-    for (String calls : List.of("paths", "webhooks", "x-webhooks")) {
-      reach(root().path(calls), reached);
-    }
+    Set<String> reached = Reach.references(this, CALLS.stream().map(root()::path).toList());
     Set<String> names = new HashSet<>();
     reached.stream().filter(reference -> reference.startsWith(SCHEMAS)).forEach(reference -> names.add(reference.substring(SCHEMAS.length())));
     return names;
@@ -95,9 +99,7 @@ public final class Document {
 
   /** What these parts of an operation share with others, by the names under which changes are told. */
   public Set<String> sharedBy(JsonNode... parts) {
-    Set<String> reached = new HashSet<>();
-    List.of(parts).forEach(part -> reach(part, reached));
-    return reached.stream().map(Document::nameOf).collect(Collectors.toSet());
+    return Reach.references(this, List.of(parts)).stream().map(Document::nameOf).collect(Collectors.toSet());
   }
 
   /** What reports call the target of a reference. */
@@ -106,15 +108,8 @@ public final class Document {
         ? reference.substring("#/components/".length()).replace('/', '.') : new Reference(reference, null).name();
   }
 
-  private void reach(JsonNode from, Set<String> reached) {
-    if (from.path("$ref").isTextual() && reached.add(from.get("$ref").asText())) {
-      // For its errors: each step on the way may have something beside it.
-      follow(from);
-      reach(target(from.get("$ref").asText()), reached);
-    }
-    for (JsonNode each : from) {
-      reach(each, reached);
-    }
+  public Subtypes subtypes() {
+    return subtypes;
   }
 
   public static JsonNode toSchema(String name) {

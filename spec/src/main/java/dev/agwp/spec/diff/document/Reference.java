@@ -26,7 +26,12 @@ public record Reference(String to, ObjectNode beside) {
 
   /** The schema as if nothing were said beside it. */
   public JsonNode alone() {
-    return JsonNodeFactory.instance.objectNode().put("$ref", to);
+    return to(to);
+  }
+
+  /** A schema that says nothing but where another is. */
+  public static JsonNode to(String reference) {
+    return JsonNodeFactory.instance.objectNode().put("$ref", reference);
   }
 
   static Reference of(JsonNode schema, boolean aloneOnly) {

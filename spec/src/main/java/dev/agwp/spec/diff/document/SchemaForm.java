@@ -108,7 +108,7 @@ public final class SchemaForm {
   }
 
   private static void values(ObjectNode schema) {
-    if (schema.has("const") && !schema.has("enum")) {
+    if (schema.has("const")) {
       schema.putArray("enum").add(schema.get("const"));
     }
     schema.remove("const");

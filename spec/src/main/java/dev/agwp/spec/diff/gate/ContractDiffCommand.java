@@ -93,7 +93,8 @@ public final class ContractDiffCommand implements Callable<Integer> {
 
   @Option(names = "--version-rule",
       description = "info.version must tell what changed, as Semantic Versioning reads it: a break needs a new major version, and passes with one; "
-          + "an addition needs a new minor version. Default: versions are not compared.")
+          + "an addition needs a new minor version. After a pre-release such as 2.0.0-rc.1 all may change that its release may change. "
+          + "Default: versions are not compared.")
   private boolean versionRule;
 
   @Option(names = "--output", paramLabel = "FILE", description = "Where to write the report. Default: standard output.")

@@ -57,8 +57,12 @@ final class LeftOut {
     if (hadCalls && new Document(contract).isCollection()) {
       throw new IllegalArgumentException("--leave-out leaves nothing of it to compare");
     }
-    used.removeAll(new Document(contract).schemasInUse());
     if (root.at("/components/schemas") instanceof ObjectNode schemas) {
+      // A subtype is in use without a reference, and so has no other place to be marked at.
+      Set<JsonNode> references = Set.copyOf(root.findValues("$ref"));
+      used.stream().filter(name -> isLeftOut(schemas.path(name)) && !references.contains(Document.toSchema(name).get("$ref")))
+          .forEach(schemas::remove);
+      used.removeAll(new Document(contract).schemasInUse());
       schemas.remove(used);
     }
   }

@@ -5,6 +5,7 @@ import dev.agwp.spec.diff.report.Finding;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** From one version to another, as Semantic Versioning reads them: before 1.0.0 a minor version tells of a break. */
 enum VersionStep {
@@ -16,20 +17,20 @@ enum VersionStep {
   static VersionStep of(String before, String after) {
     Matcher was = parsed(before);
     Matcher is = parsed(after);
-    int major = number(is, 1) - number(was, 1);
-    int minor = number(is, 2) - number(was, 2);
-    int patch = number(is, 3) - number(was, 3);
-    if (was.group(4) != null && !before.equals(after)) {
-      // What was not released yet promised nothing.
-      return MAJOR;
+    int first = IntStream.rangeClosed(1, 3).filter(place -> number(is, place) != number(was, place)).findFirst().orElse(0);
+    if (before.equals(after) || first != 0 && number(is, first) < number(was, first)) {
+      return NONE;
     }
-    if (major != 0) {
-      return major > 0 ? MAJOR : NONE;
-    }
-    if (minor != 0) {
-      return minor < 0 ? NONE : number(is, 1) == 0 ? MAJOR : MINOR;
-    }
-    return patch <= 0 ? NONE : number(is, 1) == 0 ? MINOR : PATCH;
+    VersionStep step = first == 0 ? NONE : at(first, is);
+    // After a pre-release all may change that its release may change.
+    VersionStep toRelease = was.group(4) == null ? NONE : at(number(was, 3) != 0 ? 3 : number(was, 2) != 0 ? 2 : 1, was);
+    return step.compareTo(toRelease) > 0 ? step : toRelease;
+  }
+
+  /** @param place of the number that is raised: 1 for the major one */
+  private static VersionStep at(int place, Matcher version) {
+    List<VersionStep> steps = number(version, 1) == 0 ? List.of(MAJOR, MAJOR, MINOR) : List.of(MAJOR, MINOR, PATCH);
+    return steps.get(place - 1);
   }
 
   private static Matcher parsed(String version) {

@@ -1,9 +1,9 @@
 package dev.agwp.spec.diff.source;
 
+import dev.agwp.spec.SplitDocument;
 import dev.agwp.spec.diff.document.Document;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -28,7 +28,8 @@ final class DocumentSource {
   DocumentSource(SourceFiles source) {
     this.source = source;
     root = file("");
-    members(root.get("paths")).forEach(this::gatherOperations);
+    Stream.ofNullable(root.get("paths")).flatMap(paths -> chain(paths).stream()).flatMap(paths -> members(paths).stream())
+        .forEach(this::gatherOperations);
   }
 
   /**
@@ -102,8 +103,11 @@ final class DocumentSource {
 
   /** Null where there is no such thing in this document. */
   private SourceNode referred(String reference, String from) {
+    if (SplitDocument.isUrl(reference)) {
+      return null;
+    }
     String[] parts = FRAGMENT.split(reference, 2);
-    SourceNode target = file(parts[0].isEmpty() ? from : Path.of("./" + from).resolveSibling(parts[0]).normalize().toString());
+    SourceNode target = file(SplitDocument.file(parts[0], from));
     if (parts.length == 1 || parts[1].isEmpty()) {
       return target;
     }

@@ -161,7 +161,9 @@ final class GateInCiTest {
   @ParameterizedTest
   @CsvSource({"1.0.0, 1.0.0, nothing, 0", "1.0.0, 1.0.0, words, 0", "1.0.0, 1.0.1, addition, 1", "1.0.0, 1.1.0, addition, 0",
       "1.9.0, 1.10.0, addition, 0", "1.1.0, 1.0.0, addition, 1", "1.0.0, 1.1.0, break, 1", "1.0.0, 2.0.0, break, 0", "v1, v2, addition, 2",
-      "0.1.0, 0.1.1, addition, 0", "0.1.0, 0.1.1, break, 1", "0.1.0, 0.2.0, break, 0", "2.0.0-rc.1, 2.0.0-rc.2, break, 0", "2.0, 3.0, break, 0"})
+      "0.1.0, 0.1.1, addition, 0", "0.1.0, 0.1.1, break, 1", "0.1.0, 0.2.0, break, 0", "2.0.0-rc.1, 2.0.0-rc.2, break, 0", "2.0, 3.0, break, 0",
+      "1.4.0-SNAPSHOT, 1.4.1-SNAPSHOT, break, 1", "1.4.0-rc.1, 1.4.0, break, 1", "1.4.0-rc.1, 1.4.0, addition, 0", "1.4.1-rc.1, 1.4.1, addition, 1",
+      "1.4.1-rc.1, 2.0.0, break, 0", "0.4.0-rc.1, 0.4.0, break, 0", "2.0.0-rc.1, 1.9.0, break, 1"})
   void with_the_version_rule_the_version_tells_what_changed(String before, String after, String changed, int status) throws IOException {
     String text = SHOP.replace("parts/", "api/parts/");
     write("old.yaml", text.replace("1.0.0", before));

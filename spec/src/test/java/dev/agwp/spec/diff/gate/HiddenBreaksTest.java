@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +37,19 @@ final class HiddenBreaksTest {
       sent    | additionalProperties: {type: string}, properties: {?}                     | ''     | a: {type: string}  | 0
       sent    | ?: [{required: [mail]}, {required: [phone]}]                              | anyOf  | oneOf              | 1
       sent    | ?: [{properties: {k: {const: a}}}, {properties: {k: {const: b}}}]         | anyOf  | oneOf              | 0
+      sent    | additionalProperties: false, patternProperties: {?}                       | ^x: {} | ''                 | 1
+      sent    | additionalProperties: {}, patternProperties: {?}                          | ^x: {} | ''                 | 0
+      read    | additionalProperties: {type: integer}, patternProperties: {?}             | ''     | ^x: {type: string} | 1
+      sent    | items: {type: integer}, prefixItems: [?]                                  | {type: string}  | ''        | 1
+      sent    | items: {type: integer}, prefixItems: [?]                                  | {type: integer} | ''        | 0
+      sent    | enum: [a, b], ?                                                           | ''     | const: a           | 1
+      sent    | enum: [SE, off, ?]                                                        | NO     | ''                 | 1
+      sent    | enum: [SE, ?]                                                             | NO     | '"NO"'             | 0
+      sent    | enum: [on, off], const: ?                                                 | on     | off                | 1
+      sent    | enum: [1.0, 2.0], const: ?                                                | 1      | 2                  | 1
+      sent    | enum: [1, ?]                                                              | True   | true               | 0
+      sent    | maxLength: ?, example: {$ref: "https://example.com/users/1"}              | 1      | 2                  | 0
+      sent    | properties: {example: {$ref: "#/nowhere", maxLength: ?}}                  | 1      | 2                  | 2
       content | "text/*": {schema: {}}, ?                        | '' | text/csv: {schema: {maxLength: 2}}             | 1
       answers | 2XX: {content: {a/b: {schema: {type: string}}}}, ? | '' | 200: {content: {a/b: {schema: {type: array}}}} | 1
       """)
@@ -95,6 +109,47 @@ final class HiddenBreaksTest {
     Files.writeString(folder.resolve("new.yaml"), document.formatted(after));
 
     assertThat(Run.in(folder, "old.yaml", "new.yaml", "--breaks", "old-clients").status()).isOne();
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      default: v1                 | default: v2                 | 1
+      default: v1, enum: [v1, v2] | default: v2, enum: [v1, v2] | 0
+      """)
+  void a_variable_of_a_server_keeps_the_value_that_clients_were_made_with(String before, String after, int status) throws IOException {
+    String document = "openapi: 3.1.0\npaths: {}\nservers: [{url: 'https://api.example/{base}', variables: {base: {%s}}}]";
+    Files.writeString(folder.resolve("old.yaml"), document.formatted(before));
+    Files.writeString(folder.resolve("new.yaml"), document.formatted(after));
+
+    assertThat(Run.in(folder, "old.yaml", "new.yaml").status()).isEqualTo(status);
+  }
+
+  @Test
+  void a_subtype_that_is_marked_is_left_out() throws IOException {
+    String document = """
+        openapi: 3.1.0
+        paths: {/x: {post: {requestBody: {content: {a/b: {schema: {$ref: '#/components/schemas/Pet'}}}}}}}
+        components:
+          schemas:
+            Pet: {discriminator: {propertyName: kind}}
+            Dog: {x-internal: true, allOf: [{$ref: '#/components/schemas/Pet'}], maxProperties: %d}""";
+    Files.writeString(folder.resolve("old.yaml"), document.formatted(2));
+    Files.writeString(folder.resolve("new.yaml"), document.formatted(1));
+
+    assertThat(Run.in(folder, "old.yaml", "new.yaml").status()).isOne();
+    assertThat(Run.in(folder, "old.yaml", "new.yaml", "--leave-out", "x-internal").status()).isZero();
+  }
+
+  @Test
+  void paths_that_all_stand_in_another_file_are_compared() throws IOException {
+    Files.writeString(folder.resolve("old {v}.yaml"), "/x:\n  get: {}\n  put: {}");
+    Files.writeString(folder.resolve("new 100%.yaml"), "/x:\n  get: {}");
+    Files.writeString(folder.resolve("old.yaml"), "openapi: 3.1.0\npaths: {$ref: old%20%7Bv%7D.yaml}");
+    Files.writeString(folder.resolve("new.yaml"), "openapi: 3.1.0\npaths: {$ref: new 100%.yaml}");
+    Files.writeString(folder.resolve("far.yaml"), "openapi: 3.1.0\npaths: {$ref: 'https://api.example/paths.yaml'}");
+
+    assertThat(Run.in(folder, "old.yaml", "new.yaml", "--format", "github").toString()).contains("operation-removed", "put /x");
+    assertThat(Run.in(folder, "far.yaml", "far.yaml").toString()).contains("paths is a reference, and not one straight to another file");
   }
 
   private static String document(String where, String text) {
