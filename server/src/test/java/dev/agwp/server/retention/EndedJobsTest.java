@@ -17,13 +17,16 @@ import dev.agwp.server.testing.TestDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -233,14 +236,21 @@ final class EndedJobsTest {
     Api api = database.serve();
     String jobId = completed(api);
     twoDaysPass(database, jobId);
-    for (int day = 0; day < 2; day++) {
-      Files.createDirectories(archive.resolve(LocalDate.now(ZoneOffset.UTC).plusDays(day).toString()).resolve("SHA256SUMS"));
+    List<Path> days = Stream.of(0, 1).map(day -> archive.resolve(LocalDate.now(ZoneOffset.UTC).plusDays(day).toString())).toList();
+    for (Path day : days) {
+      Files.createDirectories(day.resolve("SHA256SUMS"));
+      Files.setLastModifiedTime(day, FileTime.fromMillis(0));
     }
+    AtomicLong lastTry = new AtomicLong();
 
     database.serve(new Retention(Duration.ofDays(1), Duration.ofDays(1), Duration.ofDays(1), null, null, null, null, archive));
 
-    await().during(Duration.ofMillis(2_500)).atMost(Duration.ofSeconds(30))
-        .until(() -> Archive.toRead(archive).files("jobs-v1-").size() == 1 && status(api, jobId) == 200);
+    await().during(Duration.ofMillis(2_500)).atMost(Duration.ofSeconds(30)).until(() -> {
+      // The draft of each try changes the folder of its day.
+      long tried = days.stream().mapToLong(day -> day.toFile().lastModified()).max().orElseThrow();
+      return tried != 0 && lastTry.getAndSet(tried) == tried && status(api, jobId) == 200;
+    });
+    assertThat(Archive.toRead(archive).files("jobs-v1-")).isEmpty();
   }
 
   private static String completed(Api api) {
