@@ -19,7 +19,7 @@ final class AwaitedJob {
       int waitSeconds = (int) Math.max(0, Math.min(WAIT_SECONDS_MAX, Math.round((untilNanos - beganNanos) / NANOS_PER_SECOND)));
       Job job = client.getJob(jobId, new GetJobQuery().waitSeconds(waitSeconds));
       boolean waited = System.nanoTime() - beganNanos >= TimeUnit.SECONDS.toNanos(waitSeconds);
-      long pauseNanos = waited ? 0 : Math.min(TimeUnit.SECONDS.toNanos(1), untilNanos - System.nanoTime());
+      long pauseNanos = Math.min(TimeUnit.SECONDS.toNanos(1), untilNanos - System.nanoTime());
       if (job.getFinishedAt() != null || waitSeconds == 0 || !waited && !client.transport.rest(pauseNanos)) {
         return job;
       }

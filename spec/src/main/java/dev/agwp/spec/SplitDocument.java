@@ -15,6 +15,8 @@ import java.util.function.Function;
 public final class SplitDocument {
   /** How a reference to something of another file begins. */
   public static final String FILES = "#/x-files/";
+  /** The sections of a document that have its calls. */
+  public static final List<String> CALLS = List.of("paths", "webhooks", "x-webhooks");
 
   private static final String KEY = "x-files";
 
@@ -31,7 +33,7 @@ public final class SplitDocument {
   static void join(ObjectNode document, Function<String, ObjectNode> read) {
     SplitDocument split = new SplitDocument(document, read);
     split.rewrite(document, "");
-    List.of("paths", "webhooks", "x-webhooks").forEach(split::bringIn);
+    CALLS.forEach(split::bringIn);
   }
 
   /** What is elsewhere on the network may be another tomorrow, and is never read. */
@@ -44,8 +46,8 @@ public final class SplitDocument {
     return named.isEmpty() ? from : Path.of("./" + from).resolveSibling(decoded(named)).normalize().toString();
   }
 
-  /** A per cent sign that begins no escape stands for itself. */
-  private static String decoded(String text) {
+  /** A part of a reference without its escapes. A per cent sign that begins none stands for itself. */
+  public static String decoded(String text) {
     return URLDecoder.decode(text.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), StandardCharsets.UTF_8);
   }
 

@@ -54,8 +54,9 @@ final class SchemaDiff {
       if (compared.add(List.of(direction, was.to(), is.to()))) {
         // What is used in place of another schema that stays has not changed itself.
         boolean itself = was.name().equals(is.name()) || !before.schemas().containsKey(is.name());
-        contents(itself ? is.name() : place, was.alone(), is.alone(), direction);
-        variants.subtypes(itself ? is.name() : place, was, is, direction);
+        String named = itself ? is.name() : place;
+        contents(named, was.alone(), is.alone(), direction);
+        variants.subtypes(named, was, is, direction);
       }
       beside(place, old, was.beside(), now, is.beside(), direction);
       return;

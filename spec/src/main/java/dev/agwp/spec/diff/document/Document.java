@@ -7,8 +7,6 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.spec.Contract;
 import dev.agwp.spec.SplitDocument;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -29,7 +27,6 @@ public final class Document {
 
   private static final int CIRCLES_MAX = 200_000;
   private static final Set<String> METHODS = Set.of("get", "put", "post", "delete", "options", "head", "patch", "trace");
-  private static final List<String> CALLS = List.of("paths", "webhooks", "x-webhooks");
   private static final Pattern PATH_PARAMETER = Pattern.compile("\\{[^}]*}");
 
   private final Contract contract;
@@ -79,7 +76,7 @@ public final class Document {
     if (List.of("paths", "webhooks", "x-webhooks", "components").stream().noneMatch(root()::has)) {
       throw new IllegalArgumentException("a document has no paths, no webhooks and no components: there is nothing to compare");
     }
-    CALLS.stream().filter(calls -> root().path(calls).has("$ref")).findFirst().ifPresent(calls -> {
+    SplitDocument.CALLS.stream().filter(calls -> root().path(calls).has("$ref")).findFirst().ifPresent(calls -> {
       throw new IllegalArgumentException(calls + " is a reference, and not one straight to another file; bundle the document first");
     });
   }
@@ -91,7 +88,7 @@ public final class Document {
 
   /** Names of schemas that some call leads to. */
   public Set<String> schemasInUse() {
-    Set<String> reached = Reach.references(this, CALLS.stream().map(root()::path).toList());
+    Set<String> reached = Reach.references(this, SplitDocument.CALLS.stream().map(root()::path).toList());
     Set<String> names = new HashSet<>();
     reached.stream().filter(reference -> reference.startsWith(SCHEMAS)).forEach(reference -> names.add(reference.substring(SCHEMAS.length())));
     return names;
@@ -113,7 +110,7 @@ public final class Document {
   }
 
   public static JsonNode toSchema(String name) {
-    return JsonNodeFactory.instance.objectNode().put("$ref", SCHEMAS + name.replace("~", "~0").replace("/", "~1"));
+    return Reference.to(SCHEMAS + name.replace("~", "~0").replace("/", "~1"));
   }
 
   /** Paths that are alike but for the names of their parameters: each stands for itself then. */
@@ -265,7 +262,7 @@ public final class Document {
   /** What a reference names in this document; a missing node where that is nothing. */
   public JsonNode target(String reference) {
     return targets.computeIfAbsent(reference, to -> to.startsWith("#/")
-        ? root().at(URLDecoder.decode(to.substring(1).replace("+", "%2B"), StandardCharsets.UTF_8)) : MissingNode.getInstance());
+        ? root().at(SplitDocument.decoded(to.substring(1))) : MissingNode.getInstance());
   }
 
   /** What a schema refers to and what it says beside that; null when it is written in its place. */

@@ -108,10 +108,11 @@ public final class SchemaForm {
   }
 
   private static void values(ObjectNode schema) {
-    if (schema.has("const")) {
-      schema.putArray("enum").add(schema.get("const"));
+    JsonNode constant = schema.remove("const");
+    // An enum that leaves the constant out is kept, so that the value is told as gone.
+    if (constant != null && (!schema.has("enum") || schema.get("enum").valueStream().anyMatch(value -> isSame(value, constant)))) {
+      schema.putArray("enum").add(constant);
     }
-    schema.remove("const");
     if (schema.get("enum") instanceof ArrayNode values && values.size() > 1) {
       for (int i = values.size() - 1; i >= 0; i--) {
         if (values.get(i).isNull()) {
@@ -123,6 +124,10 @@ public final class SchemaForm {
     if (schema.path("type").asText().equals("boolean") && schema.path("enum").size() == 2) {
       schema.remove("enum");
     }
+  }
+
+  private static boolean isSame(JsonNode one, JsonNode other) {
+    return one.isNumber() && other.isNumber() ? one.doubleValue() == other.doubleValue() : one.equals(other);
   }
 
   /** Older drafts of JSON Schema write a tuple as a list of items. Where no further item fits, the length is limited. */

@@ -2,8 +2,6 @@ package dev.agwp.spec.diff.source;
 
 import dev.agwp.spec.SplitDocument;
 import dev.agwp.spec.diff.document.Document;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -111,7 +109,7 @@ final class DocumentSource {
     if (parts.length == 1 || parts[1].isEmpty()) {
       return target;
     }
-    for (String name : URLDecoder.decode(parts[1].replace("+", "%2B"), StandardCharsets.UTF_8).split("/")) {
+    for (String name : SplitDocument.decoded(parts[1]).split("/")) {
       target = target == null ? null : target.get(name.replace("~1", "/").replace("~0", "~"));
     }
     return target;

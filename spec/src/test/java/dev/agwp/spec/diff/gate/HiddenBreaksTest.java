@@ -47,6 +47,7 @@ final class HiddenBreaksTest {
       sent    | enum: [SE, ?]                                                             | NO     | '"NO"'             | 0
       sent    | enum: [on, off], const: ?                                                 | on     | off                | 1
       sent    | enum: [1.0, 2.0], const: ?                                                | 1      | 2                  | 1
+      sent    | const: a, enum: [b, ?]                                                    | a      | ''                 | 1
       sent    | enum: [1, ?]                                                              | True   | true               | 0
       sent    | maxLength: ?, example: {$ref: "https://example.com/users/1"}              | 1      | 2                  | 0
       sent    | properties: {example: {$ref: "#/nowhere", maxLength: ?}}                  | 1      | 2                  | 2
