@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 )
 
 // operation is a call as the generated methods describe it (ADR-0042).
@@ -115,6 +116,9 @@ func (op operation) written() (target string, body []byte, err error) {
 	if op.path == "" {
 		return "", nil, errors.New(`agwp: an id or name in the path must not be empty, "." or ".."`)
 	}
+	if err := checkUniqueKeys(op.body); err != nil {
+		return "", nil, err
+	}
 	parameters, err := fieldsOf(op.query)
 	if err == nil && op.body != nil {
 		body, err = marshal(op.body)
@@ -129,6 +133,23 @@ func (op operation) written() (target string, body []byte, err error) {
 		}
 	}
 	return strings.TrimSuffix(op.path+"?"+query.Encode(), "?"), body, nil
+}
+
+// checkUniqueKeys refuses a key that is not UTF-8. Its odd bytes would all be written as U+FFFD, and a job be taken for that of another key.
+func checkUniqueKeys(body any) error {
+	var jobs []EnqueueJobRequest
+	switch request := body.(type) {
+	case EnqueueJobRequest:
+		jobs = append(jobs, request)
+	case EnqueueJobsRequest:
+		jobs = request.Jobs
+	}
+	for _, job := range jobs {
+		if job.UniqueKey != nil && !utf8.ValidString(*job.UniqueKey) {
+			return fmt.Errorf("agwp: unique_key must be UTF-8, got %q; write bytes in hex", *job.UniqueKey)
+		}
+	}
+	return nil
 }
 
 // isSafeToRepeat says whether a repeat does no harm when the server has done the call already.

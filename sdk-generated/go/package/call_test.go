@@ -104,6 +104,20 @@ func Test_errors_is_asks_for_a_code_or_a_reason(t *testing.T) {
 	equal(t, "nothing", errors.Is(err, &agwp.Error{}), false)
 }
 
+func Test_a_unique_key_that_is_not_utf8_is_refused_and_not_taken_for_another(t *testing.T) {
+	t.Parallel()
+	client, queue := aClient(t, server(t)), aQueue()
+	good := agwp.EnqueueJobRequest{Queue: queue, UniqueKey: agwp.Ptr("caf\uFFFD")}
+	odd := agwp.EnqueueJobRequest{Queue: queue, UniqueKey: agwp.Ptr("caf\xe9")}
+	const refusal = `agwp: unique_key must be UTF-8, got "caf\xe9"; write bytes in hex`
+	must(client.EnqueueJob(context.Background(), good))(t)
+	_, err := client.EnqueueJob(context.Background(), odd)
+	equal(t, "alone", fmt.Sprint(err), refusal)
+	_, err = client.EnqueueJobs(context.Background(), []agwp.EnqueueJobRequest{{Queue: queue}, odd})
+	equal(t, "among others", fmt.Sprint(err), refusal)
+	equal(t, "jobs", len(collected(t, client.ListJobsAll(context.Background(), agwp.ListJobsQuery{Queue: &queue}))), 1)
+}
+
 func Test_the_example_of_the_readme_retries_what_is_dead(t *testing.T) {
 	t.Parallel()
 	client, queue := aClient(t, server(t)), aQueue()
