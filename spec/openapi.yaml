@@ -1187,7 +1187,7 @@ paths:
         unauthenticated: The call carries no credential where one is required, or one that is not valid.
         permission_denied: The credential is without the scope `read`, or is not for a queue that the call names.
         invalid_argument: A parameter is malformed, or `after` is beyond the last event, as after a restore.
-        not_found: No job has this id, or the events behind `after` are no longer kept (`removed`).
+        not_found: Without `after` no job has this id, or the events behind `after` are no longer kept (`removed`).
         resource_exhausted: 1,000 calls wait for events already.
       parameters:
         - name: queue
@@ -1220,7 +1220,8 @@ paths:
           in: query
           description: |
             The `seq` after which to begin, 0 to 9007199254740991; 0 is before the oldest that is kept. Without it a job is told of from when it was
-            enqueued, as far as that is kept, and all else from now on.
+            enqueued, as far as that is kept, and all else from now on. A call that is repeated has a later now: to miss nothing, begin with one
+            that does not wait, and go on from its `last_seq`.
           schema:
             type: integer
             format: int64

@@ -7,7 +7,8 @@ inputs:
     required: true
   base:
     description: The branch, tag or commit to compare with.
-    default: ${{ github.base_ref }}
+    # By its whole name: git would prefer a tag that is called as the branch is.
+    default: ${{ github.base_ref && format('refs/heads/{0}', github.base_ref) }}
   jar:
     description: The path of contract-diff.jar.
     default: tools/contract-diff.jar

@@ -139,7 +139,7 @@ public final class Trees {
     while (next() != JsonToken.END_OBJECT) {
       String name = parser.currentName();
       next();
-      object.set(name, name.equals("const") ? wordOrValue() : value());
+      object.set(name, name.equals("const") ? wordOrValue() : name.equals("version") ? version() : value());
     }
     return object;
   }
@@ -156,6 +156,12 @@ public final class Trees {
   private JsonNode wordOrValue() throws IOException {
     JsonNode value = value();
     return value.isBoolean() && !parser.getText().equalsIgnoreCase(value.asText()) ? NODES.textNode(parser.getText()) : value;
+  }
+
+  /** The version 1.10 is not the number 1.1. */
+  private JsonNode version() throws IOException {
+    JsonNode value = value();
+    return value.isDouble() && !parser.getText().equals(value.asText()) ? NODES.textNode(parser.getText()) : value;
   }
 
   private JsonNode integer() throws IOException {

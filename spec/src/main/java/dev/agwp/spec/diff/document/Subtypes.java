@@ -50,7 +50,7 @@ public final class Subtypes {
   }
 
   /** References to the subtypes, if there are any. */
-  Set<String> of(String reference) {
+  public Set<String> of(String reference) {
     return byValue(reference).<Set<String>>map(found -> new LinkedHashSet<>(found.values())).orElse(Set.of());
   }
 

@@ -198,11 +198,11 @@ public final class ContractDiffCommand implements Callable<Integer> {
     if (older.isStandardInput() && newer.isStandardInput()) {
       throw new IllegalArgumentException("only one of the documents can come from standard input");
     }
-    if (output != null && (older.isSameFile(folder.resolve(output)) || newer.isSameFile(folder.resolve(output)))) {
-      throw new IllegalArgumentException("--output " + output + " is one of the documents");
+    if (command.commandLine().getParseResult().matchedPositionals().size() == 1 && older.isSameFile(newer)) {
+      throw new IllegalArgumentException(before + " would be compared with itself, as it is AFTER in " + Settings.FILE + "; name both or none");
     }
-    if (output != null && !Files.isDirectory(folder.resolve(output).toAbsolutePath().resolveSibling("."))) {
-      throw new IllegalArgumentException("--output " + output + ": create its folder first");
+    if (output != null) {
+      checkOutput(older, newer);
     }
     if (breaks.isEmpty()) {
       throw new IllegalArgumentException("--breaks names nobody: name at least one, such as old-clients");
@@ -211,6 +211,19 @@ public final class ContractDiffCommand implements Callable<Integer> {
         accepted == null ? AcceptedBreaks.none() : new Origin(folder, accepted.toString()).parse(standardInput, AcceptedBreaks::parse);
     Supplier<Input> second = Background.start(() -> new Input(newer, standardInput, scope.leftOut()));
     return compare(new Input(older, standardInput, scope.leftOut()), second.get(), accepts);
+  }
+
+  private void checkOutput(Origin older, Origin newer) {
+    Origin written = new Origin(folder, Path.of(".").resolve(output).toString());
+    if (written.isSameFile(older) || written.isSameFile(newer)) {
+      throw new IllegalArgumentException("--output " + output + " is one of the documents");
+    }
+    if (accepted != null && written.isSameFile(new Origin(folder, accepted.toString()))) {
+      throw new IllegalArgumentException("--output " + output + " has the accepted breaks; write to another file, and add that to it");
+    }
+    if (!Files.isDirectory(folder.resolve(output).toAbsolutePath().resolveSibling("."))) {
+      throw new IllegalArgumentException("--output " + output + ": create its folder first");
+    }
   }
 
   private int compare(Input older, Input newer, AcceptedBreaks accepts) throws IOException {
@@ -225,6 +238,8 @@ public final class ContractDiffCommand implements Callable<Integer> {
     print(format.write(older.comparedTo(newer, findings)));
     scope.policy().extensions().keySet().stream().filter(name -> old.document().findValue(name) == null && now.document().findValue(name) == null)
         .forEach(name -> command.commandLine().getErr().println("--extensions: neither document has " + name + "; check its spelling"));
+    older.sharedWithStandardInput(newer).forEach(file -> command.commandLine().getErr()
+        .println(file + " is a part of both documents, so no change of it is seen; in place of -, give one as REVISION:FILE, or bundle it"));
     if (known != null && !known.unknown().isEmpty()) {
       command.commandLine().getErr().println("--consumers: calls in neither document: " + known.unknown().size() + ", such as "
           + known.unknown().stream().limit(UNKNOWN_CALLS_MAX).collect(Collectors.joining(", ")));

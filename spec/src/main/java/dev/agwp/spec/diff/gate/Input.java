@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** A document as a command has read it. Each of its files is read once. */
 final class Input {
@@ -55,6 +56,18 @@ final class Input {
   String text(String path) {
     Origin file = path.isEmpty() ? origin : origin.referred(path);
     return texts.computeIfAbsent(file.name(), name -> file.read(standardInput));
+  }
+
+  /** The files that both have read, if one came from standard input: its parts are those of the working tree, whatever its own age. */
+  List<Origin> sharedWithStandardInput(Input other) {
+    if (other.origin.isStandardInput()) {
+      return other.sharedWithStandardInput(this);
+    }
+    return origin.isStandardInput() ? read().filter(part -> other.read().anyMatch(part::isSameFile)).toList() : List.of();
+  }
+
+  private Stream<Origin> read() {
+    return texts.keySet().stream().sorted().map(name -> new Origin(origin.folder(), name));
   }
 
   Comparison comparedTo(Input newer, List<Finding> findings) {

@@ -74,8 +74,16 @@ record Origin(Path folder, String name) {
     return OF_GIT.matcher(name).matches() && !Files.exists(file());
   }
 
-  boolean isSameFile(Path other) throws IOException {
-    return !isStandardInput() && !isOfGit() && Files.exists(file()) && Files.exists(other) && Files.isSameFile(file(), other);
+  boolean isSameFile(Origin other) {
+    try {
+      return isFile() && other.isFile() && Files.isSameFile(file(), other.file());
+    } catch (IOException unreadable) {
+      throw new IllegalArgumentException(name + ": it cannot be read: " + unreadable.getMessage(), unreadable);
+    }
+  }
+
+  private boolean isFile() {
+    return !isStandardInput() && !isOfGit() && Files.exists(file());
   }
 
   private Path file() {
@@ -100,8 +108,8 @@ record Origin(Path folder, String name) {
     if (!isOfGit() || !ofGit.matches()) {
       return plain(Path.of(name).resolveSibling(path).toString());
     }
-    // Git counts a path from the folder in which it runs only when it begins with a dot.
-    String dot = ofGit.group(2).startsWith(".") ? "./" : "";
+    // Git counts a path from the folder in which it runs only when it begins with ./ or ../.
+    String dot = ofGit.group(2).matches("\\.\\.?/.*") ? "./" : "";
     return new Origin(folder, ofGit.group(1) + dot + Path.of(ofGit.group(2)).resolveSibling(path).normalize());
   }
 

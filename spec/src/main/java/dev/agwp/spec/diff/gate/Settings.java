@@ -71,6 +71,9 @@ final class Settings implements IDefaultValueProvider {
   @Override
   public String defaultValue(ArgSpec argument) {
     JsonNode value = settings.path(name(argument));
+    if (value.isObject() && value.isEmpty()) {
+      return null;
+    }
     if (value.isObject()) {
       return value.properties().stream().map(member -> member.getKey() + "=" + member.getValue().asText()).collect(Collectors.joining(","));
     }

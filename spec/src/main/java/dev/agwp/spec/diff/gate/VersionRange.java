@@ -28,8 +28,9 @@ final class VersionRange {
       return sign.startsWith(">") && order > 0 || sign.startsWith("<") && order < 0 || sign.endsWith("=") && order == 0;
     }
 
+    /** What follows a plus names a build, and has no order. */
     private static Version number(String version) {
-      return Version.parse(version.replaceFirst("^v", ""));
+      return Version.parse(version.replaceAll("^v|\\+.*", ""));
     }
   }
 

@@ -83,6 +83,7 @@ public final class Lint {
     if (reference != null) {
       if (visited.add(List.of(reference.to(), usage))) {
         contents(reference.name(), document.schema(reference.alone()), usage);
+        document.subtypes().of(reference.to()).forEach(subtype -> schema(place, Reference.to(subtype), usage));
       }
     } else if (written.findValue("$ref") == null || visited.add(List.of(written, usage))) {
       ObjectNode schema = document.schema(written);
@@ -106,7 +107,9 @@ public final class Lint {
       }
     });
     schema(place + "[]", schema.path("items"), usage);
+    schema.path("prefixItems").forEach(item -> schema(place + "[]", item, usage));
     schema(place + ".*", schema.path("additionalProperties"), usage);
+    schema.path("patternProperties").forEach(member -> schema(place + ".*", member, usage));
     schema.path(SchemaForm.VARIANTS)
         .forEach(group -> group.forEachEntry((keyword, variants) -> variants.forEach(variant -> schema(place + " " + keyword, variant, usage))));
   }

@@ -6,9 +6,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.agwp.spec.diff.Change;
 import dev.agwp.spec.diff.source.Location;
+import java.util.regex.Pattern;
 
 /** A report for programs, which tells all. */
 final class JsonReport {
+  private static final Pattern NOT_IN_YAML = Pattern.compile("[\\x{7F}-\\x{9F}\\x{2028}\\x{2029}\\x{FFFE}\\x{FFFF}]");
+
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private JsonReport() {}
@@ -49,13 +52,18 @@ final class JsonReport {
     comparison.findings().stream().filter(finding -> finding.fails() && finding.isBreaking()).forEach(finding -> {
       Change change = finding.change();
       entries.append("- rule: ").append(change.rule().id())
-          .append("\n  place: ").append(TextNode.valueOf(change.place()))
-          .append("\n  before: ").append(TextNode.valueOf(change.before()))
-          .append("\n  after: ").append(TextNode.valueOf(change.after()))
-          .append("\n  version: ").append(TextNode.valueOf(comparison.after()))
+          .append("\n  place: ").append(quoted(change.place()))
+          .append("\n  before: ").append(quoted(change.before()))
+          .append("\n  after: ").append(quoted(change.after()))
+          .append("\n  version: ").append(quoted(comparison.after()))
           .append("\n  justification:\n");
     });
     return entries.toString();
+  }
+
+  /** YAML takes some characters only as escapes that JSON takes as they are. */
+  private static String quoted(String text) {
+    return NOT_IN_YAML.matcher(TextNode.valueOf(text).toString()).replaceAll(odd -> "\\\\u%04X".formatted((int) odd.group().charAt(0)));
   }
 
   private static void location(ObjectNode node, Location location) {

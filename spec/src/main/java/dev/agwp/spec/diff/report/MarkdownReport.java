@@ -95,8 +95,8 @@ public final class MarkdownReport {
     }
     comment.append("\n| where | what changed | breaks | because |\n| --- | --- | --- | --- |\n");
     for (Finding finding : told.subList(0, Math.min(told.size(), ROWS_MAX))) {
-      comment.append("| ").append(code(finding.change().place())).append("<br>").append(code(finding.lines().after().toString()))
-          .append(" | ").append(code(finding.whatChanged()))
+      comment.append("| ").append(cell(finding.change().place())).append("<br>").append(cell(finding.lines().after().toString()))
+          .append(" | ").append(cell(finding.whatChanged()))
           .append(" | ").append(text(finding.whom()))
           .append(" | ").append(text(finding.accepted() == null ? finding.change().rule().reason() : "accepted: " + finding.accepted()))
           .append(" |\n");
@@ -108,8 +108,12 @@ public final class MarkdownReport {
   }
 
   /** In a table a bar would end the column. */
+  private static String cell(String text) {
+    return code(text).replace("|", "\\|");
+  }
+
   private static String code(String text) {
-    return "`" + Finding.line(text).replace('`', '\'').replace("|", "\\|") + "`";
+    return "`" + Finding.line(text).replace('`', '\'') + "`";
   }
 
   /** Nothing that stands in a document is read as markup, a link or a name to call. */

@@ -88,6 +88,16 @@ final class ExamplesTest {
     assertThat(clone.resolve("contract.xml")).content().contains("failures=\"1\"");
   }
 
+  @Test
+  void a_tag_that_is_called_as_the_base_branch_does_not_let_a_break_pass() throws IOException {
+    for (Path repository : List.of(folder.resolve("origin"), clone)) {
+      Files.writeString(repository.resolve("api/openapi.yaml"), SHOP.replace("get:", "put:"));
+    }
+    run(folder.resolve("origin"), "git -c user.name=a -c user.email=a@agwp.example commit -q -a -m 'A break' && git tag main").orThrow();
+
+    assertThat(run(clone, actionAsTheWorkflowCallsIt()).status()).isEqualTo(1);
+  }
+
   /** What a runner makes of the step: inputs come from the workflow or their defaults, and go into the environment. */
   private static String actionAsTheWorkflowCallsIt() throws IOException {
     JsonNode given = example("github-workflow.yaml").at("/jobs/contract-diff/steps/2/with");
@@ -96,7 +106,8 @@ final class ExamplesTest {
     action.at("/runs/steps/0/env").forEachEntry((variable, expression) -> {
       String input = expression.asText().replaceFirst("\\$\\{\\{ inputs\\.(\\w+) }}", "$1");
       String value = given.path(input).asText(action.get("inputs").get(input).path("default").asText());
-      script.append("export ").append(variable).append("='").append(value.replace("${{ github.base_ref }}", "main")).append("'\n");
+      String evaluated = value.replaceFirst("\\$\\{\\{ github.base_ref && format\\('(.*)\\{0}', github.base_ref\\) }}", "$1main");
+      script.append("export ").append(variable).append("='").append(evaluated).append("'\n");
     });
     return script + action.at("/runs/steps/0/run").asText();
   }

@@ -34,6 +34,7 @@ final class GateInCiTest {
           get: {operationId: countOrders, responses: {'200': {description: Their number.}}}
       """;
   private static final String ORDER = "type: object\nproperties:\n  id: {type: string, maxLength: 30}\n";
+  private static final String REASON = "justification: All who call it have agreed.";
 
   @TempDir
   private Path folder;
@@ -82,6 +83,59 @@ final class GateInCiTest {
     assertThat(run("origin/main:api/openapi.yaml", "api/openapi.yaml").status()).isEqualTo(2);
   }
 
+  @Test
+  void a_folder_that_begins_with_a_dot_is_counted_from_the_top_of_the_repository() throws IOException {
+    assumeTrue(Command.isInstalled("git") || Command.inCi(), "git is not installed");
+    git("init", "-q", "-b", "main");
+    Files.move(folder.resolve("api"), folder.resolve(".api"));
+    git("add", ".");
+
+    assertThat(run(folder.resolve(".api"), "", ":.api/openapi.yaml", "openapi.yaml").output()).startsWith("No difference");
+  }
+
+  @Test
+  void one_argument_does_not_make_it_compare_the_document_of_the_settings_with_itself() throws IOException {
+    keepAndTighten();
+    write("contract-diff.yaml", "before: old.yaml\nafter: api/openapi.yaml\nseverity: {}\n");
+
+    assertThat(run("./api/openapi.yaml")).returns(2, Finished::status).extracting(Finished::errors).asString().contains("compared with itself");
+    assertThat(run("old.yaml").status()).isEqualTo(1);
+    assertThat(run("api/openapi.yaml", "api/openapi.yaml").status()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2.0.0+5, >=2.0.0 <3.0.0, 0", "3.0.0+5, >=2.0.0 <3.0.0, 1", "1.10, >1.9, 0", "1.10, <1.9, 1"})
+  void a_version_is_in_a_range_by_its_numbers_as_they_are_written(String version, String range, int status) throws IOException {
+    keepAndTighten();
+    write("api/openapi.yaml", SHOP.replace("1.0.0", version));
+    String entries = run("old.yaml", "api/openapi.yaml", "--format", "accepted").output();
+    write("accepted.yaml", entries.replace('"' + version + '"', '"' + range + '"').replace("justification:", REASON));
+
+    assertThat(entries).contains("version: \"" + version + '"');
+    assertThat(run("old.yaml", "api/openapi.yaml", "--accepted", "accepted.yaml").status()).isEqualTo(status);
+  }
+
+  @Test
+  void entries_are_read_as_they_were_written_and_not_written_over() throws IOException {
+    write("api/old.yaml", SHOP.replace("name: limit", "name: \"a\\u007F\\u0085\\u2028\\uFFFF\""));
+    String entries = run("api/old.yaml", "api/openapi.yaml", "--format", "accepted").output().replace("justification:", REASON);
+    write("accepted.yaml", entries);
+
+    assertThat(entries).contains("a\\u007F");
+    assertThat(run("api/old.yaml", "api/openapi.yaml", "--accepted", "accepted.yaml").status()).isZero();
+    assertThat(run("api/old.yaml", "api/openapi.yaml", "--accepted", "accepted.yaml", "--output", "accepted.yaml").status()).isEqualTo(2);
+    assertThat(folder.resolve("accepted.yaml")).hasContent(entries);
+  }
+
+  @Test
+  void a_bar_is_escaped_in_a_table_and_not_in_a_changelog() throws IOException {
+    keepAndTighten();
+    write("api/parts/order.yaml", ORDER.replace("30", "30, pattern: a|b"));
+
+    assertThat(run("old.yaml", "api/openapi.yaml", "--format", "changelog").output()).contains("a|b");
+    assertThat(run("old.yaml", "api/openapi.yaml", "--format", "markdown").output()).contains("a\\|b");
+  }
+
   private void git(String... arguments) {
     List<String> command = new ArrayList<>(List.of("git"));
     command.addAll(List.of(arguments));
@@ -93,6 +147,7 @@ final class GateInCiTest {
     Finished finished = run(folder, "\uFEFF" + SHOP.replace("parts/", "api/parts/").replace("maximum: 100", "maximum: 200"), "-", "api/openapi.yaml");
 
     assertThat(finished.output()).contains("maximum 200 → maximum 100").doesNotContain("maxLength");
+    assertThat(finished.errors()).hasLineCount(1).startsWith("api/parts/order.yaml is a part of both documents");
     assertThat(run("-", "-").errors()).contains("only one of the documents");
     assertThat(run("https://agwp.example/openapi.yaml", "api/openapi.yaml").errors()).contains("pipe it in");
   }

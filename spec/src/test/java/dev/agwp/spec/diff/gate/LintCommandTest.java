@@ -46,6 +46,8 @@ final class LintCommandTest {
       missing-limit          | Sent   | 10 | type: string, pattern: '^a+$'          | type: string, pattern: '^[a+]{1,9}$'
       missing-limit          | Sent   | 10 | type: array                            | allOf: [{type: array}, {maxItems: 9}]
       missing-limit          | Sent   | 10 | type: integer                          | type: integer, enum: [1, 2]
+      missing-limit          | Sent[] | 10 | prefixItems: [{type: string}]          | prefixItems: [{type: string, maxLength: 9}]
+      missing-limit          | Sent.* | 10 | patternProperties: {a: {type: string}} | patternProperties: {a: {type: boolean}}
       missing-limit          | Sent.a | 10 | properties: {a: {type: string}}        | properties: {a: {type: string, readOnly: true}}
       """)
   void what_makes_the_next_change_break_is_found(String rule, String place, int line, String risky, String safe) throws IOException {
@@ -56,6 +58,15 @@ final class LintCommandTest {
         .isEqualTo(new Run(1, "risky.yaml:" + line + ": error: " + place + ": " + LintRule.of(rule).reason() + ". [" + rule + "]\n", ""));
     assertThat(Run.in(folder, "lint", "safe.yaml")).isEqualTo(new Run(0, "", ""));
     assertThat(Path.of("contract-diff/rules.md")).content().contains("| " + rule + " | " + LintRule.of(rule).reason() + " |");
+  }
+
+  @Test
+  void a_subtype_that_only_a_discriminator_leads_to_is_checked() throws IOException {
+    write("pets.yaml", "Read", """
+        discriminator: {propertyName: kind}}
+            Cat: {allOf: [{$ref: '#/components/schemas/Read'}, {properties: {colour: {enum: [black, white]}}}]""");
+
+    assertThat(Run.in(folder, "lint", "pets.yaml").output()).hasLineCount(1).contains("Cat.colour", "[closed-response-enum]");
   }
 
   @Test
