@@ -1681,7 +1681,8 @@ paths:
         is the integration's `state`. The credential must then have the scope `enqueue` as well, and be for that queue, as enqueueJob asks.
 
         With `request_id` the call is safe to repeat: the integration that this holder made under the same id is answered again, with status
-        200, whatever became of its leases and of the `max_attempts` and `fencing_tokens` it was asked with.
+        200, whatever became of its leases and of the `max_attempts` and `fencing_tokens` it was asked with. That holds for as long as the
+        server keeps the integration.
       x-error-codes:
         unauthenticated: The call carries no credential where one is required, or one that is not valid.
         permission_denied: |

@@ -6,7 +6,9 @@ import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKMatcher;
 import com.nimbusds.jose.jwk.JWKSelector;
 import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.source.JWKSetCacheRefreshEvaluator;
 import com.nimbusds.jose.jwk.source.JWKSetSource;
+import com.nimbusds.jose.jwk.source.JWKSetSourceWrapper;
 import com.nimbusds.jose.jwk.source.JWKSetUnavailableException;
 import com.nimbusds.jose.jwk.source.JWKSource;
 import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
@@ -15,6 +17,8 @@ import com.nimbusds.jose.proc.SecurityContext;
 import java.text.ParseException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,22 +32,65 @@ final class IssuerKeys {
   private static final long FILE_IS_READ_AT_MOST_EVERY_MS = 1_000;
   private static final long URL_IS_READ_EVERY_MS = TimeUnit.MINUTES.toMillis(5);
   private static final long URL_IS_READ_AT_MOST_EVERY_MS = TimeUnit.SECONDS.toMillis(30);
-  /** A token waits so long for the keys to be read for another. */
-  private static final long WAIT_MS_MAX = 10_000;
+  /** Tokens wait so long for the first read, which a JVM that has just started is slow at. */
+  private static final long FIRST_WAIT_MS_MAX = 10_000;
+  /** And until a later one has taken so long. Each holds a thread that serves calls, and anybody can send them. */
+  private static final long WAIT_MS_MAX = 1_000;
   /** So long the keys that were read last are good where they cannot be read again. */
   private static final long OUTAGE_MS_MAX = TimeUnit.HOURS.toMillis(1);
 
   private final JWKSource<SecurityContext> source;
+  private final long everyMs;
+  private final long outageMsMax;
+  /** Who asks the source, which may then read. */
+  private final Lock turn = new ReentrantLock();
+  private volatile long waitMsMax = FIRST_WAIT_MS_MAX;
+  /** Null while there is no read. */
+  private volatile Long readingSinceNanos;
+  private volatile Read last = new Read(new JWKSet(), 0);
   /** Whether there were keys when they were last asked for. */
-  private volatile boolean areKnown;
+  private boolean areKnown;
 
-  IssuerKeys(JWKSetSource<SecurityContext> source, long everyMs, long atMostEveryMs, long waitMsMax, long outageMsMax) {
-    this.source = JWKSourceBuilder.create(source)
+  private record Read(JWKSet keys, long atNanos) {
+    List<JWK> select(JWKSelector wanted, long ageMsMax) {
+      return msSince(atNanos) < ageMsMax ? wanted.select(keys) : List.of();
+    }
+  }
+
+  IssuerKeys(JWKSetSource<SecurityContext> source, long everyMs, long atMostEveryMs, long outageMsMax) {
+    this.everyMs = everyMs;
+    this.outageMsMax = outageMsMax;
+    this.source = JWKSourceBuilder.create(new Noted(source))
         .refreshAheadCache(false)
-        .cache(everyMs, waitMsMax)
+        .cache(everyMs, WAIT_MS_MAX)
         .rateLimited(atMostEveryMs)
         .outageTolerant(outageMsMax)
         .build();
+  }
+
+  /** Notes when a read began, and what it brought. */
+  private final class Noted extends JWKSetSourceWrapper<SecurityContext> {
+    private Noted(JWKSetSource<SecurityContext> source) {
+      super(source);
+    }
+
+    @Override
+    public JWKSet getJWKSet(JWKSetCacheRefreshEvaluator evaluator, long currentTime, SecurityContext context) throws KeySourceException {
+      long began = System.nanoTime();
+      readingSinceNanos = began;
+      try {
+        JWKSet keys = getSource().getJWKSet(evaluator, currentTime, context);
+        last = new Read(keys, began);
+        return keys;
+      } finally {
+        readingSinceNanos = null;
+        waitMsMax = WAIT_MS_MAX;
+      }
+    }
+  }
+
+  private static long msSince(long nanos) {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanos);
   }
 
   /**
@@ -53,15 +100,45 @@ final class IssuerKeys {
    */
   static IssuerKeys of(String jwks) {
     if (KeysBehindUrl.isUrl(jwks)) {
-      return new IssuerKeys(new KeysBehindUrl(jwks), URL_IS_READ_EVERY_MS, URL_IS_READ_AT_MOST_EVERY_MS, WAIT_MS_MAX, OUTAGE_MS_MAX);
+      return new IssuerKeys(new KeysBehindUrl(jwks), URL_IS_READ_EVERY_MS, URL_IS_READ_AT_MOST_EVERY_MS, OUTAGE_MS_MAX);
     }
-    return new IssuerKeys(KeysInFile.readable(jwks), FILE_IS_READ_EVERY_MS, FILE_IS_READ_AT_MOST_EVERY_MS, WAIT_MS_MAX, OUTAGE_MS_MAX);
+    return new IssuerKeys(KeysInFile.readable(jwks), FILE_IS_READ_EVERY_MS, FILE_IS_READ_AT_MOST_EVERY_MS, OUTAGE_MS_MAX);
   }
 
   /** Those that can have made this signature: of its algorithm, and of its {@code kid} where it has one. */
   List<JWK> of(JWSHeader header) throws KeySourceException {
+    JWKSelector wanted = new JWKSelector(JWKMatcher.forJWSHeader(header));
+    List<JWK> fresh = last.select(wanted, everyMs);
+    if (!fresh.isEmpty()) {
+      return fresh;
+    }
+    if (getsTurn()) {
+      try {
+        return ask(wanted);
+      } finally {
+        turn.unlock();
+      }
+    }
+    List<JWK> older = last.select(wanted, outageMsMax);
+    if (older.isEmpty()) {
+      throw new JWKSetUnavailableException("the keys of its issuer are still being read");
+    }
+    return older;
+  }
+
+  private boolean getsTurn() {
+    Long since = readingSinceNanos;
     try {
-      List<JWK> found = source.get(new JWKSelector(JWKMatcher.forJWSHeader(header)), null);
+      return turn.tryLock(waitMsMax - (since == null ? 0 : msSince(since)), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  private List<JWK> ask(JWKSelector wanted) throws KeySourceException {
+    try {
+      List<JWK> found = source.get(wanted, null);
       areKnown = true;
       return found;
     } catch (RateLimitReachedException readJustNow) {

@@ -46,7 +46,9 @@ public final class AttestationCommand implements Runnable {
       @Option(names = "--key", required = true, paramLabel = "PEM",
           description = "A PEM file, BEGIN PUBLIC KEY. Give it again for more; one valid signature by one of them is enough.") List<Path> keyFiles,
       @Option(names = "--subject", paramLabel = "sha256:HEX", description = "The digest it must be about.") String subject,
-      @Option(names = "--job", paramLabel = "ID", description = "The job it must be about.") String jobId) {
+      @Option(names = "--job", paramLabel = "ID",
+          description = "The job it must be about. In an archive, whose lines are not signed, one that names no job passes: "
+              + "give --subject too.") String jobId) {
     List<VerificationKey> signers = new ArrayList<>();
     Statement statement;
     try {
@@ -89,7 +91,7 @@ public final class AttestationCommand implements Runnable {
     }
     try (ArchiveLines jobs = new ArchiveLines(file)) {
       for (JsonNode job = jobs.next(); job != null; job = jobs.next()) {
-        if (job.path("job_id").asText().equals(jobId) && job.has("attestation")) {
+        if (job.path("job_id").asText().equals(jobId) && job.at("/attestation/body").isTextual()) {
           return job.at("/attestation/body").binaryValue();
         }
       }

@@ -4,13 +4,19 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import ch.qos.logback.classic.Level;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.KeySourceException;
 import com.nimbusds.jose.jwk.JWK;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.source.JWKSetCacheRefreshEvaluator;
+import com.nimbusds.jose.jwk.source.JWKSetSource;
+import com.nimbusds.jose.proc.SecurityContext;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.agwp.server.testing.Api;
@@ -24,12 +30,18 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
@@ -184,7 +196,7 @@ final class IssuerKeysTest {
   @Test
   void keys_that_have_not_been_read_for_too_long_are_missed_by_every_token_and_none_is_called_forged() throws Exception {
     try (KeyServer server = new KeyServer(ISSUER.jwks())) {
-      IssuerKeys keys = new IssuerKeys(new KeysBehindUrl(server.url()), 1_000, 900, 50, 1);
+      IssuerKeys keys = new IssuerKeys(new KeysBehindUrl(server.url()), 1_000, 900, 1);
       JWSHeader header = new JWSHeader(JWSAlgorithm.RS256);
       assertThat(keys.of(header)).isNotEmpty();
 
@@ -197,6 +209,83 @@ final class IssuerKeysTest {
       server.status = 200;
       await().ignoreExceptions().until(() -> !keys.of(header).isEmpty());
     }
+  }
+
+  @Test
+  void while_keys_are_slow_to_come_one_token_waits_for_them_and_those_of_known_keys_are_served() throws Exception {
+    SlowSource source = new SlowSource();
+    IssuerKeys keys = new IssuerKeys(source, 60_000, 30_000, 120_000);
+    source.answers.add(JWKSet.parse(ISSUER.jwks()));
+    assertThat(keys.of(withKid("rsa"))).hasSize(1);
+    FutureTask<List<JWK>> waiting = source.readFor(() -> keys.of(withKid("rsa-2")), 2);
+
+    assertTimeoutPreemptively(Duration.ofSeconds(8), () -> {
+      for (int i = 0; i < 100; i++) {
+        assertThat(keys.of(withKid("rsa"))).hasSize(1);
+        assertThatThrownBy(() -> keys.of(withKid("made-up"))).isInstanceOf(KeySourceException.class);
+      }
+    });
+
+    source.answers.add(JWKSet.parse(NEXT.jwks().replace("\"rsa\"", "\"rsa-2\"")));
+    assertThat(waiting.get()).hasSize(1);
+    assertThat(keys.of(withKid("rsa"))).as("withdrawn").isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"60000, true", "1, false"})
+  void keys_that_are_due_to_be_read_again_serve_during_a_slow_read_for_as_long_as_during_an_outage(long outageMsMax, boolean serve) throws Exception {
+    SlowSource source = new SlowSource();
+    IssuerKeys keys = new IssuerKeys(source, 1_000, 1, outageMsMax);
+    source.answers.add(JWKSet.parse(ISSUER.jwks()));
+    keys.of(withKid("rsa"));
+    FutureTask<List<JWK>> waiting = source.readFor(
+        () -> await().pollInSameThread().atMost(30, SECONDS).until(() -> keys.of(withKid("rsa")), List::isEmpty), 2);
+
+    assertThat(catchThrowable(() -> assertThat(keys.of(withKid("rsa"))).hasSize(1)) == null).isEqualTo(serve);
+
+    // A key that is not found is looked for once more.
+    source.answers.addAll(List.of(new JWKSet(), new JWKSet()));
+    assertThat(waiting.get()).isEmpty();
+  }
+
+  @Test
+  void all_tokens_wait_for_the_first_read() throws Exception {
+    SlowSource source = new SlowSource();
+    IssuerKeys keys = new IssuerKeys(source, 60_000, 30_000, 120_000);
+    source.readFor(() -> keys.of(withKid("rsa")), 1);
+    FutureTask<List<JWK>> second = source.readFor(() -> keys.of(withKid("rsa")), 1);
+
+    assertThatThrownBy(() -> second.get(1_500, MILLISECONDS)).isInstanceOf(TimeoutException.class);
+
+    source.answers.add(JWKSet.parse(ISSUER.jwks()));
+    assertThat(second.get()).hasSize(1);
+  }
+
+  private static JWSHeader withKid(String kid) {
+    return new JWSHeader.Builder(JWSAlgorithm.RS256).keyID(kid).build();
+  }
+
+  /** An issuer that answers when it is given an answer. */
+  private static final class SlowSource implements JWKSetSource<SecurityContext> {
+    private final BlockingQueue<JWKSet> answers = new LinkedBlockingQueue<>();
+    private final AtomicInteger reads = new AtomicInteger();
+
+    /** Asks in another thread, and returns when so many reads have begun. */
+    private FutureTask<List<JWK>> readFor(Callable<List<JWK>> token, int begun) {
+      FutureTask<List<JWK>> asking = new FutureTask<>(token);
+      new Thread(asking).start();
+      await().until(() -> reads.get() == begun);
+      return asking;
+    }
+
+    @Override
+    public JWKSet getJWKSet(JWKSetCacheRefreshEvaluator evaluator, long currentTime, SecurityContext context) {
+      reads.incrementAndGet();
+      return await().atMost(30, SECONDS).until(answers::poll, Objects::nonNull);
+    }
+
+    @Override
+    public void close() {}
   }
 
   @Test

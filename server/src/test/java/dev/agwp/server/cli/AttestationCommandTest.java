@@ -94,6 +94,7 @@ final class AttestationCommandTest {
     try (ArchiveFile jobs = Archive.in(folder).begin(Instant.EPOCH)) {
       jobs.add(Map.of("job_id", "j0"));
       jobs.add(Map.of("job_id", "j1", "attestation", Map.of("body", envelope)));
+      jobs.add(Map.of("job_id", "j2", "attestation", Map.of()));
       jobs.keepAs("jobs");
     }
     String file = Archive.toRead(folder).files("jobs").get(0).toString();
@@ -101,6 +102,7 @@ final class AttestationCommandTest {
     assertThat(verify(file, "--key", key(signer), "--job", "j1").out()).startsWith("verified").contains("job        j1");
     assertThat(verify(file, "--key", key(signer)).err()).contains("--job must say which");
     assertThat(verify(file, "--key", key(signer), "--job", "j0").err()).contains("there is no attestation of the job j0");
+    assertThat(verify(file, "--key", key(signer), "--job", "j2").err()).contains("there is no attestation of the job j2");
     String damaged = file("damaged.jsonl.gz", "nonsense");
     assertThat(verify(damaged, "--key", key(signer), "--job", "j1").err()).contains(damaged + " cannot be read");
   }

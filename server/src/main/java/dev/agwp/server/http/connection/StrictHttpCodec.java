@@ -33,6 +33,8 @@ import org.glassfish.grizzly.memory.Buffers;
 public final class StrictHttpCodec extends HttpServerFilter {
   /** Grizzly knows none, and calls it "CUSTOM". */
   private static final HttpStatus TOO_MANY_REQUESTS = HttpStatus.newHttpStatus(429, "Too Many Requests");
+  /** The server gives a request an id and a host where it has none. */
+  private static final int OWN_HEADERS = 2;
   private static final String KEEPS_CONNECTION = "agwp.keepsConnection";
   private static final Pattern CLOSE = Pattern.compile("(?:^|,)[ \t]*+close[ \t]*+(?:,|$)", Pattern.CASE_INSENSITIVE);
 
@@ -41,7 +43,7 @@ public final class StrictHttpCodec extends HttpServerFilter {
   private final OpenConnections connections;
 
   public StrictHttpCodec(KeepAlive keepAlive, Limits limits, Problems problems, OpenConnections connections) {
-    super(true, Limits.HEAD_BYTES_MAX, null, keepAlive, null, Limits.HEADERS_MAX, Limits.HEADERS_MAX, anyHeaderValue());
+    super(true, Limits.HEAD_BYTES_MAX, null, keepAlive, null, Limits.HEADERS_MAX + OWN_HEADERS, Limits.HEADERS_MAX, anyHeaderValue());
     this.limits = limits;
     this.problems = problems;
     this.connections = connections;

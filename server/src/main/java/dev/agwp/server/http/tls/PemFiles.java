@@ -2,6 +2,7 @@ package dev.agwp.server.http.tls;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -66,6 +67,10 @@ public final class PemFiles {
       return Files.readAllBytes(file);
     } catch (NoSuchFileException missing) {
       throw new IOException("there is no file " + file, missing);
+    } catch (AccessDeniedException denied) {
+      throw new IOException(file + " may not be read by the user " + System.getProperty("user.name"), denied);
+    } catch (IOException unreadable) {
+      throw new IOException(file + " cannot be read: " + unreadable.getMessage(), unreadable);
     }
   }
 }

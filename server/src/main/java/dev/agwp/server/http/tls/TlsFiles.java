@@ -42,8 +42,9 @@ public final class TlsFiles extends SSLEngineConfigurator implements AutoCloseab
 
   private final Options options;
   private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(Background.threads("agwp-tls-files"));
-  // Only the thread of the clock reads and writes it, after the constructor.
+  // Only the thread of the clock reads and writes these, after the constructor.
   private List<byte[]> seen;
+  private String told;
   private volatile SSLContext current;
 
   /**
@@ -106,6 +107,7 @@ public final class TlsFiles extends SSLEngineConfigurator implements AutoCloseab
   private void lookAgain() {
     try {
       List<byte[]> now = contents();
+      told = null;
       if (Arrays.deepEquals(now.toArray(), seen.toArray())) {
         return;
       }
@@ -114,7 +116,10 @@ public final class TlsFiles extends SSLEngineConfigurator implements AutoCloseab
       current = context(now);
       LOG.info("the TLS files have changed and are used from now on: {}", options.certificate());
     } catch (IOException unusable) {
-      LOG.warn("the TLS files have changed and cannot be used, those of before still are: {}", unusable.getMessage());
+      if (!unusable.getMessage().equals(told)) {
+        told = unusable.getMessage();
+        LOG.warn("the TLS files have changed and cannot be used, those of before still are: {}", told);
+      }
     }
   }
 

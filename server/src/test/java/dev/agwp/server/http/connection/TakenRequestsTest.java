@@ -71,6 +71,14 @@ final class TakenRequestsTest {
     assertThat(raw.send(WHOLE.replace("\r\nHost", "\r\n" + header + "\r\nHost"))).startsWith("HTTP/1.1 201");
   }
 
+  @ParameterizedTest
+  @CsvSource({"HTTP/1.1, 'Host: a', 100, 200", "HTTP/1.0, 'X: a', 100, 200", "HTTP/1.1, 'Host: a', 101, 400"})
+  void a_request_may_have_a_hundred_headers(String protocol, String first, int headers, int status) {
+    String request = "GET /v1/queues " + protocol + "\r\n" + first + "\r\n" + "X: a\r\n".repeat(headers - 1) + "\r\n";
+
+    assertThat(raw.send(request)).startsWith("HTTP/1.1 " + status);
+  }
+
   @Test
   void a_browser_may_bring_cookies_of_15_kib() {
     assertThat(raw.send(WHOLE.replace("\r\nHost", "\r\nCookie: a=" + "b".repeat(15 * 1024) + "\r\nHost"))).startsWith("HTTP/1.1 201");

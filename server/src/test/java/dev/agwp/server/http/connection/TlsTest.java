@@ -200,6 +200,16 @@ final class TlsTest {
   }
 
   @Test
+  void a_file_that_is_missing_is_told_of_once() throws IOException {
+    serve("rsa", null);
+
+    Files.delete(files.resolve("cert.pem"));
+
+    await().during(OFTEN.multipliedBy(10))
+        .until(() -> List.copyOf(LOGGED.list).stream().filter(line -> line.getFormattedMessage().contains("there is no file " + files)).count() == 1);
+  }
+
+  @Test
   void what_cannot_be_used_is_refused_at_the_start_by_name() throws IOException {
     write("rsa");
     authority.writeKey("ec", files.resolve("other.pem"));
@@ -215,6 +225,7 @@ final class TlsTest {
     assertRefused("cert.pem", "broken.pem", "is not the RSA key that");
     assertRefused("cert.pem", "old.pem", "openssl pkcs8 -topk8 -nocrypt");
     assertRefused("cert.pem", "missing.pem", "there is no file");
+    assertRefused("cert.pem", "another", "another cannot be read");
     assertRefused("empty.pem", "key.pem", "holds no certificate");
     assertRefused("key.pem", "key.pem", "does not hold certificates");
   }
