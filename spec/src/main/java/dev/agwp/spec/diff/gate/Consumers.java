@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Who uses what of a contract: a change touches some of them, or none. In doubt a consumer is touched. */
@@ -27,6 +29,10 @@ final class Consumers {
 
   private final Map<String, Call> calls = new LinkedHashMap<>();
   private final Set<String> fields = new HashSet<>();
+  /** Places of operations and their parameters: a dot in those is before no field. */
+  private final Set<String> wholeNames = new HashSet<>();
+  /** What may stand before the path of an operation, as patterns. */
+  private final Set<String> basePaths = new HashSet<>(Set.of(""));
   private final Set<String> consumers = new TreeSet<>();
   private final Set<String> unknown = new TreeSet<>();
 
@@ -36,16 +42,28 @@ final class Consumers {
    * @param names that it has in them
    * @param sent what it shares with others, as changes name it
    * @param answered as well
+   * @param calledBack as well; traffic says nothing of the fields of those
    */
-  private record Call(Operation operation, Pattern path, Set<String> names, Set<String> sent, Set<String> answered, Set<Use> uses) {
+  private record Call(Operation operation, Pattern path, Set<String> names, Set<String> sent, Set<String> answered, Set<String> calledBack,
+      Set<Use> uses) {
     Call(Operation operation) {
-      this(operation, Pattern.compile(".*\\Q" + operation.path().replaceAll("\\{[^}]*}", "\\\\E[^/]+\\\\Q") + "\\E/?"),
-          new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>());
+      this(operation, Pattern.compile("(.*)" + pattern(operation.path()) + "/?"),
+          new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>());
     }
 
-    boolean isOf(String method, String url) {
-      return operation.method().equalsIgnoreCase(method) && path.matcher(url).matches();
+    /** What stands before its path in this request; null when that is not of it. */
+    String basePathIn(String method, String target) {
+      Matcher matcher = path.matcher(target);
+      return operation.method().equalsIgnoreCase(method) && matcher.matches() ? matcher.group(1) : null;
     }
+  }
+
+  private static String pattern(String template) {
+    return "\\Q" + template.replaceAll("\\{[^}]*}", "\\\\E[^/]+\\\\Q") + "\\E";
+  }
+
+  private static String withoutHost(String url) {
+    return url.replaceFirst("^[^/]*//[^/]*", "");
   }
 
   /** @throws IllegalArgumentException when no use is of either document, which must not pass for nobody being touched */
@@ -57,7 +75,11 @@ final class Consumers {
         call.names().add(operation.name());
         call.sent().addAll(document.sharedBy(node.path("requestBody"), node.path("parameters"), operation.item().path("parameters")));
         call.answered().addAll(document.sharedBy(node.path("responses")));
+        call.calledBack().addAll(document.sharedBy(node.path("callbacks")));
+        wholeNames.add(operation.name());
+        document.parameters(operation).forEach(each -> wholeNames.add(operation.name() + " " + document.follow(each).path("name").asText()));
       });
+      document.root().path("servers").forEach(server -> basePaths.add(pattern(withoutHost(server.path("url").asText()).replaceFirst("/$", ""))));
       gatherFields(document.root());
     }
     uses.forEach(this::add);
@@ -75,14 +97,22 @@ final class Consumers {
     // A query may hold secrets, which do not belong in a report.
     String called = use.called().replaceFirst("[?#].*", "");
     String[] methodAndPath = called.split(" ", 2);
+    Function<Call, String> basePath =
+        call -> methodAndPath.length == 1 ? null : call.basePathIn(methodAndPath[0], withoutHost(methodAndPath[1]));
     calls.values().stream()
-        .filter(call -> methodAndPath.length == 1 ? call.names().contains(called) : call.isOf(methodAndPath[0], methodAndPath[1]))
-        // Of /jobs/{id} and /jobs/claim the one that says more.
-        .max(Comparator.comparingInt(call -> call.operation().path().replaceAll("\\{[^}]*}", "").length()))
+        .filter(call -> methodAndPath.length == 1 ? call.names().contains(called) : basePath.apply(call) != null)
+        .max(Comparator.<Call>comparingInt(call -> fit(basePath.apply(call)))
+            // Of /jobs/{id} and /jobs/claim the one that says more.
+            .thenComparingInt(call -> call.operation().path().replaceAll("\\{[^}]*}", "").length()))
         .ifPresentOrElse(call -> {
           call.uses().add(new Use(use.consumer(), call.operation().name(), use.sent(), use.read()));
           consumers.add(use.consumer());
         }, () -> unknown.add(called));
+  }
+
+  /** The longest base path of a server is the likeliest, and one that only a gateway knows the least likely. */
+  private int fit(String basePath) {
+    return basePath != null && basePaths.stream().anyMatch(basePath::matches) ? basePath.length() : -1;
   }
 
   /** Calls that neither document has. */
@@ -100,8 +130,11 @@ final class Consumers {
       boolean own = isWithin(change.place(), call.names());
       boolean sent = !rule.startsWith("response-") && (own || isWithin(change.place(), call.sent()));
       boolean read = !rule.startsWith("request-") && (own || isWithin(change.place(), call.answered()));
-      isOfCalls |= sent || read;
-      call.uses().stream().filter(use -> sent && (anyField || mayHave(use.sent(), field)) || read && (anyField || mayHave(use.read(), field)))
+      boolean calledBack = isWithin(change.place(), call.calledBack())
+          || call.names().stream().anyMatch(name -> change.place().startsWith(name + " callback "));
+      isOfCalls |= sent || read || calledBack;
+      call.uses().stream()
+          .filter(use -> calledBack || sent && (anyField || mayHave(use.sent(), field)) || read && (anyField || mayHave(use.read(), field)))
           .map(Use::consumer).distinct().forEach(name -> touched.computeIfAbsent(name, none -> new ArrayList<>()).add(call.operation().name()));
     }
     if (!isOfCalls) {
@@ -123,7 +156,8 @@ final class Consumers {
     if (place.matches("(?:parameters|headers|responses|requestBodies)\\.[^.]*")) {
       return null;
     }
-    for (int dot = place.indexOf('.'); dot >= 0; dot = place.indexOf('.', dot + 1)) {
+    int from = wholeNames.stream().filter(name -> isWithin(place, Set.of(name))).mapToInt(String::length).max().orElse(0);
+    for (int dot = place.indexOf('.', from); dot >= 0; dot = place.indexOf('.', dot + 1)) {
       String name = place.substring(dot + 1).replaceFirst("(?:\\[]|\\.\\*)*(?: [^.]*)?$", "");
       if (fields.contains(name)) {
         return name;

@@ -68,13 +68,18 @@ final class LeftOut {
   }
 
   private void remove(JsonNode node) {
-    node.properties().removeIf(member -> isLeftOut(member.getValue()));
+    node.properties().removeIf(member -> isLeftOut(member.getValue()) && !hasNames(member.getKey(), member.getValue()));
     for (int i = node.size() - 1; i >= 0 && node instanceof ArrayNode list; i--) {
       if (isLeftOut(list.get(i))) {
         list.remove(i);
       }
     }
     node.forEach(this::remove);
+  }
+
+  /** A header or a property may be called as the extension is. */
+  private static boolean hasNames(String key, JsonNode value) {
+    return (key.equals("headers") || key.equals("properties")) && value.valueStream().allMatch(JsonNode::isObject);
   }
 
   private boolean isLeftOut(JsonNode node) {

@@ -17,6 +17,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which consumer a change breaks, on our own contract. */
 final class ConsumersTest {
@@ -106,6 +108,35 @@ final class ConsumersTest {
         .as("who leaves a field out gets its default").containsExactly("a");
     assertThatThrownBy(() -> of("# TYPE up gauge\nup 1\n")).hasMessageContaining("it names no call");
     assertThatThrownBy(() -> of("shop listOrders")).hasMessageContaining("give traffic of this API");
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      GET /v1/alice                      | OPERATION_REMOVED         | getOwner
+      GET https://shop.example/v1/alice  | OPERATION_REMOVED         | getOwner
+      GET /v1/alice/settings             | OPERATION_REMOVED         | repos.name
+      repos.name other                   | OPERATION_REMOVED         | repos.name
+      getOwner other                     | PARAMETER_REQUIRED        | getOwner filter.name
+      subscribe other                    | RESPONSE_PROPERTY_REMOVED | Event.name
+      """)
+  void a_consumer_is_not_cleared_by_a_path_that_ends_alike_a_dot_in_a_name_or_being_called_back(String call, Rule rule, String place) {
+    Contract shop = Contract.parse("""
+        openapi: 3.0.3
+        servers: [{url: 'https://shop.example/v1/'}]
+        paths:
+          /{owner}: {get: {operationId: getOwner, parameters: [{name: filter.name, in: query}]}}
+          /{owner}/{repo}: {get: {operationId: repos.name}}
+          /settings:
+            get: {operationId: getEvent, responses: {'200': {content: {application/json: {schema: {$ref: '#/components/schemas/Event'}}}}}}
+            post:
+              operationId: subscribe
+              callbacks: {told: {'{$url}': {post: {requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/Event'}}}}}}}}
+        components: {schemas: {Event: {properties: {name: {}}}}}
+        """);
+
+    Consumers consumers = new Consumers(Traffic.parse("billing " + call + "\nidle GET /v1/settings\n"), shop, shop);
+
+    assertThat(consumers.touchedBy(new Change(rule, place, "", "")).consumers()).contains("billing");
   }
 
   /** The recordings say which operation each call was, so that they know it without us. */

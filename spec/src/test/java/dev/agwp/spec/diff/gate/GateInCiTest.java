@@ -212,6 +212,15 @@ final class GateInCiTest {
     assertThat(run("old.yaml", "new.yaml", "--leave-out", "internal").errors()).contains("takes paths such as");
   }
 
+  @Test
+  void a_header_that_is_called_as_what_is_left_out_does_not_hide_the_others() throws IOException {
+    String headers = SHOP.replace("Their number.", "Their number., headers: {x-internal: {}, ETag: {required: true}}");
+    write("api/old.yaml", headers);
+    write("api/new.yaml", headers.replace(", ETag: {required: true}", ""));
+
+    assertThat(run("api/old.yaml", "api/new.yaml", "--leave-out", "x-internal").status()).isEqualTo(1);
+  }
+
   /** What changes between both is the last column: nothing, words, an addition or a break. */
   @ParameterizedTest
   @CsvSource({"1.0.0, 1.0.0, nothing, 0", "1.0.0, 1.0.0, words, 0", "1.0.0, 1.0.1, addition, 1", "1.0.0, 1.1.0, addition, 0",
