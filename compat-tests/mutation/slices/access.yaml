@@ -13,6 +13,16 @@ survivors:
     - line: refusal == JwtIdentities.NO_KEYS
       change: negated
       why: The keys of an issuer would have to go missing, which takes an hour, or the database, just while a claim waits. No test brings that about.
+  access.IssuerKeys:
+    - line: msSince(atNanos) < ageMsMax
+      change: boundary
+      why: It differs in one millisecond.
+    - line: Thread.currentThread().interrupt();
+      change: removed call
+      why: No test interrupts a call while it waits for keys.
+    - line: return false;
+      change: return with true
+      why: No test interrupts a call while it waits for keys.
   access.BearerTokens:
     - line: new AtomicLong(System.nanoTime() + LOOK_EVERY_NANOS)
       change: addition with subtraction

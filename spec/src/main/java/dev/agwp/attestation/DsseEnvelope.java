@@ -61,7 +61,7 @@ public final class DsseEnvelope {
     List<Signature> read = new ArrayList<>();
     for (JsonNode signature : signatures) {
       String keyid = signature.hasNonNull("keyid") ? StrictJson.text(WHAT, signature, "keyid") : "";
-      if (keyid.length() > KEYID_CHARS_MAX) {
+      if (keyid.codePointCount(0, keyid.length()) > KEYID_CHARS_MAX) {
         throw new MalformedAttestation(Kind.OVER_LIMIT, WHAT + " has a keyid of more than " + KEYID_CHARS_MAX + " characters");
       }
       read.add(new Signature(keyid, bytes(signature, "sig")));

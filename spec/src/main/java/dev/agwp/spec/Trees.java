@@ -158,10 +158,11 @@ public final class Trees {
     return value.isBoolean() && !parser.getText().equalsIgnoreCase(value.asText()) ? NODES.textNode(parser.getText()) : value;
   }
 
-  /** The version 1.10 is not the number 1.1. */
+  /** The version 1.10, of a document or in a list of accepted breaks, is not the number 1.1. */
   private JsonNode version() throws IOException {
     JsonNode value = value();
-    return value.isDouble() && !parser.getText().equals(value.asText()) ? NODES.textNode(parser.getText()) : value;
+    boolean isVersion = value.isDouble() && parser.getParsingContext().pathAsPointer().toString().matches("/(?:info|\\d+)/version");
+    return isVersion ? NODES.textNode(parser.getText()) : value;
   }
 
   private JsonNode integer() throws IOException {

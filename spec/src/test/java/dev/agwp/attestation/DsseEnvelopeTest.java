@@ -128,6 +128,8 @@ final class DsseEnvelopeTest {
     ObjectNode longKeyid = json();
     ((ObjectNode) longKeyid.at("/signatures/0")).put("keyid", "k".repeat(257));
     malformed(() -> DsseEnvelope.parse(bytes(longKeyid)), MalformedAttestation.Kind.OVER_LIMIT, "a keyid of more than 256 characters");
+    ((ObjectNode) longKeyid.at("/signatures/0")).put("keyid", "\ud83d\udd11".repeat(256));
+    assertThat(DsseEnvelope.parse(bytes(longKeyid))).isNotNull();
   }
 
   private static void malformed(ThrowingCallable read, MalformedAttestation.Kind kind, String why) {

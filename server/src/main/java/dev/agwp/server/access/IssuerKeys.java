@@ -36,11 +36,14 @@ final class IssuerKeys {
   private static final long FIRST_WAIT_MS_MAX = 10_000;
   /** And until a later one has taken so long. Each holds a thread that serves calls, and anybody can send them. */
   private static final long WAIT_MS_MAX = 1_000;
+  /** So much longer keys that are due are good while they are being read: the time of two reads. */
+  private static final long DUE_MS_MAX = 10_000;
   /** So long the keys that were read last are good where they cannot be read again. */
   private static final long OUTAGE_MS_MAX = TimeUnit.HOURS.toMillis(1);
 
   private final JWKSource<SecurityContext> source;
   private final long everyMs;
+  private final long dueMsMax;
   private final long outageMsMax;
   /** Who asks the source, which may then read. */
   private final Lock turn = new ReentrantLock();
@@ -48,6 +51,7 @@ final class IssuerKeys {
   /** Null while there is no read. */
   private volatile Long readingSinceNanos;
   private volatile Read last = new Read(new JWKSet(), 0);
+  private volatile boolean lastReadFailed;
   /** Whether there were keys when they were last asked for. */
   private boolean areKnown;
 
@@ -57,8 +61,9 @@ final class IssuerKeys {
     }
   }
 
-  IssuerKeys(JWKSetSource<SecurityContext> source, long everyMs, long atMostEveryMs, long outageMsMax) {
+  IssuerKeys(JWKSetSource<SecurityContext> source, long everyMs, long atMostEveryMs, long dueMsMax, long outageMsMax) {
     this.everyMs = everyMs;
+    this.dueMsMax = dueMsMax;
     this.outageMsMax = outageMsMax;
     this.source = JWKSourceBuilder.create(new Noted(source))
         .refreshAheadCache(false)
@@ -81,7 +86,11 @@ final class IssuerKeys {
       try {
         JWKSet keys = getSource().getJWKSet(evaluator, currentTime, context);
         last = new Read(keys, began);
+        lastReadFailed = false;
         return keys;
+      } catch (KeySourceException unreadable) {
+        lastReadFailed = true;
+        throw unreadable;
       } finally {
         readingSinceNanos = null;
         waitMsMax = WAIT_MS_MAX;
@@ -100,9 +109,9 @@ final class IssuerKeys {
    */
   static IssuerKeys of(String jwks) {
     if (KeysBehindUrl.isUrl(jwks)) {
-      return new IssuerKeys(new KeysBehindUrl(jwks), URL_IS_READ_EVERY_MS, URL_IS_READ_AT_MOST_EVERY_MS, OUTAGE_MS_MAX);
+      return new IssuerKeys(new KeysBehindUrl(jwks), URL_IS_READ_EVERY_MS, URL_IS_READ_AT_MOST_EVERY_MS, DUE_MS_MAX, OUTAGE_MS_MAX);
     }
-    return new IssuerKeys(KeysInFile.readable(jwks), FILE_IS_READ_EVERY_MS, FILE_IS_READ_AT_MOST_EVERY_MS, OUTAGE_MS_MAX);
+    return new IssuerKeys(KeysInFile.readable(jwks), FILE_IS_READ_EVERY_MS, FILE_IS_READ_AT_MOST_EVERY_MS, DUE_MS_MAX, OUTAGE_MS_MAX);
   }
 
   /** Those that can have made this signature: of its algorithm, and of its {@code kid} where it has one. */
@@ -119,7 +128,7 @@ final class IssuerKeys {
         turn.unlock();
       }
     }
-    List<JWK> older = last.select(wanted, outageMsMax);
+    List<JWK> older = last.select(wanted, lastReadFailed ? outageMsMax : everyMs + dueMsMax);
     if (older.isEmpty()) {
       throw new JWKSetUnavailableException("the keys of its issuer are still being read");
     }

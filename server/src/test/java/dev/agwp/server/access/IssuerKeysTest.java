@@ -4,7 +4,6 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
@@ -196,7 +195,7 @@ final class IssuerKeysTest {
   @Test
   void keys_that_have_not_been_read_for_too_long_are_missed_by_every_token_and_none_is_called_forged() throws Exception {
     try (KeyServer server = new KeyServer(ISSUER.jwks())) {
-      IssuerKeys keys = new IssuerKeys(new KeysBehindUrl(server.url()), 1_000, 900, 1);
+      IssuerKeys keys = new IssuerKeys(new KeysBehindUrl(server.url()), 1_000, 900, 0, 1);
       JWSHeader header = new JWSHeader(JWSAlgorithm.RS256);
       assertThat(keys.of(header)).isNotEmpty();
 
@@ -214,7 +213,7 @@ final class IssuerKeysTest {
   @Test
   void while_keys_are_slow_to_come_one_token_waits_for_them_and_those_of_known_keys_are_served() throws Exception {
     SlowSource source = new SlowSource();
-    IssuerKeys keys = new IssuerKeys(source, 60_000, 30_000, 120_000);
+    IssuerKeys keys = new IssuerKeys(source, 60_000, 30_000, 0, 120_000);
     source.answers.add(JWKSet.parse(ISSUER.jwks()));
     assertThat(keys.of(withKid("rsa"))).hasSize(1);
     FutureTask<List<JWK>> waiting = source.readFor(() -> keys.of(withKid("rsa-2")), 2);
@@ -232,16 +231,23 @@ final class IssuerKeysTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"60000, true", "1, false"})
-  void keys_that_are_due_to_be_read_again_serve_during_a_slow_read_for_as_long_as_during_an_outage(long outageMsMax, boolean serve) throws Exception {
+  @CsvSource({"60000, false, true", "0, false, false", "0, true, true"})
+  void during_a_slow_read_keys_that_are_long_due_serve_only_in_an_outage(long dueMsMax, boolean outage, boolean serve) throws Exception {
     SlowSource source = new SlowSource();
-    IssuerKeys keys = new IssuerKeys(source, 1_000, 1, outageMsMax);
+    IssuerKeys keys = new IssuerKeys(source, 1_000, 1, dueMsMax, 120_000);
     source.answers.add(JWKSet.parse(ISSUER.jwks()));
     keys.of(withKid("rsa"));
+    if (outage) {
+      source.answers.add(SlowSource.FAILURE);
+    }
     FutureTask<List<JWK>> waiting = source.readFor(
-        () -> await().pollInSameThread().atMost(30, SECONDS).until(() -> keys.of(withKid("rsa")), List::isEmpty), 2);
+        () -> await().pollInSameThread().atMost(30, SECONDS).until(() -> keys.of(withKid("rsa")), List::isEmpty), outage ? 3 : 2);
 
-    assertThat(catchThrowable(() -> assertThat(keys.of(withKid("rsa"))).hasSize(1)) == null).isEqualTo(serve);
+    if (serve) {
+      assertThat(keys.of(withKid("rsa"))).hasSize(1);
+    } else {
+      assertThatThrownBy(() -> keys.of(withKid("rsa"))).isInstanceOf(KeySourceException.class);
+    }
 
     // A key that is not found is looked for once more.
     source.answers.addAll(List.of(new JWKSet(), new JWKSet()));
@@ -251,7 +257,7 @@ final class IssuerKeysTest {
   @Test
   void all_tokens_wait_for_the_first_read() throws Exception {
     SlowSource source = new SlowSource();
-    IssuerKeys keys = new IssuerKeys(source, 60_000, 30_000, 120_000);
+    IssuerKeys keys = new IssuerKeys(source, 60_000, 30_000, 0, 120_000);
     source.readFor(() -> keys.of(withKid("rsa")), 1);
     FutureTask<List<JWK>> second = source.readFor(() -> keys.of(withKid("rsa")), 1);
 
@@ -267,6 +273,8 @@ final class IssuerKeysTest {
 
   /** An issuer that answers when it is given an answer. */
   private static final class SlowSource implements JWKSetSource<SecurityContext> {
+    private static final JWKSet FAILURE = new JWKSet();
+
     private final BlockingQueue<JWKSet> answers = new LinkedBlockingQueue<>();
     private final AtomicInteger reads = new AtomicInteger();
 
@@ -279,9 +287,13 @@ final class IssuerKeysTest {
     }
 
     @Override
-    public JWKSet getJWKSet(JWKSetCacheRefreshEvaluator evaluator, long currentTime, SecurityContext context) {
+    public JWKSet getJWKSet(JWKSetCacheRefreshEvaluator evaluator, long currentTime, SecurityContext context) throws KeySourceException {
       reads.incrementAndGet();
-      return await().atMost(30, SECONDS).until(answers::poll, Objects::nonNull);
+      JWKSet answer = await().atMost(30, SECONDS).until(answers::poll, Objects::nonNull);
+      if (answer == FAILURE) {
+        throw IssuerKeys.unreadable("the issuer", new IOException("it is away"));
+      }
+      return answer;
     }
 
     @Override

@@ -116,6 +116,14 @@ final class GateInCiTest {
   }
 
   @Test
+  void a_field_that_is_called_version_is_a_number_like_any_other() throws IOException {
+    write("api/old.yaml", SHOP.replace("type: integer, maximum: 100", "default: {version: 1.50}"));
+    write("api/new.yaml", SHOP.replace("type: integer, maximum: 100", "default: {version: 1.5}"));
+
+    assertThat(run("api/old.yaml", "api/new.yaml").output()).startsWith("No difference");
+  }
+
+  @Test
   void entries_are_read_as_they_were_written_and_not_written_over() throws IOException {
     write("api/old.yaml", SHOP.replace("name: limit", "name: \"a\\u007F\\u0085\\u2028\\uFFFF\""));
     String entries = run("api/old.yaml", "api/openapi.yaml", "--format", "accepted").output().replace("justification:", REASON);
