@@ -17,15 +17,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Who uses what of a contract: a change touches some of them, or none. In doubt a consumer is touched. */
 final class Consumers {
   /** These touch whoever leaves the field out. */
   private static final Set<Rule> OF_OMISSION =
       Set.of(Rule.REQUEST_PROPERTY_REQUIRED, Rule.REQUEST_REQUIRED_PROPERTY_ADDED, Rule.DEFAULT_CHANGED, Rule.DEFAULT_REMOVED);
+  /** Of /jobs/{id} and /jobs/claim the latter. */
+  private static final Comparator<Call> SAYS_MORE = Comparator.comparingInt(call -> call.operation().path().replaceAll("\\{[^}]*}", "").length());
 
   private final Map<String, Call> calls = new LinkedHashMap<>();
   private final Set<String> fields = new HashSet<>();
@@ -53,17 +55,16 @@ final class Consumers {
 
     /** What stands before its path in this request; null when that is not of it. */
     String basePathIn(String method, String target) {
+      if (!operation.method().equalsIgnoreCase(method)) {
+        return null;
+      }
       Matcher matcher = path.matcher(target);
-      return operation.method().equalsIgnoreCase(method) && matcher.matches() ? matcher.group(1) : null;
+      return matcher.matches() ? matcher.group(1) : null;
     }
   }
 
   private static String pattern(String template) {
     return "\\Q" + template.replaceAll("\\{[^}]*}", "\\\\E[^/]+\\\\Q") + "\\E";
-  }
-
-  private static String withoutHost(String url) {
-    return url.replaceFirst("^[^/]*//[^/]*", "");
   }
 
   /** @throws IllegalArgumentException when no use is of either document, which must not pass for nobody being touched */
@@ -79,7 +80,7 @@ final class Consumers {
         wholeNames.add(operation.name());
         document.parameters(operation).forEach(each -> wholeNames.add(operation.name() + " " + document.follow(each).path("name").asText()));
       });
-      document.root().path("servers").forEach(server -> basePaths.add(pattern(withoutHost(server.path("url").asText()).replaceFirst("/$", ""))));
+      document.root().path("servers").forEach(server -> basePaths.add(pattern(server.path("url").asText().replaceAll("^[^/]*//[^/]*|/$", ""))));
       gatherFields(document.root());
     }
     uses.forEach(this::add);
@@ -96,23 +97,28 @@ final class Consumers {
   private void add(Use use) {
     // A query may hold secrets, which do not belong in a report.
     String called = use.called().replaceFirst("[?#].*", "");
-    String[] methodAndPath = called.split(" ", 2);
-    Function<Call, String> basePath =
-        call -> methodAndPath.length == 1 ? null : call.basePathIn(methodAndPath[0], withoutHost(methodAndPath[1]));
-    calls.values().stream()
-        .filter(call -> methodAndPath.length == 1 ? call.names().contains(called) : basePath.apply(call) != null)
-        .max(Comparator.<Call>comparingInt(call -> fit(basePath.apply(call)))
-            // Of /jobs/{id} and /jobs/claim the one that says more.
-            .thenComparingInt(call -> call.operation().path().replaceAll("\\{[^}]*}", "").length()))
-        .ifPresentOrElse(call -> {
-          call.uses().add(new Use(use.consumer(), call.operation().name(), use.sent(), use.read()));
-          consumers.add(use.consumer());
-        }, () -> unknown.add(called));
+    List<Call> meant = called.contains(" ") ? byPath(called.split(" ", 2))
+        : calls.values().stream().filter(call -> call.names().contains(called)).max(SAYS_MORE).stream().toList();
+    meant.forEach(call -> call.uses().add(new Use(use.consumer(), call.operation().name(), use.sent(), use.read())));
+    if (meant.isEmpty()) {
+      unknown.add(called);
+    } else {
+      consumers.add(use.consumer());
+    }
+  }
+
+  /** The one that it is by the servers of the document, and the one that it would be behind a gateway. */
+  private List<Call> byPath(String[] methodAndUrl) {
+    String method = methodAndUrl[0];
+    String target = methodAndUrl[1].replaceFirst("^[^/]+://[^/]*", "");
+    List<Call> fitting = calls.values().stream().filter(call -> call.basePathIn(method, target) != null).toList();
+    Comparator<Call> byServers = Comparator.<Call>comparingInt(call -> fit(call.basePathIn(method, target))).thenComparing(SAYS_MORE);
+    return Stream.of(byServers, SAYS_MORE).flatMap(order -> fitting.stream().max(order).stream()).toList();
   }
 
   /** The longest base path of a server is the likeliest, and one that only a gateway knows the least likely. */
   private int fit(String basePath) {
-    return basePath != null && basePaths.stream().anyMatch(basePath::matches) ? basePath.length() : -1;
+    return basePaths.stream().anyMatch(basePath::matches) ? basePath.length() : -1;
   }
 
   /** Calls that neither document has. */

@@ -115,6 +115,8 @@ final class ConsumersTest {
       GET /v1/alice                      | OPERATION_REMOVED         | getOwner
       GET https://shop.example/v1/alice  | OPERATION_REMOVED         | getOwner
       GET /v1/alice/settings             | OPERATION_REMOVED         | repos.name
+      GET /gateway/settings              | OPERATION_REMOVED         | getEvent
+      GET //settings                     | OPERATION_REMOVED         | getEvent
       repos.name other                   | OPERATION_REMOVED         | repos.name
       getOwner other                     | PARAMETER_REQUIRED        | getOwner filter.name
       subscribe other                    | RESPONSE_PROPERTY_REMOVED | Event.name
