@@ -26,5 +26,6 @@ fi
 set -- -jar "$jar" "$@"
 if [ -f "$archive" ]; then set -- -XX:SharedArchiveFile="$archive" "$@"; fi
 # No collector is named: one in JDK_JAVA_OPTIONS would clash with it, and the default, G1, also takes objects from the archive.
-# With this young generation most runs never collect; on a small machine the JVM would warn of it in the middle of the report, as of a stale archive.
+# With this young generation most runs never collect; on a small machine the JVM would warn of it in the middle of the report.
+# JDK 25 would warn there of a stale archive, too.
 exec java -XX:TieredStopAtLevel=1 -XX:C1MaxInlineSize=10 -Xmn128m '-Xlog:gc*=off,cds*=off' -XX:-UsePerfData "$@"

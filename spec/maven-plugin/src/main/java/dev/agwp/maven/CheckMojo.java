@@ -19,7 +19,7 @@ import org.apache.maven.plugins.annotations.Parameter;
 /** Fails the build on a breaking change. Options come from contract-diff.yaml beside the pom, unless they are given here. */
 @Mojo(name = "check", defaultPhase = LifecyclePhase.VERIFY, threadSafe = true)
 public final class CheckMojo extends AbstractMojo {
-  /** The older document: a file, or a file of a git revision such as origin/main:api/openapi.yaml. */
+  /** The older document: a file, or a file of a git revision such as origin/main:./api/openapi.yaml, where ./ is the folder of the module. */
   @Parameter(property = "contract-diff.before")
   private String before;
 
