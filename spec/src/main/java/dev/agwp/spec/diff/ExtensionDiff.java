@@ -3,6 +3,7 @@ package dev.agwp.spec.diff;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.spec.diff.Policy.BreaksWhen;
 import dev.agwp.spec.diff.document.Document;
@@ -11,11 +12,13 @@ import dev.agwp.spec.diff.document.Reference;
 import dev.agwp.spec.diff.document.SchemaForm;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Compares the extensions that a policy names, on everything that both documents have. */
@@ -92,6 +95,7 @@ final class ExtensionDiff {
       references(place, old, now);
     } else if (old.isObject() && now.isObject() && open.add(List.of(old, now))) {
       contents(place, resolved(before, old), resolved(after, now));
+      overwritten(place, old, now);
       open.remove(List.of(old, now));
     }
   }
@@ -118,6 +122,30 @@ final class ExtensionDiff {
     return Stream.of("$ref", "allOf", "oneOf", "anyOf").anyMatch(node::has) ? document.schema(node) : node;
   }
 
+  /** Where several members of allOf have an extension, the schema that they make has only the last. The others are compared here. */
+  private void overwritten(String place, JsonNode old, JsonNode now) {
+    if (!old.has("allOf") && !now.has("allOf")) {
+      return;
+    }
+    for (String name : extensions.keySet()) {
+      JsonNode was = resolved(before, old).path(name);
+      JsonNode is = resolved(after, now).path(name);
+      Set<JsonNode> known = new HashSet<>(List.of(was, is));
+      inMembers(old, name).filter(value -> inMembers(now, name).anyMatch(value::equals)).forEach(known::add);
+      Iterator<JsonNode> gone = inMembers(old, name).filter(value -> !known.contains(value)).iterator();
+      Iterator<JsonNode> come = inMembers(now, name).filter(value -> !known.contains(value)).iterator();
+      while (gone.hasNext() || come.hasNext()) {
+        value(place, name, gone.hasNext() ? gone.next() : MissingNode.getInstance(), come.hasNext() ? come.next() : MissingNode.getInstance());
+      }
+    }
+  }
+
+  /** Of those that are written in their place: what is shared is compared under its own name. */
+  private static Stream<JsonNode> inMembers(JsonNode schema, String extension) {
+    return schema.path("allOf").valueStream()
+        .flatMap(member -> Stream.concat(inMembers(member, extension), Stream.ofNullable(member.get(extension))));
+  }
+
   private void contents(String place, JsonNode old, JsonNode now) {
     values(place, old, now);
     old.fieldNames().forEachRemaining(key -> {
@@ -141,28 +169,66 @@ final class ExtensionDiff {
     old.properties().forEach(member -> walk(prefix + member.getKey(), member.getValue(), now.path(member.getKey())));
   }
 
-  /** Elements are paired by what names them, so that their order says nothing. */
+  /** Elements are paired by what names them, those that are most alike first, so that their order says nothing. */
   private void elements(String place, JsonNode old, JsonNode now) {
-    List<JsonNode> unpaired = new ArrayList<>();
-    now.forEach(unpaired::add);
-    for (JsonNode element : old) {
-      unpaired.stream().filter(other -> Stream.of("$ref", "name", "url", "type").allMatch(key -> element.path(key).equals(other.path(key))))
-          .min(Comparator.comparing(other -> !other.equals(element))).ifPresent(other -> {
-            unpaired.remove(other);
-            walk(place, element, other);
-          });
+    List<JsonNode> olds = old.valueStream().collect(Collectors.toCollection(ArrayList::new));
+    List<JsonNode> unpaired = now.valueStream().collect(Collectors.toCollection(ArrayList::new));
+    pair(place, olds, unpaired, whole -> whole);
+    pair(place, olds, unpaired, this::withoutExtensions);
+    pair(place, olds, unpaired, ExtensionDiff::shape);
+    pair(place, olds, unpaired, ExtensionDiff::names);
+  }
+
+  /** Compares those that have the same likeness, and takes them out of both lists. */
+  private void pair(String place, List<JsonNode> olds, List<JsonNode> unpaired, UnaryOperator<JsonNode> likeness) {
+    List<JsonNode> likenesses = unpaired.stream().map(likeness).collect(Collectors.toCollection(ArrayList::new));
+    for (Iterator<JsonNode> each = olds.iterator(); each.hasNext();) {
+      JsonNode element = each.next();
+      int at = likenesses.indexOf(likeness.apply(element));
+      if (at >= 0) {
+        each.remove();
+        likenesses.remove(at);
+        walk(place, element, unpaired.remove(at));
+      }
     }
   }
 
+  /** What names an element, and the names of its properties. */
+  private static JsonNode shape(JsonNode element) {
+    ObjectNode shape = names(element);
+    element.path("properties").fieldNames().forEachRemaining(shape.putObject("properties")::putNull);
+    return shape;
+  }
+
+  private static ObjectNode names(JsonNode element) {
+    ObjectNode names = JsonNodeFactory.instance.objectNode();
+    Stream.of("$ref", "name", "url", "type").filter(element::has).forEach(key -> names.set(key, element.get(key)));
+    return names;
+  }
+
+  private JsonNode withoutExtensions(JsonNode element) {
+    JsonNode copy = element.deepCopy();
+    extensions.keySet().forEach(name -> removeEverywhere(name, copy));
+    return copy;
+  }
+
+  private static void removeEverywhere(String key, JsonNode node) {
+    if (node instanceof ObjectNode object) {
+      object.remove(key);
+    }
+    node.forEach(child -> removeEverywhere(key, child));
+  }
+
   private void values(String owner, JsonNode old, JsonNode now) {
-    extensions.forEach((name, when) -> {
-      JsonNode was = old.path(name);
-      JsonNode is = now.path(name);
-      if (when == BreaksWhen.changed ? !was.equals(is) : !entries(was).equals(entries(is))) {
-        String place = (owner + " " + name).strip();
-        changes.changed(breaks(place, when, was, is) ? Rule.EXTENSION_TIGHTENED : Rule.EXTENSION_LOOSENED, place, was, is);
-      }
-    });
+    extensions.keySet().forEach(name -> value(owner, name, old.path(name), now.path(name)));
+  }
+
+  private void value(String owner, String name, JsonNode was, JsonNode is) {
+    BreaksWhen when = extensions.get(name);
+    if (when == BreaksWhen.changed ? !was.equals(is) : !entries(was).equals(entries(is))) {
+      String place = (owner + " " + name).strip();
+      changes.changed(breaks(place, when, was, is) ? Rule.EXTENSION_TIGHTENED : Rule.EXTENSION_LOOSENED, place, was, is);
+    }
   }
 
   private static boolean breaks(String place, BreaksWhen when, JsonNode was, JsonNode is) {

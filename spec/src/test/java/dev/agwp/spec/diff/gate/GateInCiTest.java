@@ -68,8 +68,7 @@ final class GateInCiTest {
   void a_file_of_a_git_revision_is_compared_with_the_parts_that_it_had_then() throws IOException {
     assumeTrue(Command.isInstalled("git") || Command.inCi(), "git is not installed");
     git("init", "-q", "-b", "main");
-    git("add", ".");
-    git("-c", "user.name=a", "-c", "user.email=a@agwp.example", "commit", "-q", "-m", "The shop");
+    commit();
     tighten();
     git("add", "api/openapi.yaml");
 
@@ -81,6 +80,27 @@ final class GateInCiTest {
     assertThat(run("main:openapi.yaml", "api/openapi.yaml").errors()).contains("main:openapi.yaml", "does not exist in 'main'");
     assertThat(run("origin/main:api/openapi.yaml", "api/openapi.yaml").errors()).contains("invalid object name 'origin/main'");
     assertThat(run("origin/main:api/openapi.yaml", "api/openapi.yaml").status()).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"origin/main, refs/remotes/origin/main, refs/tags/origin/main", "origin/main^0, refs/remotes/origin/main, refs/heads/origin/main",
+      "trunk, refs/heads/trunk, refs/tags/trunk"})
+  void a_tag_or_branch_that_is_named_as_the_base_does_not_stand_in_for_it(String given, String meant, String other) throws IOException {
+    assumeTrue(Command.isInstalled("git") || Command.inCi(), "git is not installed");
+    git("init", "-q", "-b", "main");
+    commit();
+    git("update-ref", meant, "HEAD");
+    git("update-ref", other, "HEAD");
+    tighten();
+    assertThat(run(given + ":api/openapi.yaml", "api/openapi.yaml").status()).as("while they are one commit").isEqualTo(1);
+    commit();
+    git("update-ref", other, "HEAD");
+
+    Finished finished = run(given + ":api/openapi.yaml", "api/openapi.yaml");
+
+    assertThat(finished.status()).isEqualTo(2);
+    assertThat(finished.errors()).contains(meant, other, "write the one that you mean in full");
+    assertThat(run(meant + ":api/openapi.yaml", "api/openapi.yaml").status()).isEqualTo(1);
   }
 
   @Test
@@ -142,6 +162,11 @@ final class GateInCiTest {
 
     assertThat(run("old.yaml", "api/openapi.yaml", "--format", "changelog").output()).contains("a|b");
     assertThat(run("old.yaml", "api/openapi.yaml", "--format", "markdown").output()).contains("a\\|b");
+  }
+
+  private void commit() {
+    git("add", ".");
+    git("-c", "user.name=a", "-c", "user.email=a@agwp.example", "commit", "-q", "-m", "The shop");
   }
 
   private void git(String... arguments) {

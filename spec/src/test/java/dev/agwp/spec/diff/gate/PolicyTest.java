@@ -77,6 +77,24 @@ final class PolicyTest {
         .hasLineCount(1).startsWith("new.yaml:" + line + ": error: " + place + ": 1 → 2");
   }
 
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      {allOf: [{x-a: 1}, {x-a: 5}]}                          | {allOf: [{x-a: 2}, {x-a: 5}]}
+      {x-a: 5, allOf: [{allOf: [{x-a: 1}]}]}                 | {x-a: 5, allOf: [{allOf: [{x-a: 2}]}]}
+      {allOf: [{items: {x-a: 1}}, {items: {x-a: 5}}]}        | {allOf: [{items: {x-a: 2}}, {items: {x-a: 5}}]}
+      {allOf: [{x-a: 1}, {type: object}]}                    | {x-a: 2, type: object}
+      {oneOf: [{minimum: 0, x-a: 1}, {maximum: 0, x-a: 5}]}  | {oneOf: [{maximum: 0, x-a: 5}, {minimum: 0, x-a: 2}]}
+      {oneOf: [{minimum: 0, x-a: 1}, {maximum: 0, x-a: 2}]}  | {oneOf: [{maximum: 0, x-a: 2}, {minimum: 0, x-a: 2}]}
+      {oneOf: [{properties: {p: {}}, x-a: 1}, {x-a: 5}]}     | {oneOf: [{title: b, x-a: 5}, {title: a, properties: {p: {}}, x-a: 2}]}
+      """)
+  void an_extension_is_found_in_any_member_and_whatever_the_order_of_variants(String was, String is) throws IOException {
+    String document = "openapi: 3.1.0\npaths: {/x: {post: {requestBody: {content: {application/json: {schema: %s}}}}}}";
+
+    Run run = compare(document.formatted(was), document.formatted(is), "extensions: {x-a: raised}");
+
+    assertThat(run.output().lines().filter(line -> line.contains("[extension-"))).singleElement().asString().contains("1 → 2", "tightened");
+  }
+
   @Test
   void a_policy_that_cannot_be_applied_says_what_to_write() throws IOException {
     String before = shop("info", "x-a: one");
