@@ -9,7 +9,6 @@ import dev.agwp.spec.diff.document.Document.Operation;
 import dev.agwp.spec.diff.gate.Traffic.Use;
 import dev.agwp.spec.diff.report.Impact;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,17 +16,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.ToIntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
 /** Who uses what of a contract: a change touches some of them, or none. In doubt a consumer is touched. */
 final class Consumers {
   /** These touch whoever leaves the field out. */
   private static final Set<Rule> OF_OMISSION =
       Set.of(Rule.REQUEST_PROPERTY_REQUIRED, Rule.REQUEST_REQUIRED_PROPERTY_ADDED, Rule.DEFAULT_CHANGED, Rule.DEFAULT_REMOVED);
-  /** Of /jobs/{id} and /jobs/claim the latter. */
-  private static final Comparator<Call> SAYS_MORE = Comparator.comparingInt(call -> call.operation().path().replaceAll("\\{[^}]*}", "").length());
+  private static final String PARAMETER = "\\{[^}]*}";
 
   private final Map<String, Call> calls = new LinkedHashMap<>();
   private final Set<String> fields = new HashSet<>();
@@ -41,16 +40,17 @@ final class Consumers {
   /**
    * An operation of either document.
    *
+   * @param documents that have it
    * @param names that it has in them
    * @param sent what it shares with others, as changes name it
    * @param answered as well
    * @param calledBack as well; traffic says nothing of the fields of those
    */
-  private record Call(Operation operation, Pattern path, Set<String> names, Set<String> sent, Set<String> answered, Set<String> calledBack,
-      Set<Use> uses) {
+  private record Call(Operation operation, Pattern path, Set<Document> documents, Set<String> names, Set<String> sent, Set<String> answered,
+      Set<String> calledBack, Set<Use> uses) {
     Call(Operation operation) {
       this(operation, Pattern.compile("(.*)" + pattern(operation.path()) + "/?"),
-          new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>());
+          new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>());
     }
 
     /** What stands before its path in this request; null when that is not of it. */
@@ -61,10 +61,23 @@ final class Consumers {
       Matcher matcher = path.matcher(target);
       return matcher.matches() ? matcher.group(1) : null;
     }
+
+    /** As /jobs/claim does than /jobs/{id}, and than /claim: more in some segment, and less in none. */
+    boolean saysMoreThan(Call other) {
+      int[] more = IntStream.range(0, (operation.path() + other.operation.path()).split("/").length)
+          .map(back -> fixedCharacters(back) - other.fixedCharacters(back)).toArray();
+      return IntStream.of(more).anyMatch(by -> by > 0) && IntStream.of(more).noneMatch(by -> by < 0);
+    }
+
+    /** @param back so many segments before the last */
+    private int fixedCharacters(int back) {
+      String[] segments = operation.path().split("/");
+      return back < segments.length ? segments[segments.length - 1 - back].replaceAll(PARAMETER, "").length() : 0;
+    }
   }
 
   private static String pattern(String template) {
-    return "\\Q" + template.replaceAll("\\{[^}]*}", "\\\\E[^/]+\\\\Q") + "\\E";
+    return "\\Q" + template.replaceAll(PARAMETER, "\\\\E[^/]+\\\\Q") + "\\E";
   }
 
   /** @throws IllegalArgumentException when no use is of either document, which must not pass for nobody being touched */
@@ -73,6 +86,7 @@ final class Consumers {
       document.operations(document.twins()).values().forEach(operation -> {
         Call call = calls.computeIfAbsent(operation.method() + " " + Document.shape(operation.path()), each -> new Call(operation));
         JsonNode node = operation.node();
+        call.documents().add(document);
         call.names().add(operation.name());
         call.sent().addAll(document.sharedBy(node.path("requestBody"), node.path("parameters"), operation.item().path("parameters")));
         call.answered().addAll(document.sharedBy(node.path("responses")));
@@ -97,8 +111,9 @@ final class Consumers {
   private void add(Use use) {
     // A query may hold secrets, which do not belong in a report.
     String called = use.called().replaceFirst("[?#].*", "");
-    List<Call> meant = called.contains(" ") ? byPath(called.split(" ", 2))
-        : calls.values().stream().filter(call -> call.names().contains(called)).max(SAYS_MORE).stream().toList();
+    String[] methodAndUrl = called.split(" ", 2);
+    List<Call> meant = methodAndUrl.length == 2 ? byPath(methodAndUrl[0], methodAndUrl[1])
+        : calls.values().stream().filter(call -> call.names().contains(called)).toList();
     meant.forEach(call -> call.uses().add(new Use(use.consumer(), call.operation().name(), use.sent(), use.read())));
     if (meant.isEmpty()) {
       unknown.add(called);
@@ -107,13 +122,16 @@ final class Consumers {
     }
   }
 
-  /** The one that it is by the servers of the document, and the one that it would be behind a gateway. */
-  private List<Call> byPath(String[] methodAndUrl) {
-    String method = methodAndUrl[0];
-    String target = methodAndUrl[1].replaceFirst("^[^/]+://[^/]*", "");
+  /** All that it can be, by the servers of a document or behind a gateway, but those that another goes before in each of their documents. */
+  private List<Call> byPath(String method, String url) {
+    String target = url.replaceFirst("^[^/]+://[^/]*", "");
     List<Call> fitting = calls.values().stream().filter(call -> call.basePathIn(method, target) != null).toList();
-    Comparator<Call> byServers = Comparator.<Call>comparingInt(call -> fit(call.basePathIn(method, target))).thenComparing(SAYS_MORE);
-    return Stream.of(byServers, SAYS_MORE).flatMap(order -> fitting.stream().max(order).stream()).toList();
+    if (fitting.isEmpty() && method.equalsIgnoreCase("HEAD")) {
+      return byPath("GET", url);
+    }
+    ToIntFunction<Call> fit = call -> fit(call.basePathIn(method, target));
+    return fitting.stream().filter(call -> fitting.stream().noneMatch(other -> other.documents().containsAll(call.documents())
+        && other.saysMoreThan(call) && fit.applyAsInt(other) >= fit.applyAsInt(call))).toList();
   }
 
   /** The longest base path of a server is the likeliest, and one that only a gateway knows the least likely. */
@@ -141,8 +159,9 @@ final class Consumers {
       isOfCalls |= sent || read || calledBack;
       call.uses().stream()
           .filter(use -> calledBack || sent && (anyField || mayHave(use.sent(), field)) || read && (anyField || mayHave(use.read(), field)))
-          .map(Use::consumer).distinct().forEach(name -> touched.computeIfAbsent(name, none -> new ArrayList<>()).add(call.operation().name()));
+          .forEach(use -> touched.computeIfAbsent(use.consumer(), none -> new ArrayList<>()).add(call.operation().name()));
     }
+    touched.replaceAll((consumer, operations) -> operations.stream().distinct().toList());
     if (!isOfCalls) {
       consumers.forEach(consumer -> touched.put(consumer, List.of()));
     }

@@ -18,9 +18,11 @@ final class Traffic {
   private static final String METRIC = "agwp_calls_total";
   private static final Pattern OF_METRICS = Pattern.compile("(?m)^(?:# TYPE \\w+ \\w+$|" + METRIC + "\\{)");
   private static final Pattern LABEL = Pattern.compile("(\\w+)=\"([^\"]*)\"");
+  /** One word, or a few of which none is the dash of an empty field. */
+  private static final String USER = "\\S+|[^-\\s]\\S*(?: [^-\\s\\[]\\S*){1,8}";
   /** The Common Log Format, with the referrer and user agent of the combined one. */
   private static final Pattern LOG_LINE = Pattern.compile(
-      "(?<host>\\S+) \\S+ (?<user>\\S+) \\[[^]]*] \"(?<call>.*?)(?: HTTP/[\\d.]+)?\" \\d{3} \\S+(?: \"[^\"]*\" \"(?<agent>[^\"]*)\")?.*");
+      "(?<host>\\S+) \\S+ (?<user>" + USER + ") \\[[^]]*] \"(?<call>.*?)(?: HTTP/[\\d.]+)?\" \\d{3} \\S+(?: \"[^\"]*\" \"(?<agent>[^\"]*)\")?.*");
 
   private Traffic() {}
 

@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,10 +91,12 @@ final class ConsumersTest {
         192.0.2.1 - billing [01/Dec/2026:10:00:00 +0000] "POST /v1/jobs/claim HTTP/1.1" 200 12 "-" "curl/8.0"
         192.0.2.2 - - [01/Dec/2026:10:00:00 +0000] "POST /v1/jobs/claim HTTP/2.0" 200 12 "-" "agwp-go/1.6.0"
         192.0.2.3 - - [01/Dec/2026:10:00:00 +0000] "POST /v1/jobs/claim HTTP/1.1" 200 -
+        192.0.2.3 - Ann Lee [01/Dec/2026:10:00:00 +0000] "POST /v1/jobs/claim HTTP/1.1" 200 -
         192.0.2.4 - - [01/Dec/2026:10:00:00 +0000] "GET /login?password=secret HTTP/1.1" 404 -
         """);
 
-    assertThat(consumers.touchedBy(REMOVED)).hasToString("3 of 3 consumers: 192.0.2.3 (claimJob), agwp-go (claimJob), billing (claimJob)");
+    assertThat(consumers.touchedBy(REMOVED))
+        .hasToString("4 of 4 consumers: 192.0.2.3 (claimJob), Ann Lee (claimJob), agwp-go (claimJob), billing (claimJob)");
     assertThat(consumers.unknown()).containsExactly("GET /login");
   }
 
@@ -139,6 +143,30 @@ final class ConsumersTest {
     Consumers consumers = new Consumers(Traffic.parse("billing " + call + "\nidle GET /v1/settings\n"), shop, shop);
 
     assertThat(consumers.touchedBy(new Change(rule, place, "", "")).consumers()).contains("billing");
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      GET /jobs/claim     | /jobs/{id} /jobs/claim       | /jobs/{id} /jobs/claim | /jobs/claim
+      GET /jobs/7:cancel  | /jobs/{id} /jobs/{id}:cancel | /jobs/{id}:cancel      | /jobs/{id}:cancel
+      GET /orders/7/items | /items /orders/{id}/items    | /orders/{id}/items     | /orders/{id}/items
+      GET /jobs/stats     | /jobs/{id}                   | /jobs/stats            | /jobs/{id} /jobs/stats
+      GET /gateway/alice  | /{owner} /{owner}/{repo}     | /{owner}/{repo}        | /{owner} /{owner}/{repo}
+      GET /users/settings | /users/{id} /{org}/settings  | /{org}/settings        | /users/{id} /{org}/settings
+      HEAD /jobs/7        | /jobs/{id} /queues           | /queues                | /jobs/{id}
+      """)
+  void a_call_counts_for_each_operation_that_it_can_be_in_either_document(String call, String before, String after, String meant) {
+    Consumers consumers = new Consumers(Traffic.parse("billing " + call), withPaths(before), withPaths(after));
+
+    assertThat(Stream.of((before + " " + after).split(" ")).distinct())
+        .filteredOn(path -> !consumers.touchedBy(new Change(Rule.OPERATION_REMOVED, path, "", "")).consumers().isEmpty())
+        .containsExactly(meant.split(" "));
+  }
+
+  /** Each operation has the name of its path. */
+  private static Contract withPaths(String paths) {
+    return Contract.parse("openapi: 3.0.3\npaths:\n"
+        + Stream.of(paths.split(" ")).map("  '%1$s': {get: {operationId: '%1$s'}}\n"::formatted).collect(Collectors.joining()));
   }
 
   /** The recordings say which operation each call was, so that they know it without us. */
