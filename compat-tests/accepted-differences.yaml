@@ -63,6 +63,5 @@
 - releases: [1.6.0]
   exchanges: json\.beside\.unknown-paths/07-the root
   place: body\.version
-  was: '"1.6.0"'
-  is: '"1.7.0"'
+  is: '"1.'
   justification: It tells the version of the server.

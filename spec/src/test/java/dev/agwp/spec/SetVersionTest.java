@@ -14,6 +14,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code spec/set-version}, on a copy of the files that have the version of today. */
 final class SetVersionTest {
@@ -65,9 +67,10 @@ final class SetVersionTest {
         .hasContent(Contract.load().yaml().replaceFirst("  version: " + TODAY, "  version: " + NEXT));
   }
 
-  @Test
-  void a_version_that_a_registry_would_refuse_changes_nothing() {
-    Finished refused = setVersion("1.8");
+  @ParameterizedTest
+  @ValueSource(strings = {"1.8", "1.8.0\n"})
+  void a_version_that_a_registry_would_refuse_changes_nothing(String version) {
+    Finished refused = setVersion(version);
 
     assertThat(refused.status()).isEqualTo(2);
     assertThat(refused.output()).contains("MAJOR.MINOR.PATCH");
