@@ -2,6 +2,7 @@ package dev.agwp.server.access;
 
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.KeySourceException;
+import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKMatcher;
 import com.nimbusds.jose.jwk.JWKSelector;
@@ -14,8 +15,11 @@ import com.nimbusds.jose.jwk.source.JWKSource;
 import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
 import com.nimbusds.jose.jwk.source.RateLimitReachedException;
 import com.nimbusds.jose.proc.SecurityContext;
+import com.nimbusds.jose.util.JSONObjectUtils;
 import java.text.ParseException;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -28,6 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 final class IssuerKeys {
   private static final Logger LOG = LoggerFactory.getLogger(IssuerKeys.class);
+  private static final Set<String> CURVES = Set.of(Curve.P_256.getName(), Curve.Ed25519.getName());
   private static final long FILE_IS_READ_EVERY_MS = 2_000;
   private static final long FILE_IS_READ_AT_MOST_EVERY_MS = 1_000;
   private static final long URL_IS_READ_EVERY_MS = TimeUnit.MINUTES.toMillis(5);
@@ -161,13 +166,25 @@ final class IssuerKeys {
     }
   }
 
-  /** The library stumbles over null where it should refuse it. */
+  /**
+   * Without the keys of curves that sign nothing here: the library would refuse the whole set for one that it does not know (but see RFC 7517, 5).
+   * It also stumbles over null where it should refuse it.
+   */
   static JWKSet parsed(String jwks) throws ParseException {
     try {
-      return JWKSet.parse(jwks);
+      Map<String, Object> set = JSONObjectUtils.parse(jwks);
+      if (set.get("keys") instanceof List<?> keys) {
+        keys.removeIf(key -> key instanceof Map<?, ?> members && isOfAnotherCurve(members));
+      }
+      return JWKSet.parse(set);
     } catch (NullPointerException | IllegalArgumentException | ClassCastException malformed) {
       throw new ParseException("a part of it is missing or of another type", 0);
     }
+  }
+
+  /** Some issuers give each key all members, and one of RSA an empty curve. */
+  private static boolean isOfAnotherCurve(Map<?, ?> key) {
+    return !"RSA".equals(key.get("kty")) && key.get("crv") instanceof String curve && !CURVES.contains(curve);
   }
 
   /** For a read that has failed. It is logged here and not with each token, since anybody can send those. */

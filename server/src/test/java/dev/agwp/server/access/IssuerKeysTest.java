@@ -131,6 +131,14 @@ final class IssuerKeysTest {
   }
 
   @Test
+  void a_key_of_an_unknown_curve_does_not_hide_the_others() throws Exception {
+    String odd = "{\"kty\": \"EC\", \"crv\": \"BP-256\", \"x\": \"AQ\", \"y\": \"AQ\"}, ";
+    String jwks = ISSUER.jwks().replaceFirst("\\[", "[" + odd).replace("\"RSA\"", "\"RSA\", \"crv\": \"\"");
+
+    assertThat(IssuerKeys.parsed(jwks)).isEqualTo(JWKSet.parse(ISSUER.jwks()));
+  }
+
+  @Test
   void a_url_is_asked_once_for_many_tokens_and_made_up_kids_do_not_make_the_server_hammer_it() throws IOException {
     try (KeyServer keys = new KeyServer(ISSUER.jwks()); TestDatabase database = TestDatabase.sqlite()) {
       Api api = serve(database, keys.url());
