@@ -29,7 +29,7 @@ final class TidyTest {
       // Logs what Jersey has no mapper asked about, and throws on.
       "server/src/main/java/dev/agwp/server/http/FrontHandler.java",
       // What fails for many callers together is logged, and each goes on alone.
-      "server/src/main/java/dev/agwp/server/storage/Coalescer.java",
+      "server/src/main/java/dev/agwp/server/storage/coalescing/Coalescer.java",
       // Closes a half-opened pool and throws on.
       "server/src/main/java/dev/agwp/server/storage/Database.java",
       "server/src/main/java/dev/agwp/server/AgwpServer.java");

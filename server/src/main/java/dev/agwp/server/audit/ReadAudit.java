@@ -27,7 +27,7 @@ public final class ReadAudit {
   }
 
   ListAuditEventsResponse page(Long after, Integer limit) {
-    List<EventRow> events = database.read(tx -> {
+    List<EventRow> events = database.browse(tx -> {
       List<EventRow> rows = AuditMapper.of(tx).eventsBehindCut(after == null ? AFTER_DEFAULT : after, limit == null ? LIMIT_DEFAULT : limit);
       // Not shorter where memory is short: the command line of 1.7.0 counts on whole pages.
       AnswerShare.ofCall().need("events", rows.stream().mapToLong(row -> TOLD_TIMES * row.preimage().length).sum());

@@ -52,7 +52,7 @@ public final class EventResource implements EventsApi {
     EventFilter filter = new EventFilter(caller.queues(), queue, jobId, EventFilter.kinds(kinds));
     Long named = resumed(request, after);
     Job job = jobId == null || named != null ? null : jobs.one(caller, jobId);
-    WatchEventsResponse first = database.read(tx -> first(tx, filter, job == null ? EventWindow.start(tx, named) : before(tx, job)));
+    WatchEventsResponse first = database.browse(tx -> first(tx, filter, job == null ? EventWindow.start(tx, named) : before(tx, job)));
 
     boolean waits = waitSeconds != null && waitSeconds > 0;
     EventWaiters.Reader reader =

@@ -46,8 +46,8 @@ final class Admission implements RequestExecutorProvider, Workers {
   /** A request that waits to be worked on. */
   private record Waiting(Runnable work, Request request) {}
 
-  Admission(CallLimits limits, MeterRegistry metrics) {
-    turns = new Turns<>(limits.waitingMax(), limits.time(), System.nanoTime());
+  Admission(CallLimits limits, int othersAtWorkMax, MeterRegistry metrics) {
+    turns = new Turns<>(limits.waitingMax(), othersAtWorkMax, limits.time(), System.nanoTime());
     Gauge.builder("agwp.requests.waiting", this::waiting)
         .description("Requests that wait for a thread to work on them")
         .register(metrics);

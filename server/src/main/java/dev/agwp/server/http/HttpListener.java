@@ -53,6 +53,8 @@ import org.glassfish.jersey.server.ServerProperties;
 public final class HttpListener {
   /** Enough to wait for the database together and be written in one transaction; more cost, and nothing that waits for long holds one. */
   static final int WORKERS = 32 + 8 * Runtime.getRuntime().availableProcessors();
+  /** So many more are left to holders, however long the calls of others take (ADR-0063). */
+  private static final int SPARE_WORKERS = 8;
   /** Long enough for Grizzly's own thread to have begun on a busy machine: else it would fail on a listener that is gone. */
   private static final long STOP_LOOKS_EVERY_MS = 1_000;
   private static final Duration PROBE_SENDS_WITHIN = Duration.ofSeconds(2);
@@ -99,13 +101,13 @@ public final class HttpListener {
     ServedPaths paths = new ServedPaths(resources);
     GrizzlyHttpContainer jersey = ContainerFactory.createContainer(
         GrizzlyHttpContainer.class, jersey(contract, metrics, rules, bodies, new ProblemMapper(problems, rules, paths), resources));
-    Admission admission = new Admission(calls, metrics);
+    Admission admission = new Admission(calls, WORKERS, metrics);
     FrontHandler front = new FrontHandler(jersey, problems, paths, memory, new AnswerMemory(limits.heldBytesMax()), deprecated, origins,
         admission, new Deadlines(calls.time()));
 
     HttpServer server = new HttpServer();
     OpenConnections connections = new OpenConnections(limits, problems, metrics);
-    NetworkListener listener = listener("agwp", host, port, WORKERS, front, limits);
+    NetworkListener listener = listener("agwp", host, port, WORKERS + SPARE_WORKERS, front, limits);
     listener.registerAddOn((each, filters) -> guard(filters, each, connections, limits, problems));
     Entrance entrance = new Entrance(connections, admission);
     if (tls == null) {

@@ -19,7 +19,7 @@ final class ReadLeases {
   ListLeasesResponse page(String repo, Integer pageSize, String pageToken) {
     int leasesMax = pageSize == null ? PAGE_SIZE_DEFAULT : pageSize;
     long beforeToken = pageToken == null ? Long.MAX_VALUE : PageToken.readNumber(pageToken, LIST);
-    return database.read(tx -> {
+    return database.browse(tx -> {
       Page page = Page.of(LIST, LeaseMapper.of(tx).sizes(repo, beforeToken, leasesMax + 1), leasesMax);
       return new ListLeasesResponse()
           .leases(LeaseMapper.of(tx).list(repo, page.newest(), page.oldest()).stream().map(LeaseRow::toMessage).toList())

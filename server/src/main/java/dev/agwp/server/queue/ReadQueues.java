@@ -58,7 +58,7 @@ public final class ReadQueues {
   public ListQueuesResponse page(NamePatterns names, Integer pageSize, String pageToken) {
     int queuesMax = pageSize == null ? PAGE_SIZE_DEFAULT : pageSize;
     String afterName = pageToken == null ? "" : PageToken.read(pageToken);
-    return database.read(tx -> {
+    return database.browse(tx -> {
       // One more than asked for tells whether there is a next page.
       List<QueueRow> rows = QueueMapper.of(tx).list(names.areAll() ? null : names.patterns(), afterName, queuesMax + 1);
       boolean last = rows.size() <= queuesMax;

@@ -59,9 +59,9 @@ final class Schedules {
     int asked = pageSize == null ? PAGE_SIZE_DEFAULT : pageSize;
     String afterName = pageToken == null ? "" : PageToken.read(pageToken, LIST);
     List<String> patterns = queues.areAll() ? null : queues.patterns();
-    int schedulesMax = Page.rowsThatFit(database.read(tx -> ScheduleMapper.of(tx).sizes(patterns, afterName, asked)));
+    int schedulesMax = Page.rowsThatFit(database.browse(tx -> ScheduleMapper.of(tx).sizes(patterns, afterName, asked)));
     // One more than asked for tells whether there is a next page.
-    List<ScheduleRow> rows = database.read(tx -> ScheduleMapper.of(tx).list(patterns, afterName, schedulesMax + 1));
+    List<ScheduleRow> rows = database.browse(tx -> ScheduleMapper.of(tx).list(patterns, afterName, schedulesMax + 1));
     boolean last = rows.size() <= schedulesMax;
     List<ScheduleRow> page = last ? rows : rows.subList(0, schedulesMax);
     return new ListSchedulesResponse()

@@ -5,9 +5,11 @@ import static dev.agwp.server.problem.ErrorCode.UNAVAILABLE;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.pool.HikariPool;
+import dev.agwp.server.allowance.Bulkhead;
 import dev.agwp.server.allowance.Deadline;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.sqlite.DiskReserve;
+import dev.agwp.server.storage.sqlite.FileMapper;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
@@ -31,6 +33,8 @@ public final class Database implements AutoCloseable {
   private static final long AWAY_NANOS = TimeUnit.SECONDS.toNanos(10);
   /** As long as others wait for the one writer of SQLite. */
   private static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(5);
+  /** One that writes and one that is next: a heartbeat waits for no more of them. */
+  private static final int SQLITE_LONG_WRITES_MAX = 2;
   private static final int SHRUNK_PAGES = 1_000;
   private static final long WARN_EVERY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -38,6 +42,8 @@ public final class Database implements AutoCloseable {
   private final Tables tables;
   private final HikariDataSource writePool;
   private final HikariDataSource readPool;
+  private final Bulkhead longReads;
+  private final Bulkhead longWrites;
   private final SqlSessionFactory sessions;
   /** Null where the disk is another's. */
   private final DiskReserve reserve;
@@ -58,6 +64,8 @@ public final class Database implements AutoCloseable {
     this.tables = tables;
     this.writePool = writePool;
     this.readPool = readPool;
+    this.longReads = new Bulkhead(kind.longCallsMax(), readPool.getConnectionTimeout());
+    this.longWrites = writePool == readPool ? longReads : new Bulkhead(SQLITE_LONG_WRITES_MAX, writePool.getConnectionTimeout());
     this.sessions = sessions;
   }
 
@@ -150,6 +158,11 @@ public final class Database implements AutoCloseable {
     }
   }
 
+  /** As {@link #inTransaction}, for a caller that stores much. Few do so at once, so that holders do not wait behind them all. */
+  public <T> T inBulk(Function<Transaction, T> work) {
+    return longWrites.within(() -> inTransaction(work));
+  }
+
   /**
    * Before something new is stored, as a job.
    *
@@ -224,6 +237,11 @@ public final class Database implements AutoCloseable {
     } catch (PersistenceException failed) {
       throw explained(failed, sqlCause(failed));
     }
+  }
+
+  /** Reads many rows for a caller, as for a list or a count. Few do so at once, so that a connection is left for holders. */
+  public <T> T browse(Function<Transaction, T> work) {
+    return longReads.within(() -> read(work));
   }
 
   /** A session outside any transaction and outside the pool's hands until it is closed: for LISTEN. */

@@ -122,9 +122,12 @@ enum DatabaseKind {
   private static final String APART_WAITS_SECONDS = "2";
   private static final Set<SQLiteErrorCode> SQLITE_UNAVAILABLE = EnumSet.of(SQLiteErrorCode.SQLITE_BUSY, SQLiteErrorCode.SQLITE_LOCKED,
       SQLiteErrorCode.SQLITE_FULL, SQLiteErrorCode.SQLITE_READONLY, SQLiteErrorCode.SQLITE_IOERR, SQLiteErrorCode.SQLITE_CANTOPEN);
-  private static final int SQLITE_READERS_MAX = 4;
+  private static final int SQLITE_READERS_MAX = 6;
+  private static final int SQLITE_LONG_READS_MAX = 4;
   private static final int SQLITE_BUSY_MS = 5_000;
   private static final int POSTGRESQL_CONNECTIONS_MAX = 10;
+  /** Of the others one listens, and two are for the lanes in which heartbeats are written. */
+  private static final int POSTGRESQL_LONG_CALLS_MAX = 6;
   /** One plan for all calls, a walk of the statement's index: statistics are late where a queue fills and empties (ADR-0023). */
   private static final String POSTGRESQL_OPTIONS = "-c lock_timeout=5s -c statement_timeout=15s -c idle_in_transaction_session_timeout=10s"
       + " -c plan_cache_mode=force_generic_plan -c jit=off -c enable_seqscan=off -c enable_bitmapscan=off -c enable_sort=off"
@@ -154,6 +157,11 @@ enum DatabaseKind {
   /** Names this database in the mapper files and the folder of its migrations. */
   String databaseId() {
     return databaseId;
+  }
+
+  /** How many connections of the pool that reads may be had by calls that take long (ADR-0063). */
+  int longCallsMax() {
+    return this == SQLITE ? SQLITE_LONG_READS_MAX : POSTGRESQL_LONG_CALLS_MAX;
   }
 
   abstract HikariConfig writePool(String url);

@@ -1,5 +1,6 @@
 package dev.agwp.server.storage;
 
+import dev.agwp.server.storage.sqlite.FileMapper;
 import dev.agwp.server.storage.values.ColumnsInOrder;
 import dev.agwp.server.storage.values.JsonRows;
 import java.io.IOException;

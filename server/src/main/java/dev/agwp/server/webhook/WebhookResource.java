@@ -45,7 +45,7 @@ public final class WebhookResource implements WebhooksApi {
     NamePatterns queues = Caller.of(CurrentRequest.get()).queues();
     int rowsMax = pageSize == null ? PAGE_SIZE_DEFAULT : pageSize;
     String afterName = pageToken == null ? "" : PageToken.read(pageToken, LIST);
-    List<WebhookRow> rows = database.read(tx -> WebhookMapper.of(tx).list(queues.areAll() ? null : queues.patterns(), afterName, rowsMax + 1));
+    List<WebhookRow> rows = database.browse(tx -> WebhookMapper.of(tx).list(queues.areAll() ? null : queues.patterns(), afterName, rowsMax + 1));
     return new ListWebhooksResponse()
         .webhooks(rows.stream().limit(rowsMax).map(WebhookRow::toMessage).toList())
         .nextPageToken(rows.size() > rowsMax ? PageToken.of(LIST + rows.get(rowsMax - 1).name()) : null);

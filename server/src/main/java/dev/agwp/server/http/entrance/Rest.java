@@ -3,8 +3,8 @@ package dev.agwp.server.http.entrance;
 import java.util.concurrent.TimeUnit;
 
 /**
- * When workers rest, so that the few threads of the {@link Entrance} get a processor. Calls of holders are none of its business. For one thread at
- * a time.
+ * When workers rest: so that the few threads of the {@link Entrance} get a processor, and so that some are free for holders, whose calls are none
+ * of its business. For one thread at a time.
  */
 final class Rest {
   /** For so long after a refusal it counts as refusing. */
@@ -13,13 +13,15 @@ final class Rest {
   /** So many do not wait for readers: in a flood that is never all read, calls are served all the same. */
   private static final int GO_ON = 4;
 
+  private final int atWorkMax;
   private boolean acceptorIsFirst;
   private boolean readersAreBehind;
   private long behindSinceNanos;
   private volatile long refusedNanos;
   private int atWork;
 
-  Rest(long nowNanos) {
+  Rest(int atWorkMax, long nowNanos) {
+    this.atWorkMax = atWorkMax;
     refusedNanos = nowNanos - REFUSING_NANOS;
   }
 
@@ -51,7 +53,7 @@ final class Rest {
 
   /** Whether one more worker may begin a call. */
   boolean letsBegin(long nowNanos) {
-    return !acceptorIsFirst && (atWork < GO_ON || !readersAreFirst(nowNanos));
+    return !acceptorIsFirst && atWork < atWorkMax && (atWork < GO_ON || !readersAreFirst(nowNanos));
   }
 
   /** Not at once, or a crowd that could be served would fill the queue; but soon, since what is not read is neither served nor refused. */

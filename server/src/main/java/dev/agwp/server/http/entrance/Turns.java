@@ -28,13 +28,14 @@ public final class Turns<R> {
 
   /**
    * @param waitingMax how many fit each queue
+   * @param othersAtWorkMax how many that are not of holders may be worked on at once
    * @param call how long a call may take, and so wait
    */
-  public Turns(int waitingMax, Duration call, long nowNanos) {
+  public Turns(int waitingMax, int othersAtWorkMax, Duration call, long nowNanos) {
     this.waitingMax = waitingMax;
     callNanos = call.toNanos();
     crowd = new Crowd(waitingMax, nowNanos);
-    rest = new Rest(nowNanos);
+    rest = new Rest(othersAtWorkMax, nowNanos);
   }
 
   /** To be asked once for each that comes. */

@@ -80,7 +80,7 @@ public final class SearchJobs {
     caller.checkQueueOrAll("queue", search.queue());
     int jobsMax = pageSize == null ? PAGE_SIZE_DEFAULT : pageSize;
     long beforeSeq = pageToken == null ? Long.MAX_VALUE : PageToken.readNumber(pageToken, LIST);
-    return database.read(tx -> {
+    return database.browse(tx -> {
       JobMapper jobs = JobMapper.of(tx);
       JobSearch.Found found = search.isNeeded() ? search.next(jobs, beforeSeq, jobsMax + 1, caller.queues().areAll())
           : new JobSearch.Found(newest(jobs, search.queue(), search.states(), beforeSeq, jobsMax + 1), null);
@@ -96,7 +96,7 @@ public final class SearchJobs {
     caller.checkQueueOrAll("queue", search.queue());
     String by = groupBy == null ? "state" : groupBy;
     long beforeSeq = pageToken == null ? Long.MAX_VALUE : PageToken.readNumber(pageToken, COUNTS);
-    return database.read(tx -> {
+    return database.browse(tx -> {
       JobSearch.Found found = search.next(JobMapper.of(tx), beforeSeq, JobSearch.LOOKED_AT_MAX, caller.queues().areAll());
       Map<String, Long> counts = new TreeMap<>();
       Long[] seqs = found.seqs();

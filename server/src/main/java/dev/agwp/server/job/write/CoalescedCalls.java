@@ -14,10 +14,10 @@ import dev.agwp.server.job.store.OfHolder;
 import dev.agwp.server.job.store.Release;
 import dev.agwp.server.job.store.SettledJob;
 import dev.agwp.server.problem.ApiException;
-import dev.agwp.server.storage.Coalescer;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
 import dev.agwp.server.storage.UniqueViolation;
+import dev.agwp.server.storage.coalescing.Coalescer;
 import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -83,6 +83,11 @@ public final class CoalescedCalls {
   /** All in a transaction of their own, where {@link #apply} leaves out large calls and may spread the others over two. */
   public List<Answer> applyUndivided(List<? extends JobCall> calls) {
     return written(List.copyOf(calls));
+  }
+
+  /** Whether these are more than one transaction of many callers would take, so that they are to be written in bulk. */
+  public static boolean areLarge(List<? extends JobCall> calls) {
+    return calls.size() > CALLS_MAX || calls.stream().mapToLong(JobCall::bytes).sum() > BYTES_MAX;
   }
 
   /** Only a database that several servers can share takes two transactions at once. */

@@ -39,7 +39,7 @@ final class ReadIntegrations {
   ListIntegrationsResponse page(String repo, Integer pageSize, String pageToken) {
     int integrationsMax = pageSize == null ? PAGE_SIZE_DEFAULT : pageSize;
     long beforeSequence = pageToken == null ? Long.MAX_VALUE : PageToken.readNumber(pageToken, LIST);
-    return database.read(tx -> {
+    return database.browse(tx -> {
       Page page = Page.of(LIST, IntegrationMapper.of(tx).sizes(repo, beforeSequence, integrationsMax + 1), integrationsMax);
       return new ListIntegrationsResponse()
           .integrations(IntegrationMapper.of(tx).list(repo, page.newest(), page.oldest()).stream().map(IntegrationRow::toMessage).toList())

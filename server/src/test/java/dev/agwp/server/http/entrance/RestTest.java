@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 final class RestTest {
   private static final int WORKERS = 48;
 
-  private final Rest rest = new Rest(0);
+  private final Rest rest = new Rest(WORKERS, 0);
 
   @Test
   void all_workers_rest_for_as_long_as_the_acceptor_goes_first() {
@@ -47,7 +47,7 @@ final class RestTest {
   /** How many workers are at work together when each has a call to begin. They end it then. */
   private int goOnAt(long ms) {
     int begun = 0;
-    for (; begun < WORKERS && rest.letsBegin(at(ms)); begun++) {
+    for (; begun < 2 * WORKERS && rest.letsBegin(at(ms)); begun++) {
       rest.oneBegins();
     }
     IntStream.range(0, begun).forEach(each -> rest.oneEnds());

@@ -15,7 +15,7 @@ final class TurnsTest {
   private static final int WORKERS = 40;
   private static final int WORK_MS = 40;
 
-  private final Turns<String> turns = new Turns<>(WAITING_MAX, Duration.ofSeconds(10), 0);
+  private final Turns<String> turns = new Turns<>(WAITING_MAX, WORKERS, Duration.ofSeconds(10), 0);
   private final Queue<Long> endsMs = new ArrayDeque<>();
   private long nowMs;
   private int refused;
@@ -60,7 +60,7 @@ final class TurnsTest {
 
   @Test
   void who_has_had_no_turn_when_its_call_is_over_is_taken_out() {
-    Turns<String> soon = new Turns<>(WAITING_MAX, Duration.ofSeconds(2), 0);
+    Turns<String> soon = new Turns<>(WAITING_MAX, WORKERS, Duration.ofSeconds(2), 0);
     soon.add(new Turn<>("claim", false, 0), 0);
     soon.add(new Turn<>("heartbeat", true, 0), 0);
     soon.add(new Turn<>("later", false, 1), 1);

@@ -1,4 +1,4 @@
-package dev.agwp.server.storage;
+package dev.agwp.server.storage.coalescing;
 
 import dev.agwp.server.allowance.Deadline;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
-package dev.agwp.server.storage;
+package dev.agwp.server.storage.sqlite;
 
 import org.apache.ibatis.annotations.Param;
 
 /** The statements of FileMapper.xml, which SQLite alone has. */
-interface FileMapper {
+public interface FileMapper {
   /** What is free within the file of the database. */
   long freeBytes();
 
