@@ -3,7 +3,6 @@ package dev.agwp.spec.diff;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.spec.diff.Policy.BreaksWhen;
 import dev.agwp.spec.diff.document.Document;
@@ -17,6 +16,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -94,8 +94,10 @@ final class ExtensionDiff {
     } else if (target(before, old) != null && target(after, now) != null) {
       references(place, old, now);
     } else if (old.isObject() && now.isObject() && open.add(List.of(old, now))) {
-      contents(place, resolved(before, old), resolved(after, now));
-      overwritten(place, old, now);
+      JsonNode oldWhole = resolved(before, old);
+      JsonNode nowWhole = resolved(after, now);
+      contents(place, oldWhole, nowWhole);
+      overwritten(place, old, now, oldWhole, nowWhole);
       open.remove(List.of(old, now));
     }
   }
@@ -122,28 +124,14 @@ final class ExtensionDiff {
     return Stream.of("$ref", "allOf", "oneOf", "anyOf").anyMatch(node::has) ? document.schema(node) : node;
   }
 
-  /** Where several members of allOf have an extension, the schema that they make has only the last. The others are compared here. */
-  private void overwritten(String place, JsonNode old, JsonNode now) {
-    if (!old.has("allOf") && !now.has("allOf")) {
-      return;
-    }
-    for (String name : extensions.keySet()) {
-      JsonNode was = resolved(before, old).path(name);
-      JsonNode is = resolved(after, now).path(name);
-      Set<JsonNode> known = new HashSet<>(List.of(was, is));
-      inMembers(old, name).filter(value -> inMembers(now, name).anyMatch(value::equals)).forEach(known::add);
-      Iterator<JsonNode> gone = inMembers(old, name).filter(value -> !known.contains(value)).iterator();
-      Iterator<JsonNode> come = inMembers(now, name).filter(value -> !known.contains(value)).iterator();
-      while (gone.hasNext() || come.hasNext()) {
-        value(place, name, gone.hasNext() ? gone.next() : MissingNode.getInstance(), come.hasNext() ? come.next() : MissingNode.getInstance());
-      }
-    }
-  }
-
-  /** Of those that are written in their place: what is shared is compared under its own name. */
-  private static Stream<JsonNode> inMembers(JsonNode schema, String extension) {
-    return schema.path("allOf").valueStream()
-        .flatMap(member -> Stream.concat(inMembers(member, extension), Stream.ofNullable(member.get(extension))));
+  /** Where several members of allOf have an extension, the schema that they make has only the last. The others are compared where they stay. */
+  private void overwritten(String place, JsonNode old, JsonNode now, JsonNode oldWhole, JsonNode nowWhole) {
+    pairs(old.path("allOf"), now.path("allOf"), (was, is) -> {
+      extensions.keySet().stream().filter(name -> was.has(name) && is.has(name))
+          .filter(name -> !was.get(name).equals(oldWhole.get(name)) || !is.get(name).equals(nowWhole.get(name)))
+          .forEach(name -> value(place, name, was.get(name), is.get(name)));
+      overwritten(place, was, is, oldWhole, nowWhole);
+    });
   }
 
   private void contents(String place, JsonNode old, JsonNode now) {
@@ -169,35 +157,26 @@ final class ExtensionDiff {
     old.properties().forEach(member -> walk(prefix + member.getKey(), member.getValue(), now.path(member.getKey())));
   }
 
-  /** Elements are paired by what names them, those that are most alike first, so that their order says nothing. */
   private void elements(String place, JsonNode old, JsonNode now) {
+    pairs(old, now, (was, is) -> walk(place, was, is));
+  }
+
+  /** Elements are paired by what names them, those that are most alike first, so that their order says nothing. */
+  private void pairs(JsonNode old, JsonNode now, BiConsumer<JsonNode, JsonNode> compare) {
     List<JsonNode> olds = old.valueStream().collect(Collectors.toCollection(ArrayList::new));
     List<JsonNode> unpaired = now.valueStream().collect(Collectors.toCollection(ArrayList::new));
-    pair(place, olds, unpaired, whole -> whole);
-    pair(place, olds, unpaired, this::withoutExtensions);
-    pair(place, olds, unpaired, ExtensionDiff::shape);
-    pair(place, olds, unpaired, ExtensionDiff::names);
-  }
-
-  /** Compares those that have the same likeness, and takes them out of both lists. */
-  private void pair(String place, List<JsonNode> olds, List<JsonNode> unpaired, UnaryOperator<JsonNode> likeness) {
-    List<JsonNode> likenesses = unpaired.stream().map(likeness).collect(Collectors.toCollection(ArrayList::new));
-    for (Iterator<JsonNode> each = olds.iterator(); each.hasNext();) {
-      JsonNode element = each.next();
-      int at = likenesses.indexOf(likeness.apply(element));
-      if (at >= 0) {
-        each.remove();
-        likenesses.remove(at);
-        walk(place, element, unpaired.remove(at));
+    for (UnaryOperator<JsonNode> likeness : List.<UnaryOperator<JsonNode>>of(whole -> whole, this::withoutExtensions, ExtensionDiff::names)) {
+      List<JsonNode> likenesses = unpaired.stream().map(likeness).collect(Collectors.toCollection(ArrayList::new));
+      for (Iterator<JsonNode> each = olds.iterator(); each.hasNext();) {
+        JsonNode element = each.next();
+        int at = likenesses.indexOf(likeness.apply(element));
+        if (at >= 0) {
+          each.remove();
+          likenesses.remove(at);
+          compare.accept(element, unpaired.remove(at));
+        }
       }
     }
-  }
-
-  /** What names an element, and the names of its properties. */
-  private static JsonNode shape(JsonNode element) {
-    ObjectNode shape = names(element);
-    element.path("properties").fieldNames().forEachRemaining(shape.putObject("properties")::putNull);
-    return shape;
   }
 
   private static ObjectNode names(JsonNode element) {

@@ -104,7 +104,7 @@ final class ChangelogCommand implements Callable<Integer> {
   /** Oldest first, each with the path that the file had then. */
   private List<Revision> commits(String file) throws IOException {
     List<String> log = Git.lines(folder, "-c", "core.quotePath=false", "log", "--first-parent", "-m", "--follow", "--no-show-signature",
-        "--name-only", "--format=%h %cs", "--", file);
+        "--name-only", "--format=%H %cs", "--", file);
     return IntStream.iterate(log.size() - 2, i -> i >= 0, i -> i - 2).mapToObj(i -> Revision.of(log.get(i), log.get(i + 1))).toList();
   }
 

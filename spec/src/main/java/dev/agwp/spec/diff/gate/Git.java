@@ -48,10 +48,13 @@ final class Git {
   /**
    * Of a tag and a branch that have one name git takes the tag, and whoever can push one would choose the base of a gate.
    *
-   * @param name of a tag or branch, such as {@code origin/main}
+   * @param name of a tag or branch, such as {@code origin/main}, or the beginning of a hash; empty for the index
    * @throws IOException when it is short for the names of different commits
    */
   static void refuseAmbiguous(Path folder, String name) throws IOException {
+    if (name.isEmpty()) {
+      return;
+    }
     List<String> meanings = LONG_NAMES.stream().map(form -> form.formatted(name)).toList();
     Map<String, String> commits = new TreeMap<>();
     for (String line : lines(folder, Stream.concat(Stream.of("for-each-ref", NAME_AND_COMMIT), meanings.stream()).toArray(String[]::new))) {
@@ -59,6 +62,9 @@ final class Git {
     }
     // Git also lists all whose names go on after a slash.
     commits.keySet().retainAll(meanings);
+    if (!commits.isEmpty() && name.matches("\\p{XDigit}{7,39}")) {
+      lines(folder, "rev-parse", "--disambiguate=" + name).forEach(hash -> commits.put(hash, hash));
+    }
     if (Set.copyOf(commits.values()).size() > 1) {
       throw new IOException(name + " is short for " + String.join(" and ", commits.keySet()) + ", which differ; write the one that you mean in full");
     }

@@ -23,7 +23,6 @@ record Origin(Path folder, String name) {
   private static final String STANDARD_INPUT = "-";
   /** The letter of a drive is no revision. */
   private static final Pattern OF_GIT = Pattern.compile("(?![A-Za-z]:[\\\\/])([^:]*:)(.+)");
-  private static final Pattern END_OF_REF = Pattern.compile("[:~^]|@\\{");
   private static final String BYTE_ORDER_MARK = "\uFEFF";
 
   /** @throws IllegalArgumentException when it cannot be read; it says why */
@@ -58,7 +57,7 @@ record Origin(Path folder, String name) {
       throw new IOException("give - for it, and pipe it in with curl");
     }
     if (isOfGit()) {
-      Git.refuseAmbiguous(folder, END_OF_REF.split(name, 2)[0]);
+      Git.refuseAmbiguous(folder, name.split("[:~^]", 2)[0]);
       return Git.run(folder, "cat-file", "blob", name);
     }
     if (OF_GIT.matcher(name).matches() && Git.has(folder, name)) {

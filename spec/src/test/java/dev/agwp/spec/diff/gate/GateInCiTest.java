@@ -104,6 +104,19 @@ final class GateInCiTest {
   }
 
   @Test
+  void nor_does_a_tag_that_is_named_as_the_beginning_of_its_hash() throws IOException {
+    assumeTrue(Command.isInstalled("git") || Command.inCi(), "git is not installed");
+    git("init", "-q", "-b", "main");
+    commit();
+    String base = Git.lines(folder, "rev-parse", "--short", "HEAD").get(0);
+    tighten();
+    commit();
+    git("tag", base);
+
+    assertThat(run(base + ":api/openapi.yaml", "api/openapi.yaml").errors()).contains("refs/tags/" + base, "write the one that you mean in full");
+  }
+
+  @Test
   void a_folder_that_begins_with_a_dot_is_counted_from_the_top_of_the_repository() throws IOException {
     assumeTrue(Command.isInstalled("git") || Command.inCi(), "git is not installed");
     git("init", "-q", "-b", "main");

@@ -85,14 +85,29 @@ final class PolicyTest {
       {allOf: [{x-a: 1}, {type: object}]}                    | {x-a: 2, type: object}
       {oneOf: [{minimum: 0, x-a: 1}, {maximum: 0, x-a: 5}]}  | {oneOf: [{maximum: 0, x-a: 5}, {minimum: 0, x-a: 2}]}
       {oneOf: [{minimum: 0, x-a: 1}, {maximum: 0, x-a: 2}]}  | {oneOf: [{maximum: 0, x-a: 2}, {minimum: 0, x-a: 2}]}
-      {oneOf: [{properties: {p: {}}, x-a: 1}, {x-a: 5}]}     | {oneOf: [{title: b, x-a: 5}, {title: a, properties: {p: {}}, x-a: 2}]}
+      {allOf: [{title: a, x-a: 1}, {x-a: 2}]}                | {allOf: [{title: a, x-a: 2}, {x-a: 2}]}
       """)
   void an_extension_is_found_in_any_member_and_whatever_the_order_of_variants(String was, String is) throws IOException {
-    String document = "openapi: 3.1.0\npaths: {/x: {post: {requestBody: {content: {application/json: {schema: %s}}}}}}";
-
-    Run run = compare(document.formatted(was), document.formatted(is), "extensions: {x-a: raised}");
+    Run run = compare(taking(was), taking(is), "extensions: {x-a: raised}");
 
     assertThat(run.output().lines().filter(line -> line.contains("[extension-"))).singleElement().asString().contains("1 → 2", "tightened");
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      {allOf: [{x-a: 1}, {x-a: 5}]} | {allOf: [{$ref: '#/components/schemas/One'}, {x-a: 5}]}
+      {oneOf: [{x-a: 1}, {properties: {p: true}, x-a: 5}]} | {oneOf: [{properties: {p: false}, x-a: 1}, {properties: {p: true, q: {}}, x-a: 5}]}
+      """)
+  void an_extension_has_not_changed_where_its_member_is_given_a_name_or_its_variant_grows(String was, String is) throws IOException {
+    Run run = compare(taking(was), taking(is), "extensions: {x-a: changed}");
+
+    assertThat(run.errors()).isEmpty();
+    assertThat(run.output()).doesNotContain("[extension-");
+  }
+
+  private static String taking(String schema) {
+    return "openapi: 3.1.0\ncomponents: {schemas: {One: {x-a: 1}}}\npaths: {/x: {post: {requestBody: {content: {application/json: {schema: "
+        + schema + "}}}}}}";
   }
 
   @Test
