@@ -19,6 +19,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import org.glassfish.grizzly.Transport;
 import org.glassfish.grizzly.http.server.Request;
 import org.glassfish.grizzly.http.server.RequestExecutorProvider;
@@ -35,16 +36,28 @@ final class Admission implements RequestExecutorProvider, Workers {
 
   private static final ApiException NO_PROBE = new ApiException(NOT_FOUND, "this port has /healthz and /readyz alone; call the one of --port");
   private static final int HEALTH_THREADS = 2;
+  /** So many scrapes at once go with holders. More would take the threads that are left to those. */
+  private static final int SCRAPES_FIRST_MAX = 4;
+  private static final Runnable NOTHING = () -> {};
 
   private final ExecutorService health = Executors.newFixedThreadPool(HEALTH_THREADS, Background.threads("agwp-health"));
   private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(Background.threads("agwp-admission"));
+  private final Semaphore scrapes = new Semaphore(SCRAPES_FIRST_MAX);
   private final Counter refused;
   private final Turns<Waiting> turns;
   /** How often workers were asked to take the next, and have yet to. A request that is refused while it waits leaves its own to a later one. */
   private int workersAsked;
 
   /** A request that waits to be worked on. */
-  private record Waiting(Runnable work, Request request) {}
+  private record Waiting(Runnable work, Runnable ended, Request request) {
+    void run() {
+      try {
+        work.run();
+      } finally {
+        ended.run();
+      }
+    }
+  }
 
   Admission(CallLimits limits, int othersAtWorkMax, MeterRegistry metrics) {
     turns = new Turns<>(limits.waitingMax(), othersAtWorkMax, limits.time(), System.nanoTime());
@@ -71,14 +84,17 @@ final class Admission implements RequestExecutorProvider, Workers {
       request.getRequest().setAttribute(WholeRequests.REFUSAL, NO_PROBE);
       return null;
     }
-    boolean ofHolder = whose == Seen.HOLDER;
+    boolean scrapeGoesFirst = whose == Seen.SCRAPE && scrapes.tryAcquire();
+    Runnable ended = scrapeGoesFirst ? scrapes::release : NOTHING;
+    boolean ofHolder = whose == Seen.HOLDER || scrapeGoesFirst;
     if (!ofHolder && OpenConnection.of(request.getRequest().getConnection()).isSpare() || !hasRoom(ofHolder, now)) {
+      ended.run();
       refuse(request);
       // Answered by the thread that has read it, which takes less than to hand it over.
       return null;
     }
     return work -> {
-      if (needsWorker(new Turn<>(new Waiting(work, request), ofHolder, now))) {
+      if (needsWorker(new Turn<>(new Waiting(work, ended, request), ofHolder, now))) {
         transport.getWorkerThreadPool().execute(this::workOnNext);
       }
     };
@@ -111,7 +127,7 @@ final class Admission implements RequestExecutorProvider, Workers {
       return;
     }
     try {
-      next.request().work().run();
+      next.request().run();
     } finally {
       if (!next.ofHolder()) {
         oneEnds();
@@ -162,7 +178,7 @@ final class Admission implements RequestExecutorProvider, Workers {
   private void refuseTheLate() {
     for (Waiting late : late()) {
       refuse(late.request());
-      late.work().run();
+      late.run();
     }
   }
 

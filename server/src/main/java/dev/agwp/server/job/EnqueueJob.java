@@ -29,7 +29,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -122,15 +121,11 @@ public final class EnqueueJob {
 
   private List<Found> storeAll(List<NewJob> jobs, IntFunction<String> within) {
     if (!JobGraph.isAmong(jobs)) {
-      return inTransaction(jobs, tx -> store(tx, jobs));
+      return database.inTurn(tx -> store(tx, jobs));
     }
     JobGraph graph = new JobGraph(jobs, within);
-    List<JobRow> rows = inTransaction(jobs, tx -> graph.store(tx, job -> store(tx, List.of(job)).get(0).row()));
+    List<JobRow> rows = database.inTurn(tx -> graph.store(tx, job -> store(tx, List.of(job)).get(0).row()));
     return IntStream.range(0, jobs.size()).mapToObj(place -> new Found(rows.get(place), jobs.get(place).isStoredAs(rows.get(place)))).toList();
-  }
-
-  private <T> T inTransaction(List<NewJob> jobs, Function<Transaction, T> work) {
-    return CoalescedCalls.areLarge(jobs) ? database.inBulk(work) : database.inTransaction(work);
   }
 
   private List<Found> store(Transaction tx, List<NewJob> jobs) {

@@ -11,6 +11,7 @@ import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /** Gives a lease, or finds what stands in its way, within one transaction. */
 final class Grant {
@@ -27,15 +28,17 @@ final class Grant {
    * @param then part of the transaction
    */
   static Attempt attempt(Database database, Acquiring asked, Long ticket, BiConsumer<Transaction, Attempt> then) {
+    Function<Transaction, Attempt> work = tx -> {
+      Attempt tried = attempt(tx, asked, ticket);
+      if (!tried.isToGoOn()) {
+        then.accept(tx, tried);
+      }
+      return tried;
+    };
     Attempt attempt;
     do {
-      attempt = database.inTransaction(tx -> {
-        Attempt tried = attempt(tx, asked, ticket);
-        if (!tried.isToGoOn()) {
-          then.accept(tx, tried);
-        }
-        return tried;
-      });
+      // Those that wait are tried by a few threads, which others wait for.
+      attempt = ticket == null ? database.inTurn(work) : database.inTransaction(work);
     } while (attempt.isToGoOn());
     return attempt;
   }

@@ -18,7 +18,6 @@ import io.prometheus.metrics.model.snapshots.MetricMetadata;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -32,7 +31,6 @@ public final class StoredSeries {
   private final ReadQueues queues;
   private final Database database;
   private CompletableFuture<String> reading = CompletableFuture.completedFuture("");
-  private long beganNanos;
 
   public StoredSeries(ReadQueues queues, ReadAudit audit, Database database) {
     this.queues = queues;
@@ -47,18 +45,12 @@ public final class StoredSeries {
     }
   }
 
-  /**
-   * In the Prometheus text format, by a thread of its own. Who comes meanwhile gets the same: a database that is slow gets no more to do.
-   *
-   * @param patienceMs there are none once the reading has taken so long
-   */
-  synchronized CompletableFuture<String> read(long patienceMs) {
+  /** In the Prometheus text format, by a thread of its own. Who comes meanwhile gets the same: a database that is slow gets no more to do. */
+  synchronized CompletableFuture<String> read() {
     if (reading.isDone()) {
-      beganNanos = System.nanoTime();
       reading = CompletableFuture.supplyAsync(this::text, task -> Background.threads("agwp-metrics").newThread(task).start());
     }
-    long leftMs = patienceMs - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
-    return reading.copy().completeOnTimeout("", leftMs, TimeUnit.MILLISECONDS);
+    return reading.copy();
   }
 
   private String text() {

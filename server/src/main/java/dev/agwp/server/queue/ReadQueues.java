@@ -33,7 +33,7 @@ public final class ReadQueues {
 
   Queue one(Caller caller, String name) {
     caller.checkQueue("queue", name);
-    return database.read(tx -> one(tx, name));
+    return database.browse(tx -> one(tx, name));
   }
 
   static Queue one(Transaction tx, String name) {

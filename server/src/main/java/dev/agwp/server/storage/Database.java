@@ -33,8 +33,6 @@ public final class Database implements AutoCloseable {
   private static final long AWAY_NANOS = TimeUnit.SECONDS.toNanos(10);
   /** As long as others wait for the one writer of SQLite. */
   private static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(5);
-  /** One that writes and one that is next: a heartbeat waits for no more of them. */
-  private static final int SQLITE_LONG_WRITES_MAX = 2;
   private static final int SHRUNK_PAGES = 1_000;
   private static final long WARN_EVERY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -42,8 +40,8 @@ public final class Database implements AutoCloseable {
   private final Tables tables;
   private final HikariDataSource writePool;
   private final HikariDataSource readPool;
-  private final Bulkhead longReads;
-  private final Bulkhead longWrites;
+  private final Bulkhead browsing;
+  private final Bulkhead turns;
   private final SqlSessionFactory sessions;
   /** Null where the disk is another's. */
   private final DiskReserve reserve;
@@ -64,8 +62,8 @@ public final class Database implements AutoCloseable {
     this.tables = tables;
     this.writePool = writePool;
     this.readPool = readPool;
-    this.longReads = new Bulkhead(kind.longCallsMax(), readPool.getConnectionTimeout());
-    this.longWrites = writePool == readPool ? longReads : new Bulkhead(SQLITE_LONG_WRITES_MAX, writePool.getConnectionTimeout());
+    this.browsing = new Bulkhead(kind.browsingMax(), readPool.getConnectionTimeout());
+    this.turns = new Bulkhead(kind.turnsMax(), writePool.getConnectionTimeout());
     this.sessions = sessions;
   }
 
@@ -158,9 +156,9 @@ public final class Database implements AutoCloseable {
     }
   }
 
-  /** As {@link #inTransaction}, for a caller that stores much. Few do so at once, so that holders do not wait behind them all. */
-  public <T> T inBulk(Function<Transaction, T> work) {
-    return longWrites.within(() -> inTransaction(work));
+  /** As {@link #inTransaction}, for a call that may take long, as a batch of jobs. Few do so at once, so that holders do not wait behind them all. */
+  public <T> T inTurn(Function<Transaction, T> work) {
+    return turns.within(() -> inTransaction(work));
   }
 
   /**
@@ -241,7 +239,7 @@ public final class Database implements AutoCloseable {
 
   /** Reads many rows for a caller, as for a list or a count. Few do so at once, so that a connection is left for holders. */
   public <T> T browse(Function<Transaction, T> work) {
-    return longReads.within(() -> read(work));
+    return browsing.within(() -> readPool == writePool ? turns.within(() -> read(work)) : read(work));
   }
 
   /** A session outside any transaction and outside the pool's hands until it is closed: for LISTEN. */

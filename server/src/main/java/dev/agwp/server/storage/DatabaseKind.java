@@ -17,7 +17,8 @@ import org.sqlite.SQLiteOpenMode;
 
 /** What is particular to each database outside of SQL: how its pools are set, and what its errors mean. */
 enum DatabaseKind {
-  SQLITE("jdbc:sqlite:", "sqlite") {
+  /** Two turns: one that writes, and one that is next. */
+  SQLITE("jdbc:sqlite:", "sqlite", 4, 2) {
     @Override
     HikariConfig writePool(String url) {
       // One writer: the pool's queue is fair and costs nothing, SQLite's own wait is neither.
@@ -71,7 +72,8 @@ enum DatabaseKind {
     }
   },
 
-  POSTGRESQL("jdbc:postgresql:", "postgresql") {
+  /** The turns leave a connection that listens, and one for each lane in which heartbeats are written. */
+  POSTGRESQL("jdbc:postgresql:", "postgresql", 5, 7) {
     @Override
     HikariConfig writePool(String url) {
       PostgresUrl.check(url);
@@ -123,11 +125,8 @@ enum DatabaseKind {
   private static final Set<SQLiteErrorCode> SQLITE_UNAVAILABLE = EnumSet.of(SQLiteErrorCode.SQLITE_BUSY, SQLiteErrorCode.SQLITE_LOCKED,
       SQLiteErrorCode.SQLITE_FULL, SQLiteErrorCode.SQLITE_READONLY, SQLiteErrorCode.SQLITE_IOERR, SQLiteErrorCode.SQLITE_CANTOPEN);
   private static final int SQLITE_READERS_MAX = 6;
-  private static final int SQLITE_LONG_READS_MAX = 4;
   private static final int SQLITE_BUSY_MS = 5_000;
   private static final int POSTGRESQL_CONNECTIONS_MAX = 10;
-  /** Of the others one listens, and two are for the lanes in which heartbeats are written. */
-  private static final int POSTGRESQL_LONG_CALLS_MAX = 6;
   /** One plan for all calls, a walk of the statement's index: statistics are late where a queue fills and empties (ADR-0023). */
   private static final String POSTGRESQL_OPTIONS = "-c lock_timeout=5s -c statement_timeout=15s -c idle_in_transaction_session_timeout=10s"
       + " -c plan_cache_mode=force_generic_plan -c jit=off -c enable_seqscan=off -c enable_bitmapscan=off -c enable_sort=off"
@@ -138,10 +137,14 @@ enum DatabaseKind {
 
   private final String urlPrefix;
   private final String databaseId;
+  private final int browsingMax;
+  private final int turnsMax;
 
-  DatabaseKind(String urlPrefix, String databaseId) {
+  DatabaseKind(String urlPrefix, String databaseId, int browsingMax, int turnsMax) {
     this.urlPrefix = urlPrefix;
     this.databaseId = databaseId;
+    this.browsingMax = browsingMax;
+    this.turnsMax = turnsMax;
   }
 
   static DatabaseKind of(String url) {
@@ -159,9 +162,14 @@ enum DatabaseKind {
     return databaseId;
   }
 
-  /** How many connections of the pool that reads may be had by calls that take long (ADR-0063). */
-  int longCallsMax() {
-    return this == SQLITE ? SQLITE_LONG_READS_MAX : POSTGRESQL_LONG_CALLS_MAX;
+  /** How many connections lists and counts may have at once (ADR-0063). */
+  int browsingMax() {
+    return browsingMax;
+  }
+
+  /** How many calls that may take long have or wait for a connection that writes; on PostgreSQL lists and counts are among them. */
+  int turnsMax() {
+    return turnsMax;
   }
 
   abstract HikariConfig writePool(String url);

@@ -11,10 +11,13 @@ import java.net.http.HttpRequest;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -26,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timed
 @Isolated("all is to happen before PostgreSQL gives up a lock")
 final class LongCallsTest {
-  private static final int MORE_THAN_THREADS = HttpListener.WORKERS + 10;
+  private static final int LEFT_WAITING = 10;
 
   private final TestDatabase database = TestDatabase.postgresql();
   private final Api api = database.serve();
@@ -38,49 +41,56 @@ final class LongCallsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"/v1/schedules, schedule", "/v1/webhooks, webhook", "/v1/leases?repo=r, lease", "/v1/integrations?repo=r, integration"})
+  @CsvSource({"/v1/schedules, schedule", "/v1/webhooks, webhook", "/v1/leases?repo=r, lease", "/v1/integrations?repo=r, integration",
+      "/v1/queues/release, attestation_fault"})
   void a_heartbeat_passes_lists_that_take_long(String path, String table) throws SQLException {
+    api.post("/v1/jobs", "{\"queue\": \"release\"}").ok();
+
     heartbeatPasses("lock table " + table, () -> api.getLater(path));
   }
 
-  @ParameterizedTest
-  @CsvSource({"200, 1", "1, 70000"})
-  void a_heartbeat_passes_large_enqueues_that_take_long(int jobs, int bytes) throws SQLException {
-    String job = "{\"queue\": \"other\", \"payload\": {\"a\": \"" + "x".repeat(bytes) + "\"}}";
-    String batch = "{\"jobs\": [" + String.join(",", Collections.nCopies(jobs, job)) + "]}";
+  @Test
+  void a_heartbeat_passes_batches_that_take_long() throws SQLException {
+    heartbeatPasses("insert into queue (name, created_at) values ('other', 0)",
+        () -> api.postLater("/v1/jobs/batch", "{\"jobs\": [{\"queue\": \"other\"}]}"));
+  }
 
-    heartbeatPasses("insert into queue (name, created_at) values ('other', 0)", () -> api.postLater("/v1/jobs/batch", batch));
+  @Test
+  void a_heartbeat_passes_acquires_that_take_long() throws SQLException {
+    AtomicInteger files = new AtomicInteger();
+
+    heartbeatPasses("lock table lease",
+        () -> api.postLater("/v1/leases", "{\"repo\": \"r\", \"holder\": \"h\", \"paths\": [\"f" + files.incrementAndGet() + "\"]}"));
+  }
+
+  @Test
+  void a_heartbeat_passes_scrapes_that_take_long() throws SQLException {
+    // No scrape can tell that all threads are taken.
+    Callable<Boolean> othersWait = () -> api.getLater("/").completeOnTimeout(null, 500, TimeUnit.MILLISECONDS).join() == null;
+
+    heartbeatPasses("lock table attestation_fault", () -> api.getLater("/metrics"), othersWait);
   }
 
   private void heartbeatPasses(String hindrance, Supplier<CompletableFuture<Api.Answer>> call) throws SQLException {
+    // The lock holds up what it reads of the database too.
+    HttpRequest scrape = api.request("/metrics").header("X-Prometheus-Scrape-Timeout-Seconds", "0.01").build();
+    // More than go first at once: each gives its place back.
+    IntStream.range(0, 5).forEach(each -> api.send(scrape));
+
+    heartbeatPasses(hindrance, call, () -> api.send(scrape).text().contains("agwp_requests_waiting " + LEFT_WAITING + ".0"));
+  }
+
+  private void heartbeatPasses(String hindrance, Supplier<CompletableFuture<Api.Answer>> call, Callable<Boolean> othersWait) throws SQLException {
     try (Connection other = database.connect(); Statement statement = other.createStatement()) {
       statement.execute("begin; " + hindrance);
-      List<CompletableFuture<Api.Answer>> calls = Stream.generate(call).limit(MORE_THAN_THREADS).toList();
-      // The lock holds up what a scrape reads of the database too.
-      HttpRequest scrape = api.request("/metrics").header("X-Prometheus-Scrape-Timeout-Seconds", "0.01").build();
-      await().pollInterval(ofMillis(20)).until(() -> api.send(scrape).text().contains("agwp_requests_waiting 10.0"));
+      List<CompletableFuture<Api.Answer>> calls = Stream.generate(call).limit(HttpListener.WORKERS + LEFT_WAITING).toList();
+      await().pollInterval(ofMillis(20)).until(othersWait);
 
       api.call("heartbeat", held, "w").ok();
 
       assertThat(calls).noneMatch(CompletableFuture::isDone);
       statement.execute("rollback");
       assertThat(calls.stream().map(CompletableFuture::join)).as("they were good calls").anyMatch(answer -> answer.status() < 300);
-    }
-  }
-
-  @Test
-  void of_many_scrapes_a_few_wait_for_a_slow_database_and_the_others_go_without_it() throws SQLException {
-    try (Connection other = database.connect(); Statement statement = other.createStatement()) {
-      statement.execute("begin; lock table attestation_fault");
-      List<CompletableFuture<Api.Answer>> scrapes = Stream.generate(() -> api.getLater("/metrics")).limit(MORE_THAN_THREADS).toList();
-      List<CompletableFuture<Api.Answer>> patient =
-          await().until(() -> scrapes.stream().filter(scrape -> !scrape.isDone()).toList(), waiting -> waiting.size() <= 4);
-
-      api.call("heartbeat", held, "w").ok();
-
-      statement.execute("rollback");
-      assertThat(patient).hasSize(4).allSatisfy(scrape -> assertThat(scrape.join().text()).contains("agwp_queue_depth{"));
-      assertThat(scrapes).allSatisfy(scrape -> assertThat(scrape.join().text()).contains("agwp_claims_waiting 0"));
     }
   }
 }

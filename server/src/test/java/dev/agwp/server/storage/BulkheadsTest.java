@@ -31,7 +31,7 @@ final class BulkheadsTest {
   @EveryDatabase
   void while_lists_take_long_the_next_is_refused_in_time_and_all_else_goes_on(TestDatabase stored) {
     try (Database database = AgwpDatabase.open(stored.url())) {
-      int places = stored.isPostgresql() ? 6 : 4;
+      int places = stored.isPostgresql() ? 5 : 4;
       Stream.generate(() -> new Thread(() -> database.browse(tx -> takeLong()))).limit(places).forEach(Thread::start);
       await().until(() -> begun.get() == places);
 
@@ -39,6 +39,7 @@ final class BulkheadsTest {
 
       assertThat(database.<String>read(tx -> "token")).isEqualTo("token");
       assertThat(database.<String>inTransaction(tx -> "heartbeat")).isEqualTo("heartbeat");
+      assertThat(database.<String>inTurn(tx -> "batch")).isEqualTo("batch");
       mayEnd.complete(null);
       assertThat(database.<String>browse(tx -> "list")).isEqualTo("list");
     }
@@ -48,7 +49,7 @@ final class BulkheadsTest {
   void on_sqlite_a_write_waits_for_few_of_the_large_ones_that_came_before_it() throws InterruptedException {
     try (TestDatabase stored = TestDatabase.sqlite(); Database database = AgwpDatabase.open(stored.url())) {
       AtomicInteger before = new AtomicInteger(MANY);
-      List<Thread> large = Stream.generate(() -> waiting(() -> database.inBulk(tx -> takeLong()))).limit(MANY).toList();
+      List<Thread> large = Stream.generate(() -> waiting(() -> database.inTurn(tx -> takeLong()))).limit(MANY).toList();
       Thread small = waiting(() -> before.set(database.inTransaction(tx -> begun.get())));
 
       mayEnd.complete(null);

@@ -115,7 +115,7 @@ public final class Entrance extends DefaultSelectorHandler implements AutoClosea
         FOR_ONE_ANSWER.set(newcomer.connection, true);
       }
       letIn(newcomer, acceptor);
-    } else if (seen == Seen.HOLDER || behind.isEmpty()) {
+    } else if (seen == Seen.HOLDER || seen == Seen.SCRAPE || behind.isEmpty()) {
       letIn(newcomer, newcomer.reader);
     } else if (seen == Seen.TOO_LITTLE && System.nanoTime() - newcomer.cameNanos < SILENT_NANOS_MAX) {
       silent.add(newcomer);

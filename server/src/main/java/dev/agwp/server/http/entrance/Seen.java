@@ -8,19 +8,25 @@ public enum Seen {
   PROBE,
   /** About a claim or a lease that is held. */
   HOLDER,
+  /** It goes with those of holders, or nobody would see an overload. */
+  SCRAPE,
   OTHER,
   /** Its path has not come yet. */
   TOO_LITTLE;
 
   private static final Set<String> HEALTH = Set.of("/healthz", "/readyz");
   private static final Set<String> OF_HOLDERS = Set.of("heartbeat", "complete", "fail", "release", "renew");
-  /** It goes with those of holders, or nobody would see an overload. */
   private static final String METRICS = "/metrics";
 
   public static Seen of(String path) {
     if (HEALTH.contains(path)) {
       return PROBE;
     }
-    return path.equals(METRICS) || OF_HOLDERS.contains(path.substring(path.lastIndexOf('/') + 1)) ? HOLDER : OTHER;
+    if (path.equals(METRICS)) {
+      return SCRAPE;
+    }
+    // A queue may be called "release" too.
+    boolean ofClaimOrLease = path.startsWith("/v1/jobs/") || path.startsWith("/v1/leases/");
+    return ofClaimOrLease && OF_HOLDERS.contains(path.substring(path.lastIndexOf('/') + 1)) ? HOLDER : OTHER;
   }
 }

@@ -85,11 +85,6 @@ public final class CoalescedCalls {
     return written(List.copyOf(calls));
   }
 
-  /** Whether these are more than one transaction of many callers would take, so that they are to be written in bulk. */
-  public static boolean areLarge(List<? extends JobCall> calls) {
-    return calls.size() > CALLS_MAX || calls.stream().mapToLong(JobCall::bytes).sum() > BYTES_MAX;
-  }
-
   /** Only a database that several servers can share takes two transactions at once. */
   private Coalescer<JobCall, Answer> lane() {
     int inFirst = first.waiting() + first.inWork();
