@@ -2,6 +2,7 @@ package dev.agwp.server.allowance;
 
 import static dev.agwp.server.problem.ErrorCode.UNAVAILABLE;
 
+import dev.agwp.server.background.RareWarning;
 import dev.agwp.server.problem.ApiException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -14,25 +15,39 @@ public final class Bulkhead {
 
   private final Semaphore places;
   private final long waitMsMax;
+  private final RareWarning warning = new RareWarning(Bulkhead.class);
 
   public Bulkhead(int places, long waitMsMax) {
     this.places = new Semaphore(places, true);
     this.waitMsMax = waitMsMax;
   }
 
-  /** @throws ApiException {@code unavailable} when no place has come free in time, or before the {@link Deadline} */
+  /** @throws ApiException {@code unavailable} when no place has come free in time, or the {@link Deadline} has passed */
   public <T> T within(Supplier<T> work) {
-    try {
-      if (!places.tryAcquire(waitMsMax, TimeUnit.MILLISECONDS)) {
-        throw FULL;
-      }
-    } catch (InterruptedException timeIsOver) {
-      throw FULL;
+    if (Deadline.hasPassed() || !getsPlace()) {
+      throw refusal();
     }
     try {
       return work.get();
     } finally {
       places.release();
+    }
+  }
+
+  private ApiException refusal() {
+    if (Deadline.hasPassed()) {
+      // It may have been written together with others before it came here.
+      return Deadline.refusal();
+    }
+    warning.log("calls are refused: lists, counts, batches or acquires keep the database busy, or wait for it");
+    return FULL;
+  }
+
+  private boolean getsPlace() {
+    try {
+      return places.tryAcquire(waitMsMax, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException timeIsOver) {
+      return false;
     }
   }
 }

@@ -37,7 +37,7 @@ final class Grant {
     };
     Attempt attempt;
     do {
-      // Those that wait are tried by a few threads, which others wait for.
+      // Those that wait are tried by one thread, which must not wait for a turn.
       attempt = ticket == null ? database.inTurn(work) : database.inTransaction(work);
     } while (attempt.isToGoOn());
     return attempt;

@@ -7,6 +7,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.pool.HikariPool;
 import dev.agwp.server.allowance.Bulkhead;
 import dev.agwp.server.allowance.Deadline;
+import dev.agwp.server.background.RareWarning;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.sqlite.DiskReserve;
 import dev.agwp.server.storage.sqlite.FileMapper;
@@ -16,25 +17,20 @@ import java.sql.SQLTransientConnectionException;
 import java.sql.Statement;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.apache.ibatis.exceptions.PersistenceException;
 import org.apache.ibatis.session.SqlSession;
 import org.apache.ibatis.session.SqlSessionFactory;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /** The database behind this server: SQLite in a file, or PostgreSQL shared by several replicas. */
 public final class Database implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Database.class);
   /** How often a transaction is begun again after the database broke it off to resolve a deadlock. */
   private static final int TRIES_MAX = 3;
   private static final long AWAY_NANOS = TimeUnit.SECONDS.toNanos(10);
   /** As long as others wait for the one writer of SQLite. */
   private static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(5);
   private static final int SHRUNK_PAGES = 1_000;
-  private static final long WARN_EVERY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final DatabaseKind kind;
   private final Tables tables;
@@ -45,7 +41,7 @@ public final class Database implements AutoCloseable {
   private final SqlSessionFactory sessions;
   /** Null where the disk is another's. */
   private final DiskReserve reserve;
-  private final AtomicLong nextWarningNanos = new AtomicLong(System.nanoTime());
+  private final RareWarning warning = new RareWarning(Database.class);
 
   private final String url;
   /** Until when nobody waits for a connection where none is free: somebody has just waited in vain, and nobody was given one since. */
@@ -365,13 +361,8 @@ public final class Database implements AutoCloseable {
     return failed instanceof ApiException ? Level.DEBUG : Level.WARN;
   }
 
-  /** Once every ten seconds: while the database is away, or its disk full, every call meets it. */
   private void warn(SQLException cause) {
-    long now = System.nanoTime();
-    long next = nextWarningNanos.get();
-    if (now - next >= 0 && nextWarningNanos.compareAndSet(next, now + WARN_EVERY_NANOS)) {
-      LOG.warn("database unavailable: {}", cause.getMessage());
-    }
+    warning.log("database unavailable: {}", cause.getMessage());
   }
 
   private static SQLException sqlCause(Throwable failed) {

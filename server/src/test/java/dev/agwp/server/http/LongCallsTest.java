@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** However long the calls of others take, a thread and a connection are left for holders. A lock makes them long, for up to 5 s. */
 @Timed
@@ -49,10 +50,11 @@ final class LongCallsTest {
     heartbeatPasses("lock table " + table, () -> api.getLater(path));
   }
 
-  @Test
-  void a_heartbeat_passes_batches_that_take_long() throws SQLException {
+  @ParameterizedTest
+  @ValueSource(strings = {"{\"queue\": \"other\"}", "{\"queue\": \"other\", \"name\": \"a\"}, {\"queue\": \"other\", \"after\": [\"a\"]}"})
+  void a_heartbeat_passes_batches_that_take_long(String jobs) throws SQLException {
     heartbeatPasses("insert into queue (name, created_at) values ('other', 0)",
-        () -> api.postLater("/v1/jobs/batch", "{\"jobs\": [{\"queue\": \"other\"}]}"));
+        () -> api.postLater("/v1/jobs/batch", "{\"jobs\": [" + jobs + "]}"));
   }
 
   @Test

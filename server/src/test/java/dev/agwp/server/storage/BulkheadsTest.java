@@ -46,6 +46,21 @@ final class BulkheadsTest {
   }
 
   @Test
+  void on_postgresql_lists_and_batches_have_seven_connections_together() {
+    try (TestDatabase stored = TestDatabase.postgresql(); Database database = AgwpDatabase.open(stored.url())) {
+      Stream.generate(() -> new Thread(() -> database.browse(tx -> takeLong()))).limit(4).forEach(Thread::start);
+      Stream.generate(() -> new Thread(() -> database.inTurn(tx -> takeLong()))).limit(3).forEach(Thread::start);
+      await().until(() -> begun.get() == 7);
+
+      assertThatThrownBy(() -> database.inTurn(tx -> "batch")).hasMessageContaining("busy with other");
+
+      assertThat(database.<String>inTransaction(tx -> "heartbeat")).isEqualTo("heartbeat");
+      mayEnd.complete(null);
+      assertThat(database.<String>inTurn(tx -> "batch")).isEqualTo("batch");
+    }
+  }
+
+  @Test
   void on_sqlite_a_write_waits_for_few_of_the_large_ones_that_came_before_it() throws InterruptedException {
     try (TestDatabase stored = TestDatabase.sqlite(); Database database = AgwpDatabase.open(stored.url())) {
       AtomicInteger before = new AtomicInteger(MANY);

@@ -25,8 +25,8 @@ public enum Seen {
     if (path.equals(METRICS)) {
       return SCRAPE;
     }
-    // A queue may be called "release" too.
-    boolean ofClaimOrLease = path.startsWith("/v1/jobs/") || path.startsWith("/v1/leases/");
+    // A queue may be called "release" too, and a proxy may put a scheme and a host before the path.
+    boolean ofClaimOrLease = path.contains("/v1/jobs/") || path.contains("/v1/leases/");
     return ofClaimOrLease && OF_HOLDERS.contains(path.substring(path.lastIndexOf('/') + 1)) ? HOLDER : OTHER;
   }
 }

@@ -1,0 +1,26 @@
+package dev.agwp.server.background;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A warning of what every call meets while it lasts. It is logged once in ten seconds. */
+public final class RareWarning {
+  private static final long EVERY_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  private final Logger log;
+  private final AtomicLong nextNanos = new AtomicLong(System.nanoTime());
+
+  public RareWarning(Class<?> who) {
+    log = LoggerFactory.getLogger(who);
+  }
+
+  public void log(String format, Object... arguments) {
+    long now = System.nanoTime();
+    long next = nextNanos.get();
+    if (now - next >= 0 && nextNanos.compareAndSet(next, now + EVERY_NANOS)) {
+      log.warn(format, arguments);
+    }
+  }
+}
