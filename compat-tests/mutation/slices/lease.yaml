@@ -1,5 +1,6 @@
 tests:
   - lease.*
+  - http.LongCallsTest
 
 survivors:
   lease.AcquireLease:
