@@ -43,7 +43,8 @@ final class LongCallsTest {
 
   @ParameterizedTest
   @CsvSource({"/v1/schedules, schedule", "/v1/webhooks, webhook", "/v1/leases?repo=r, lease", "/v1/integrations?repo=r, integration",
-      "/v1/queues/release, attestation_fault"})
+      "/v1/jobs?labels=a, job_label", "/v1/job-counts?labels=a, job_label", "/v1/queues, job_count", "/v1/queues/release, attestation_fault",
+      "/v1/audit/events, audit_cut", "/v1/events?after=0, audit_cut"})
   void a_heartbeat_passes_lists_that_take_long(String path, String table) throws SQLException {
     api.post("/v1/jobs", "{\"queue\": \"release\"}").ok();
 
