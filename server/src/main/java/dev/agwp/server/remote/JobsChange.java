@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.server.cli.ProgressLine;
 import dev.agwp.server.remote.call.CallFailed;
 import dev.agwp.server.remote.call.RemoteCommand;
+import dev.agwp.server.remote.call.Retries;
 import dev.agwp.server.remote.call.Server;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -22,6 +23,9 @@ abstract class JobsChange extends RemoteCommand {
 
   @Option(names = "--yes", description = "Do it to all jobs that the options find (default: only say how many).")
   private boolean yes;
+
+  @Mixin
+  private Retries retries;
 
   private final List<String> states;
 
@@ -74,7 +78,7 @@ abstract class JobsChange extends RemoteCommand {
     JsonNode change = begun;
     try (ProgressLine progress = ProgressLine.on(err(), "jobs")) {
       while (!change.has("finished_at") && Server.pause(1)) {
-        change = server.get(CHANGES + "/" + change.path("job_change_id").asText());
+        change = retries.get(server, CHANGES + "/" + change.path("job_change_id").asText());
         progress.at(change.path("found").asLong(), Math.max(expected, change.path("found").asLong()));
       }
     }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.server.cli.Table;
 import dev.agwp.server.remote.call.Listing;
 import dev.agwp.server.remote.call.RemoteCommand;
+import dev.agwp.server.remote.call.Retries;
 import dev.agwp.server.remote.call.Server;
 import java.time.Instant;
 import java.util.Comparator;
@@ -130,12 +131,17 @@ public final class JobsCommand implements Runnable {
     @Parameters(paramLabel = "JOB", description = "Its id, as jobs enqueue prints it.")
     private String id;
 
+    @Mixin
+    private Retries retries;
+
     @Override
     protected int run(Server server) {
-      JsonNode job;
-      do {
-        job = server.get("/v1/jobs/" + Server.encoded(id) + "?wait_seconds=30");
-      } while (!job.has("finished_at") && Server.pause(1));
+      String path = "/v1/jobs/" + Server.encoded(id);
+      // The first call does not wait, so that a server which goes away in the middle of one is known to have been there.
+      JsonNode job = retries.get(server, path);
+      while (!job.has("finished_at") && Server.pause(1)) {
+        job = retries.get(server, path + "?wait_seconds=30");
+      }
       out().println(Table.printable((job.has("outcome") ? "" : job.path("state").asText()) + " " + Show.known(job, server)).strip());
       return job.path("outcome").asText().equals("passed") ? DONE : NOT_DONE;
     }

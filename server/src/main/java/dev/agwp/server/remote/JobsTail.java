@@ -3,8 +3,10 @@ package dev.agwp.server.remote;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.cli.Table;
 import dev.agwp.server.remote.call.RemoteCommand;
+import dev.agwp.server.remote.call.Retries;
 import dev.agwp.server.remote.call.Server;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -20,11 +22,14 @@ final class JobsTail extends RemoteCommand {
   @Option(names = "--json", description = "Print a JSON object a line for each, with all that the server says of it.")
   private boolean json;
 
+  @Mixin
+  private Retries retries;
+
   @Override
   protected int run(Server server) {
-    JsonNode page = server.get("/v1/events");
+    JsonNode page = retries.get(server, "/v1/events");
     do {
-      page = server.get("/v1/events?wait_seconds=30&after=" + page.path("last_seq"));
+      page = retries.get(server, "/v1/events?wait_seconds=30&after=" + page.path("last_seq"));
       for (JsonNode event : page.path("events")) {
         String line = Table.printable(String.join("  ", AuditLog.cells(event)));
         if (event.has("job_id") && line.contains(text)) {

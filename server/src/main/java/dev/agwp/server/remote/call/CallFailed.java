@@ -21,6 +21,11 @@ public final class CallFailed extends RuntimeException {
     return status == 0;
   }
 
+  /** Whether the same call may be answered in a while. */
+  boolean mayPass() {
+    return status == 0 || status == 503;
+  }
+
   /** Whether the next call would be refused for the same reason. */
   public boolean isForAll() {
     return status == 0 || status == 401 || status == 403;

@@ -44,7 +44,7 @@ public abstract class Listing extends RemoteCommand {
       try {
         show(server, ansi.enabled() ? CLEAR : "");
       } catch (CallFailed failed) {
-        if (!failed.isWithoutAnswer()) {
+        if (!failed.mayPass()) {
           throw failed;
         }
         err().println(failed.getMessage());

@@ -55,6 +55,7 @@ public final class Server {
   private final HttpClient http;
   private final String program;
   private HttpResponse<byte[]> latest;
+  private boolean hasAnswered;
 
   /** @param token null for none */
   Server(URI base, String token, HttpClient http, String program) {
@@ -71,6 +72,11 @@ public final class Server {
 
   public URI base() {
     return base;
+  }
+
+  /** Whether it has ever answered as the contract says, if only to refuse. */
+  boolean hasAnswered() {
+    return hasAnswered;
   }
 
   /** When it answered last, by its own clock: ages are counted from then, whatever this machine thinks. */
@@ -174,6 +180,7 @@ public final class Server {
       throw new CallFailed(0, base + " answered " + latest.statusCode() + ", and not as an AGWP server does. Name one with --server or AGWP_SERVER, "
           + "without a path.");
     }
+    hasAnswered = true;
     if (isRefused) {
       throw new CallFailed(latest.statusCode(),
           (Table.printable(message.path("detail").asText()).replaceFirst("\\.?$", ". ") + nextStep(message.path("code").asText())).strip());
