@@ -47,6 +47,8 @@ class Client(Operations):
         ca_file: a PEM file with the certificates of the authorities to trust for https, and no others. Defaults to those of the system.
     """
 
+    _passes_proxies_by = False
+
     def __init__(
         self,
         server: str,
@@ -73,7 +75,7 @@ class Client(Operations):
             tries_max=checked_tries(tries_max),
             authorities=None if ca_file is None else _authorities(ca_file),
             # Plain HTTP is safe for a token only as long as it stays on this machine.
-            direct=token is not None and not allow_insecure_token and url.scheme == "http",
+            direct=self._passes_proxies_by or (token is not None and not allow_insecure_token and url.scheme == "http"),
         )
 
     def close(self) -> None:

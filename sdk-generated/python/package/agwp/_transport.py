@@ -140,6 +140,9 @@ class Transport:
             if underway.ended:
                 # An answer without a length looks whole when its connection is shut.
                 raise _Failed(NoAnswer(f"no answer from {self._server}: {underway.ended}"), maybe_done=True)
+        if response.status < 300 and not content and not _says_it_is_empty(response):
+            # To http.client the end of the connection is an end of the headers too.
+            raise _Failed(NoAnswer(f"no answer from {self._server}: {_BROKE}"), maybe_done=True)
         if 200 <= response.status < 300:
             return content
         if response.status < 400:
@@ -175,6 +178,11 @@ class Transport:
         most = min(_PAUSE_SECONDS_MAX, _FIRST_PAUSE_SECONDS * 2 ** (tries - 1))
         ended = self._closed if breaker is None else breaker.broken
         return not ended.wait(asked + random.uniform(0.0, most)) and not self._closed.is_set()
+
+
+def _says_it_is_empty(response: Any) -> bool:
+    """Of an answer of which no body was read."""
+    return bool(response.status == 204 or response.chunked or response.headers.get("Content-Length") == "0")
 
 
 def _object_in(body: bytes) -> Dict[str, Any]:

@@ -30,7 +30,7 @@ class TestServer:
     which closes it; else it is closed when Python ends.
 
     Args:
-        options: more options of ``agwp-server serve``, for example ``"--require-fencing"``.
+        options: more options of ``agwp-server serve`` but ``--port`` and ``--db``, for example ``"--require-fencing"``.
 
     Raises ``RuntimeError`` when no server is found, or when it ends or does not answer within 2 minutes; the text says what to do, or what
     the server said.
@@ -43,7 +43,7 @@ class TestServer:
     """Where it is reached, for example ``http://127.0.0.1:41873``."""
 
     client: Client
-    """A client of it, without a token."""
+    """A client of it, without a token, which asks no proxy."""
 
     def __init__(self, *options: str) -> None:
         self._process = _Process(list(options))
@@ -52,7 +52,7 @@ class TestServer:
         except BaseException:
             self._process.stop()
             raise
-        self.client = Client(self.url)
+        self.client = _LocalClient(self.url)
         atexit.register(self.close)
 
     def log(self) -> str:
@@ -70,6 +70,12 @@ class TestServer:
 
     def __exit__(self, kind: Optional[Type[BaseException]], error: Optional[BaseException], trace: Optional[TracebackType]) -> None:
         self.close()
+
+
+class _LocalClient(Client):
+    """The proxy of a company does not reach this machine."""
+
+    _passes_proxies_by = True
 
 
 class _Process:

@@ -61,6 +61,23 @@ class RequestTest(unittest.TestCase):
             client.heartbeat_job("j1", a_heartbeat(fencing_token=4294967295))
         self.assertEqual(4294967295, stub.requests[0]["body"]["fencing_token"])
 
+    def test_an_answer_that_is_cut_off_in_its_headers_is_asked_for_again_and_one_that_is_empty_is_not(self) -> None:
+        def ends_after(sent: bytes) -> Any:
+            def respond(handler: Any) -> None:
+                handler.wfile.write(b"HTTP/1.1 200 OK\r\n" + sent)
+                handler.close_connection = True
+
+            return respond
+
+        cut = ends_after(b"X-Request-Id: r1\r\nContent-Le")
+        for whole, body in (
+            (b"Content-Length: 1\r\n\r\nx", b"x"),
+            (b"Content-Length: 0\r\n\r\n", b""),
+            (b"Transfer-Encoding: chunked\r\n\r\n0\r\n\r\n", b""),
+        ):
+            with self.subTest(whole=whole), Stub(cut, ends_after(whole)) as stub, agwp.Client(stub.url) as client:
+                self.assertEqual((body, 2), (client.get_attestation("j1"), len(stub.requests)))
+
     def test_an_attestation_is_given_as_bytes_or_base64(self) -> None:
         with Stub(TAKEN) as stub, agwp.Client(stub.url) as client:
             for body in (b"\x00\xff", "AP8="):

@@ -41,7 +41,8 @@ class TestServerTest(unittest.TestCase):
 
     def test_the_test_of_the_readme_passes_and_leaves_no_process_and_no_file(self) -> None:
         self.a_java("java")
-        environment = {**os.environ, "JAVA_HOME": str(self.home), "TMPDIR": str(self.temporary)}
+        dead_proxy = {"http_proxy": "http://127.0.0.1:1", "no_proxy": "", "NO_PROXY": ""}
+        environment = {**os.environ, **dead_proxy, "JAVA_HOME": str(self.home), "TMPDIR": str(self.temporary)}
         command = [sys.executable, "-B", "-W", "error", "-m", "unittest", "test_check"]
         tested = subprocess.run(command, cwd=EXAMPLES, env=environment, capture_output=True, text=True, timeout=200)
         self.assertRegex(tested.stderr, r"^\.\n-+\nRan 1 test in \S+\n\nOK\n$")
