@@ -7,6 +7,7 @@ import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKMatcher;
 import com.nimbusds.jose.jwk.JWKSelector;
 import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jose.jwk.source.JWKSetCacheRefreshEvaluator;
 import com.nimbusds.jose.jwk.source.JWKSetSource;
 import com.nimbusds.jose.jwk.source.JWKSetSourceWrapper;
@@ -33,6 +34,8 @@ import org.slf4j.LoggerFactory;
 final class IssuerKeys {
   private static final Logger LOG = LoggerFactory.getLogger(IssuerKeys.class);
   private static final Set<String> CURVES = Set.of(Curve.P_256.getName(), Curve.Ed25519.getName());
+  /** RFC 7518, 3.3. */
+  private static final int RSA_BITS_MIN = 2_048;
   private static final long FILE_IS_READ_EVERY_MS = 2_000;
   private static final long FILE_IS_READ_AT_MOST_EVERY_MS = 1_000;
   private static final long URL_IS_READ_EVERY_MS = TimeUnit.MINUTES.toMillis(5);
@@ -90,6 +93,7 @@ final class IssuerKeys {
       readingSinceNanos = began;
       try {
         JWKSet keys = getSource().getJWKSet(evaluator, currentTime, context);
+        warnOfShortOnes(keys, last.keys());
         last = new Read(keys, began);
         lastReadFailed = false;
         return keys;
@@ -101,6 +105,13 @@ final class IssuerKeys {
         waitMsMax = WAIT_MS_MAX;
       }
     }
+  }
+
+  /** They are taken, since released servers do. */
+  private static void warnOfShortOnes(JWKSet keys, JWKSet before) {
+    keys.getKeys().stream().filter(key -> key instanceof RSAKey && key.size() < RSA_BITS_MIN && !before.getKeys().contains(key))
+        .forEach(key -> LOG.warn("an issuer's RSA key with the kid {} has {} bits, so its JWTs may be forged: have it replaced by one of {}",
+            key.getKeyID(), key.size(), RSA_BITS_MIN));
   }
 
   private static long msSince(long nanos) {
