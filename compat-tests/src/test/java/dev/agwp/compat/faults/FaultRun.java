@@ -17,6 +17,7 @@ final class FaultRun {
 
   private final Cluster cluster;
   private final long seed;
+  private final Duration patience;
   private final History history = new History();
   private final List<Team> teams;
   private final String workersQueue;
@@ -29,6 +30,12 @@ final class FaultRun {
 
   /** @param seed no other run on the same cluster has it, and all of them have as many teams */
   FaultRun(Cluster cluster, long seed, int teamCount) {
+    this(cluster, seed, teamCount, Session.PATIENCE);
+  }
+
+  /** @param patience for how long each second caller waits for an answer; the others give up soon, and go on at another replica */
+  FaultRun(Cluster cluster, long seed, int teamCount, Duration patience) {
+    this.patience = patience;
     this.cluster = cluster;
     this.seed = seed;
     teams = LongStream.range(seed * teamCount, (seed + 1) * teamCount).mapToObj(i -> new Team(new JobCalls(i), new LeaseCalls(i))).toList();
@@ -119,7 +126,7 @@ final class FaultRun {
   }
 
   private void call(int number) {
-    try (Session caller = new Session(cluster.uris(), history, seed * callerCount() + number)) {
+    try (Session caller = new Session(cluster.uris(), history, seed * callerCount() + number, number % 2 == 0 ? patience : Session.PATIENCE)) {
       while (!over) {
         step(caller, teams.get(number / CALLERS_A_TEAM));
       }

@@ -35,8 +35,8 @@ public final class Faults implements Callable<Integer> {
       description = "Of the first run; the next has the next. It settles which faults come when (default: the one after the last of the results).")
   private Long seed;
 
-  @Option(names = "--figure", paramLabel = "NAME", split = ",", arity = "0..1", fallbackValue = "killed-worker,dead-replica,drain,clocks,"
-      + "hot-heartbeats,held-snapshot,waiting-claims", description = "Measure instead all figures, or these: ${COMPLETION-CANDIDATES}.")
+  @Option(names = "--figure", paramLabel = "NAME", split = ",", arity = "0..1", fallbackValue = "long-faults,killed-worker,dead-replica,drain,"
+      + "clocks,hot-heartbeats,held-snapshot,waiting-claims", description = "Measure instead all figures, or these: ${COMPLETION-CANDIDATES}.")
   private List<Figure> figures;
 
   @Option(names = "--seeded", paramLabel = "REGEX", arity = "0..1", fallbackValue = ".*",

@@ -23,7 +23,7 @@ final class Runs implements AutoCloseable {
   private static final int LANGUAGES_A_RUN = 3;
   /** One is soon all waiting for the same frozen server; many leave a server that starts too little of two cores. */
   private static final int TEAMS = 2;
-  private static final Path HISTORIES = Path.of("target/faults");
+  static final Path HISTORIES = Path.of("target/faults");
 
   private final Duration length;
   private final List<String> languages = Driver.languages();

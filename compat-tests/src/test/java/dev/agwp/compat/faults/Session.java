@@ -29,9 +29,9 @@ final class Session implements AutoCloseable {
   /** Not the client of the JDK, which takes as much of a processor for a call as the server does. */
   private static final OkHttpClient HTTP = new OkHttpClient.Builder().retryOnConnectionFailure(false).readTimeout(Duration.ZERO).build();
   private static final MediaType JSON = MediaType.get("application/json");
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  static final Duration PATIENCE = Duration.ofSeconds(2);
   /** Longer than a server takes to refuse what it cannot do. */
-  private static final Duration MUCH_PATIENCE = Duration.ofSeconds(15);
+  static final Duration MUCH_PATIENCE = Duration.ofSeconds(15);
   private static final Duration FOUND_AGAIN_WITHIN = Duration.ofSeconds(60);
   /** After a call without an answer. */
   private static final Duration REST = Duration.ofMillis(20);
@@ -49,7 +49,7 @@ final class Session implements AutoCloseable {
     this(servers, history, seed, PATIENCE);
   }
 
-  private Session(List<URI> servers, History history, long seed, Duration patience) {
+  Session(List<URI> servers, History history, long seed, Duration patience) {
     this.servers = servers;
     this.http = HTTP.newBuilder().connectionPool(new ConnectionPool()).callTimeout(patience).build();
     this.history = history;
