@@ -104,8 +104,7 @@ public final class Driver implements AutoCloseable {
   private static ProcessBuilder onClasses(String main, Path... classes) {
     String classPath = Stream.concat(Stream.of(classes), Stream.of(Path.of("target/test-classes")))
         .map(path -> path.toAbsolutePath().toString()).collect(Collectors.joining(File.pathSeparator));
-    return new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
-        "-cp", classPath, main);
+    return new ProcessBuilder(Command.java("-cp", classPath, main));
   }
 
   private void read() {

@@ -2,6 +2,7 @@ package dev.agwp.compat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -90,7 +91,7 @@ public final class GenerateClients {
     if (batch.isEmpty()) {
       return;
     }
-    List<String> command = new ArrayList<>(List.of(ProcessHandle.current().info().command().orElseThrow(), "-XX:TieredStopAtLevel=1",
+    List<String> command = new ArrayList<>(List.of(Command.ofJdk("java"), "-XX:TieredStopAtLevel=1",
         "-jar", generator.toString(), "batch", "--fail-fast", "--threads", String.valueOf(AT_ONCE)));
     command.addAll(batch);
     Finished ended = Maven.run(module, command);

@@ -68,9 +68,9 @@ final class PausedHolderTest {
   }
 
   private void pausedHolder() throws IOException, InterruptedException {
-    paused = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(), "-XX:TieredStopAtLevel=1", "-jar",
-        AG_LEASE.toAbsolutePath().toString(), "--server", server.uri().toString(), "--repo", "r", "--path", "src/a.c", "--holder", "h",
-        "--ttl", "6", "--", "sh", "-c", "echo $AGWP_FENCING_TOKENS > token.new; mv token.new token; sleep 1000")
+    paused = new ProcessBuilder(Command.java("-jar", AG_LEASE.toAbsolutePath().toString(), "--server", server.uri().toString(), "--repo", "r",
+        "--path", "src/a.c", "--holder", "h",
+        "--ttl", "6", "--", "sh", "-c", "echo $AGWP_FENCING_TOKENS > token.new; mv token.new token; sleep 1000"))
         .directory(folder.toFile()).redirectErrorStream(true).redirectOutput(folder.resolve("out").toFile()).start();
     await().atMost(Duration.ofSeconds(60)).until(() -> Files.exists(folder.resolve("token")));
     signal("STOP");

@@ -106,9 +106,9 @@ final class PausedWorkerTest {
   /** A worker, always under the same label, whose command waits until the test lets it finish. */
   private void start(Path workerJar, String name) throws IOException {
     String command = "touch NAME.began; while [ ! -e NAME.finish ]; do sleep 0.1; done; echo by NAME".replace("NAME", name);
-    workers.add(new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(), "-XX:TieredStopAtLevel=1", "-jar",
-        workerJar.toAbsolutePath().toString(), "--server", server.uri().toString(), "--queue", "q", "--label", "w1", "--lease", "3",
-        "--once", "--", "sh", "-c", command)
+    workers.add(new ProcessBuilder(Command.java("-jar", workerJar.toAbsolutePath().toString(), "--server", server.uri().toString(), "--queue", "q",
+        "--label", "w1", "--lease", "3",
+        "--once", "--", "sh", "-c", command))
         .directory(folder.toFile()).redirectErrorStream(true).redirectOutput(folder.resolve(name + ".out").toFile()).start());
   }
 

@@ -2,13 +2,13 @@ package dev.agwp.compat;
 
 import dev.agwp.sdk.testing.HostedServer;
 import dev.agwp.spec.Contract;
+import dev.agwp.testing.History;
 import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,12 +27,7 @@ public final class Releases {
   }
 
   static List<String> releasedIn(Path spec) {
-    try (Stream<Path> folders = Files.list(spec.resolve("released"))) {
-      return folders.filter(Files::isDirectory).map(folder -> folder.getFileName().toString())
-          .sorted(Comparator.comparing(Version::parse)).toList();
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
+    return History.releases(spec.resolve("released")).stream().map(folder -> folder.getFileName().toString()).toList();
   }
 
   static String newest() {

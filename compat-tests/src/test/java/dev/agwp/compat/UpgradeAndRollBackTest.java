@@ -10,6 +10,7 @@ import dev.agwp.sdk.AgwpClient;
 import dev.agwp.sdk.JobState;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.testing.ServerProcess;
+import dev.agwp.testing.Command;
 import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.net.URI;
@@ -131,9 +132,9 @@ final class UpgradeAndRollBackTest {
   }
 
   private void startWorker(Path jar, String label, URI server) throws IOException {
-    workers.add(new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(), "-XX:TieredStopAtLevel=1",
-        "-XX:+UseSerialGC", "-jar", jar.toAbsolutePath().toString(), "--server", server.toString(), "--queue", "q", "--label", label,
-        "--", "sh", "-c", "echo $AGWP_JOB_ID >> ran; while [ ! -e $AGWP_PAYLOAD_GATE ]; do sleep 0.05; done")
-        .directory(folder.toFile()).redirectErrorStream(true).redirectOutput(folder.resolve(label + ".out").toFile()).start());
+    workers
+        .add(new ProcessBuilder(Command.java("-jar", jar.toAbsolutePath().toString(), "--server", server.toString(), "--queue", "q", "--label", label,
+            "--", "sh", "-c", "echo $AGWP_JOB_ID >> ran; while [ ! -e $AGWP_PAYLOAD_GATE ]; do sleep 0.05; done"))
+            .directory(folder.toFile()).redirectErrorStream(true).redirectOutput(folder.resolve(label + ".out").toFile()).start());
   }
 }

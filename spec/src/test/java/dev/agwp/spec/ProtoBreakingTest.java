@@ -3,6 +3,7 @@ package dev.agwp.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agwp.testing.Command;
+import dev.agwp.testing.History;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ final class ProtoBreakingTest {
   @Test
   void the_proto_breaks_no_released_one() throws IOException {
     String now = ProtoWriter.write(Contract.load());
-    for (Path release : ReleasesTest.releases(Path.of("released"))) {
+    for (Path release : History.releases(Path.of("released"))) {
       assertThat(breaking(now, Files.readString(release.resolve("agwp.proto")))).as(release.toString()).isEmpty();
     }
   }

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.agwp.testing.History;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,14 +25,14 @@ final class ReleasesTest {
 
   @Test
   void released_files_never_change() throws IOException {
-    for (Path release : releases(RELEASES)) {
+    for (Path release : History.releases(RELEASES)) {
       assertThat(changed(release)).as(release.toString()).isEmpty();
     }
   }
 
   @Test
   void a_release_has_one_commit() {
-    for (Path release : releases(RELEASES)) {
+    for (Path release : History.releases(RELEASES)) {
       Path conversations = release.resolve(CutRelease.CONVERSATIONS);
       assertThat(History.commits(Path.of("."), release.toString(), ":(exclude)" + conversations).size()).as(release.toString())
           .isLessThanOrEqualTo(1);
@@ -44,7 +43,7 @@ final class ReleasesTest {
 
   @Test
   void todays_code_reads_and_writes_what_every_release_sent() throws IOException, MalformedMessage {
-    for (Path release : releases(RELEASES)) {
+    for (Path release : History.releases(RELEASES)) {
       assertFixturesHold(release);
     }
   }
@@ -54,7 +53,7 @@ final class ReleasesTest {
     Path release = CutRelease.cut(Contract.load(), folder);
     assertThat(changed(release)).isEmpty();
     assertFixturesHold(release);
-    assertThat(releases(folder)).hasSize(1);
+    assertThat(History.releases(folder)).hasSize(1);
 
     Files.writeString(release.resolve("agwp.proto"), Files.readString(release.resolve("agwp.proto")) + "\n");
     assertThat(changed(release)).containsExactly("agwp.proto");
@@ -96,16 +95,5 @@ final class ReleasesTest {
         .distinct()
         .forEach(changed::add);
     return changed;
-  }
-
-  static List<Path> releases(Path folder) {
-    if (!Files.isDirectory(folder)) {
-      return List.of();
-    }
-    try (Stream<Path> entries = Files.list(folder)) {
-      return entries.filter(Files::isDirectory).sorted().toList();
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
   }
 }

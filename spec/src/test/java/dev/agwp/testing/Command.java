@@ -53,9 +53,14 @@ public final class Command {
     }
   }
 
+  /** Where a tool of this JDK is, such as keytool. */
+  public static String ofJdk(String tool) {
+    return Path.of(System.getProperty("java.home"), "bin", tool).toString();
+  }
+
   /** The command line of a program in Java, on this JDK, with flags that make a short life cheap. */
   public static List<String> java(String... arguments) {
-    Stream<String> java = Stream.of(ProcessHandle.current().info().command().orElseThrow(), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+    Stream<String> java = Stream.of(ofJdk("java"), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
     return Stream.concat(java, Stream.of(arguments)).toList();
   }
 

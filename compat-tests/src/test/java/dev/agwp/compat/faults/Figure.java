@@ -2,6 +2,7 @@ package dev.agwp.compat.faults;
 
 import dev.agwp.compat.Releases;
 import dev.agwp.compat.faults.Goal.Measured;
+import dev.agwp.testing.Command;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -11,6 +12,7 @@ import java.util.Locale;
 
 /** What is measured by itself, with nothing else going wrong: {@code run --figure}. */
 enum Figure {
+  LONG_FAULTS(12, LongFaults::measure),
   KILLED_WORKER(30, Deaths::ofWorkers),
   DEAD_REPLICA(30, Deaths::ofReplicas),
   DRAIN(30, Drains::measure),
@@ -36,7 +38,7 @@ enum Figure {
 
   private static List<String> deployed() {
     Path jar = Releases.serverJar(Releases.CURRENT).toAbsolutePath().normalize();
-    return List.of(ProcessHandle.current().info().command().orElseThrow(), "-Xmx512m", "-XX:+UseParallelGC", "-Xlog:disable",
+    return List.of(Command.ofJdk("java"), "-Xmx512m", "-XX:+UseParallelGC", "-Xlog:disable",
         "-XX:SharedArchiveFile=" + jar.resolveSibling("agwp-server.jsa"), "-jar", jar.toString());
   }
 

@@ -41,8 +41,8 @@ final class Credentials {
   }
 
   private String make(Path jar, String name, String scopes) {
-    List<String> command = new ArrayList<>(List.of(ProcessHandle.current().info().command().orElseThrow(), "-XX:TieredStopAtLevel=1",
-        "-XX:+UseSerialGC", "-jar", jar.toAbsolutePath().toString(), "token", "create", "--db", madeIn, "--principal", "p", "--scope", scopes));
+    List<String> command = new ArrayList<>(
+        Command.java("-jar", jar.toAbsolutePath().toString(), "token", "create", "--db", madeIn, "--principal", "p", "--scope", scopes));
     if (name.equals(AccessConversations.ELSEWHERE)) {
       command.addAll(List.of("--queue", "elsewhere*"));
     }

@@ -19,8 +19,7 @@ record Footprint(Map<String, Long> objects) {
   private static final Pattern ROW = Pattern.compile("(?m)^ *\\d+: +(\\d+) +\\d+ +(\\S+)");
 
   static Footprint of(long pid) {
-    String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-    String histogram = Command.run(Path.of("."), List.of(jcmd, String.valueOf(pid), "GC.class_histogram")).orThrow();
+    String histogram = Command.run(Path.of("."), List.of(Command.ofJdk("jcmd"), String.valueOf(pid), "GC.class_histogram")).orThrow();
     // Of no rows nothing would ever have grown.
     assertThat(histogram).containsPattern(ROW);
     return new Footprint(ROW.matcher(histogram).results().collect(toMap(row -> row.group(2), row -> Long.valueOf(row.group(1)), Long::sum)));

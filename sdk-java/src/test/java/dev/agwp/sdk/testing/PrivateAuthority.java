@@ -45,8 +45,7 @@ public record PrivateAuthority(Path ca, Path certificate, Path key) {
   }
 
   private static void keytool(Path store, String... options) {
-    List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-        "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC",
+    List<String> command = new ArrayList<>(List.of(Command.ofJdk("keytool"), "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC",
         "-genkeypair", "-keyalg", "EC", "-keystore", store.toString(), "-storepass", PASSWORD, "-validity", "2"));
     command.addAll(List.of(options));
     Command.run(Path.of("."), command).orThrow();

@@ -11,6 +11,7 @@ import dev.agwp.server.testing.AgwpCommand.Running;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.Certificates;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.Command;
 import dev.agwp.testing.Thorough;
 import java.io.File;
 import java.io.IOException;
@@ -176,7 +177,7 @@ final class CommandLinesTest {
   private Running start(List<String> written, String url) throws IOException {
     assertThat(written.get(0)).endsWith("java");
     // Without warnings of the missing archive, which would stand where the address is read.
-    List<String> line = new ArrayList<>(List.of(ProcessHandle.current().info().command().orElseThrow(), "-XX:TieredStopAtLevel=1", "-Xlog:disable"));
+    List<String> line = new ArrayList<>(List.of(Command.ofJdk("java"), "-XX:TieredStopAtLevel=1", "-Xlog:disable"));
     written.stream().skip(1).map(word -> word.replaceFirst("(?<=^|=)/(app|tls|opt/agwp)(?=/|$)", folder.toString())).forEach(line::add);
     line.add("--port=0");
     ProcessBuilder command = new ProcessBuilder(line).directory(folder.toFile());

@@ -3,6 +3,7 @@ package dev.agwp.server.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -97,9 +98,8 @@ final class LintedFilesTest {
   @Test
   void systemd_takes_the_unit_and_finds_it_hardened() throws IOException {
     // It looks whether the program is there, and this machine may have its Java elsewhere.
-    String java = ProcessHandle.current().info().command().orElseThrow();
     Path unit = Files.writeString(folder.resolve("agwp.service"),
-        Files.readString(Deploy.FOLDER.resolve("agwp.service")).replace("/usr/bin/java", java));
+        Files.readString(Deploy.FOLDER.resolve("agwp.service")).replace("/usr/bin/java", Command.ofJdk("java")));
 
     // Of a line that it does not understand it only warns.
     assertThat(Deploy.run("systemd-analyze", "verify", unit.toString()).orThrow()).doesNotContain("agwp.service");

@@ -13,6 +13,7 @@ import dev.agwp.server.queue.QueueResource;
 import dev.agwp.server.schedule.ScheduleResource;
 import dev.agwp.server.webhook.WebhookResource;
 import dev.agwp.spec.Contract;
+import dev.agwp.testing.History;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.Path;
 import java.io.IOException;
@@ -52,12 +53,10 @@ final class ContractRoutesTest {
   void every_error_code_has_the_status_that_each_release_gave_it() throws IOException {
     Map<String, String> today = Arrays.stream(ErrorCode.values()).collect(Collectors.toMap(ErrorCode::word, code -> String.valueOf(code.status())));
     assertThat(told(Contract.load())).isEqualTo(today);
-    try (Stream<java.nio.file.Path> releases = Files.list(java.nio.file.Path.of("..", "spec", "released"))) {
-      for (java.nio.file.Path release : releases.filter(Files::isDirectory).toList()) {
-        Map<String, String> then = told(Contract.parse(Files.readString(release.resolve("openapi.yaml"))));
-        assertThat(then).as(release.toString()).hasSizeGreaterThanOrEqualTo(13);
-        assertThat(today).as(release.toString()).containsAllEntriesOf(then);
-      }
+    for (java.nio.file.Path release : History.releases(java.nio.file.Path.of("..", "spec", "released"))) {
+      Map<String, String> then = told(Contract.parse(Files.readString(release.resolve("openapi.yaml"))));
+      assertThat(then).as(release.toString()).hasSizeGreaterThanOrEqualTo(13);
+      assertThat(today).as(release.toString()).containsAllEntriesOf(then);
     }
   }
 

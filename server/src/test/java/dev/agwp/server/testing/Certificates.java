@@ -123,8 +123,7 @@ public final class Certificates {
   }
 
   private void keytool(String... options) {
-    List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-        "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC",
+    List<String> command = new ArrayList<>(List.of(Command.ofJdk("keytool"), "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC",
         "-genkeypair", "-keystore", store.toString(), "-storepass", PASSWORD, "-validity", "2"));
     command.addAll(List.of(options));
     Command.run(Path.of("."), command).orThrow();

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.agwp.spec.Tool;
 import dev.agwp.spec.audit.Event.Field;
 import dev.agwp.testing.Command;
+import dev.agwp.testing.History;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,11 +87,9 @@ final class AuditVectorsTest {
   }
 
   /** The vectors of the next release, and of every one that has some. */
-  private static List<Path> folders() throws IOException {
-    try (Stream<Path> releases = Files.list(Path.of("released"))) {
-      return Stream.concat(Stream.of(NEXT_RELEASE), releases.map(release -> release.resolve(AuditVectors.FOLDER)).filter(Files::isDirectory))
-          .toList();
-    }
+  private static List<Path> folders() {
+    Stream<Path> released = History.releases(Path.of("released")).stream().map(release -> release.resolve(AuditVectors.FOLDER));
+    return Stream.concat(Stream.of(NEXT_RELEASE), released.filter(Files::isDirectory)).toList();
   }
 
   private static byte[] bytes(JsonNode hex) {
