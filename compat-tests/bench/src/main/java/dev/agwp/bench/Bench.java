@@ -19,9 +19,6 @@ import picocli.CommandLine.Option;
 @Command(name = "run", mixinStandardHelpOptions = true, sortOptions = false, subcommands = {Compare.class, Soak.class, Overload.class},
     description = "Measures AGWP and what a user would pick instead; the report is target/bench.md, .json and .svg.")
 public final class Bench implements Callable<Integer> {
-  static final Path TARGET = Path.of("target").toAbsolutePath();
-  /** For database files; the run script empties it. */
-  static final Path SCRATCH = TARGET.resolve("scratch");
   private static final int SAMPLES = 300;
   private static final int QUICK_SAMPLES = 40;
   /** Tells how fast a contender is that is a new process each time. */
@@ -85,7 +82,7 @@ public final class Bench implements Callable<Integer> {
       seconds = 1;
       warmUpSeconds = 1;
     }
-    Files.createDirectories(SCRATCH);
+    Files.createDirectories(Folders.SCRATCH);
     boolean allRan;
     try (Postgres postgres = Postgres.start(); Roster roster = new Roster(postgres, server, sdk, earlier, Duration.ofMinutes(bloatMinutes))) {
       List<Row> rows = roster.rows().stream().filter(row -> isWanted(row.id())).toList();
@@ -104,7 +101,7 @@ public final class Bench implements Callable<Integer> {
       Machine machine = Machine.here(postgres, commit);
       new Report(machine, rounds, results).write();
     }
-    System.out.println(Files.readString(TARGET.resolve("bench.md")));
+    System.out.println(Files.readString(Folders.TARGET.resolve("bench.md")));
     return allRan ? 0 : 1;
   }
 

@@ -23,7 +23,7 @@ final class ChildProcess implements AutoCloseable {
   }
 
   static ChildProcess start(String name, List<String> command) throws IOException {
-    Path log = Files.createDirectories(Bench.TARGET.resolve("logs")).resolve(name + ".log");
+    Path log = Files.createDirectories(Folders.TARGET.resolve("logs")).resolve(name + ".log");
     Process process = new ProcessBuilder(command).redirectError(log.toFile()).start();
     process.getOutputStream().close();
     // A run that is interrupted leaves nothing behind that listens.

@@ -50,7 +50,7 @@ final class Compare implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, SQLException, InterruptedException {
-    Files.createDirectories(Bench.SCRATCH);
+    Files.createDirectories(Folders.SCRATCH);
     List<Agwp> servers = new ArrayList<>();
     try (Postgres postgres = Postgres.start()) {
       try {

@@ -14,9 +14,9 @@ record Cost(Contender.Result result, double server, double database, double load
     URI uri = server.uri();
     String queue = HttpClaims.nextQueue();
     server.fill(queue, jobs);
-    ProcessorTime start = ProcessorTime.now(server, postgres);
+    ProcessorTime start = ProcessorTime.now(server.pid(), postgres);
     Contender.Result result = load.run(uri, queue, jobs);
-    ProcessorTime used = ProcessorTime.now(server, postgres).since(start);
+    ProcessorTime used = ProcessorTime.now(server.pid(), postgres).since(start);
     return new Cost(result, micros(used.server(), result), micros(used.database(), result), micros(used.load(), result));
   }
 

@@ -51,7 +51,7 @@ record CostOfAJob(Agwp server, Postgres postgres, Load load) implements Probe {
   private void addDetails(int jobs, Map<String, Double> figures) throws IOException, SQLException, InterruptedException {
     URI uri = server.uri();
     Profiler profiler = Profiler.of(server.pid());
-    Path stacks = Bench.TARGET.resolve("logs").resolve(name().replaceAll("\\W+", "-") + ".collapsed");
+    Path stacks = Folders.TARGET.resolve("logs").resolve(name().replaceAll("\\W+", "-") + ".collapsed");
     Libraries libraries = Libraries.ofServer();
     Statements statements;
     int ended = 0;

@@ -69,7 +69,7 @@ record CostOfAWorker(String id, SdkWorker worker, int handlers, Agwp server, Pos
     Profiler profiler = Profiler.of(pid);
     profiler.start();
     return result -> {
-      Path stacks = Bench.TARGET.resolve("logs").resolve(id + ".collapsed");
+      Path stacks = Folders.TARGET.resolve("logs").resolve(id + ".collapsed");
       profiler.stop(stacks);
       Libraries libraries = Libraries.ofWorker();
       Files.readAllLines(stacks).forEach(libraries::add);
@@ -82,7 +82,7 @@ record CostOfAWorker(String id, SdkWorker worker, int handlers, Agwp server, Pos
 
   private Used used(long pid) throws IOException, SQLException {
     try (LeanHttp http = new LeanHttp(server.uri())) {
-      return new Used(ProcessorTime.now(server, postgres), ProcessorTime.used(ProcessHandle.of(pid).orElseThrow()), http.get("/metrics"));
+      return new Used(ProcessorTime.now(server.pid(), postgres), ProcessorTime.used(ProcessHandle.of(pid).orElseThrow()), http.get("/metrics"));
     }
   }
 

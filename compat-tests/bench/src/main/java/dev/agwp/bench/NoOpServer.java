@@ -21,7 +21,7 @@ final class NoOpServer implements JobServer {
 
   static NoOpServer stack(Path serverJar) {
     // Only the server's own jar: Jersey finds its providers on the class path, and would take JSON to those of the peers.
-    return new NoOpServer(NoOpStack.class, Bench.TARGET.resolve("classes") + File.pathSeparator + serverJar);
+    return new NoOpServer(NoOpStack.class, Folders.TARGET.resolve("classes") + File.pathSeparator + serverJar);
   }
 
   static NoOpServer stockJersey() {

@@ -52,15 +52,15 @@ final class Overload implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, SQLException, InterruptedException {
-    Files.createDirectories(Bench.SCRATCH);
+    Files.createDirectories(Folders.SCRATCH);
     try (Postgres postgres = Postgres.start();
         Agwp server = new Agwp("agwp-overloaded", bench.server(), new OnPostgres(postgres));
         OpenCalls calls = new OpenCalls(server.uri())) {
       Machine machine = Machine.here(postgres, bench.commit());
       Offered load = new Offered(calls, held(server));
       String found = measure(load, server, postgres);
-      Files.writeString(Bench.TARGET.resolve("overload.svg"), plots());
-      Files.writeString(Bench.TARGET.resolve("overload.md"), heading(machine) + table() + "\n" + found);
+      Files.writeString(Folders.TARGET.resolve("overload.svg"), plots());
+      Files.writeString(Folders.TARGET.resolve("overload.md"), heading(machine) + table() + "\n" + found);
       System.out.println(found);
       return failed + load.leasesLost() == 0 ? 0 : 1;
     }
@@ -80,11 +80,11 @@ final class Overload implements Callable<Integer> {
     double capacity = capacity(load);
     for (double times : TIMES) {
       counted(load.atRate(times * capacity, SETTLING_SECONDS));
-      ProcessorTime before = ProcessorTime.now(server, postgres);
+      ProcessorTime before = ProcessorTime.now(server.pid(), postgres);
       Duration stolenBefore = ProcessorTime.stolen();
       Tally tally = counted(load.atRate(times * capacity, seconds));
       Duration stolen = ProcessorTime.stolen().minus(stolenBefore);
-      ProcessorTime used = ProcessorTime.now(server, postgres).since(before);
+      ProcessorTime used = ProcessorTime.now(server.pid(), postgres).since(before);
       double after = capacity(load);
       steps.add(new Step(tally, used, stolen, (capacity + after) / 2));
       capacity = after;

@@ -38,7 +38,7 @@ final class Pgbench implements Contender {
     try (ChildProcess asked = ChildProcess.start("pgbench", List.of("pgbench", "--version"))) {
       version = asked.lineWith("pgbench").replaceFirst(" \\(PostgreSQL\\) (\\S+).*", " $1");
     }
-    Path script = Bench.TARGET.resolve("bare.pgbench");
+    Path script = Folders.TARGET.resolve("bare.pgbench");
     Files.writeString(script, Sql.named("bare-claim.sql") + "\n\\gset\n" + Sql.named("bare-complete.sql") + ";\n");
     int jobsEach = jobs / callers;
     try (Postgres.Database database = postgres.create()) {

@@ -15,8 +15,8 @@ record ProcessorTime(Duration server, Duration database, Duration load) {
   private static final int STEAL = 8;
   private static final int MILLIS_PER_TICK = 10;
 
-  static ProcessorTime now(Agwp server, Postgres postgres) throws IOException, SQLException {
-    return new ProcessorTime(used(ProcessHandle.of(server.pid()).orElseThrow()), postgres.processorTime(), used(ProcessHandle.current()));
+  static ProcessorTime now(long serverPid, Postgres postgres) throws IOException, SQLException {
+    return new ProcessorTime(used(ProcessHandle.of(serverPid).orElseThrow()), postgres.processorTime(), used(ProcessHandle.current()));
   }
 
   ProcessorTime since(ProcessorTime start) {

@@ -23,7 +23,7 @@ final class Profiler {
   }
 
   static Profiler of(long pid) throws IOException {
-    Path library = Bench.TARGET.resolve("libasyncProfiler.so");
+    Path library = Folders.TARGET.resolve("libasyncProfiler.so");
     try (InputStream packed = Profiler.class.getResourceAsStream("/" + platform() + "/" + library.getFileName())) {
       if (packed == null) {
         throw new Contender.NotOffered("async-profiler does not know this platform");

@@ -21,9 +21,9 @@ final class Report {
   }
 
   void write() throws IOException {
-    Files.writeString(Bench.TARGET.resolve("bench.md"), markdown());
-    new ObjectMapper().writerWithDefaultPrettyPrinter().writeValue(Bench.TARGET.resolve("bench.json").toFile(), tree());
-    Files.writeString(Bench.TARGET.resolve("bench.svg"), Chart.of(results.throughput()));
+    Files.writeString(Folders.TARGET.resolve("bench.md"), markdown());
+    new ObjectMapper().writerWithDefaultPrettyPrinter().writeValue(Folders.TARGET.resolve("bench.json").toFile(), tree());
+    Files.writeString(Folders.TARGET.resolve("bench.svg"), Chart.of(results.throughput()));
   }
 
   private String markdown() {

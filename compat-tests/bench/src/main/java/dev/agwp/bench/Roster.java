@@ -190,7 +190,7 @@ final class Roster implements AutoCloseable {
   record OnSqlite() implements Agwp.Storage {
     @Override
     public String create() throws IOException {
-      return "jdbc:sqlite:" + Files.createTempDirectory(Bench.SCRATCH, "sqlite").resolve("agwp.db");
+      return "jdbc:sqlite:" + Files.createTempDirectory(Folders.SCRATCH, "sqlite").resolve("agwp.db");
     }
 
     @Override

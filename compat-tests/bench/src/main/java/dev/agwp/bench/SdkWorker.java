@@ -22,7 +22,7 @@ final class SdkWorker implements Contender {
   }
 
   static SdkWorker java(JobServer server, Path sdkJar) {
-    String classPath = Bench.TARGET.resolve("classes") + File.pathSeparator + sdkJar;
+    String classPath = Folders.TARGET.resolve("classes") + File.pathSeparator + sdkJar;
     return new SdkWorker(server, new QueueProgram("AGWP, the SDK's worker for Java", sdkJar, JDK,
         List.of(Agwp.java().get(0), "-cp", classPath, JavaWorker.class.getName())));
   }

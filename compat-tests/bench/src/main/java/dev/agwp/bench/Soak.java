@@ -60,7 +60,7 @@ final class Soak implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, SQLException, InterruptedException {
-    Files.createDirectories(Bench.SCRATCH);
+    Files.createDirectories(Folders.SCRATCH);
     String kept = retainMinutes + "m";
     List<Minute> all = new ArrayList<>();
     try (Postgres postgres = Postgres.start();
@@ -70,8 +70,8 @@ final class Soak implements Callable<Integer> {
         Minute minute = minute(server);
         all.add(minute);
         System.out.println(line(i, minute));
-        Files.writeString(Bench.TARGET.resolve("soak.md"), table(all, postgres));
-        Files.writeString(Bench.TARGET.resolve("soak.svg"), Curves.of(List.of(
+        Files.writeString(Folders.TARGET.resolve("soak.md"), table(all, postgres));
+        Files.writeString(Folders.TARGET.resolve("soak.svg"), Curves.of(List.of(
             new Curves.Curve("Megabytes of the database", values(all, Minute::megabytes)),
             new Curves.Curve("Jobs a second", values(all, Minute::jobsPerSecond)),
             new Curves.Curve("A lone claim or completion beside them: half are answered in, ms", values(all, Minute::middleMs)),
@@ -84,7 +84,7 @@ final class Soak implements Callable<Integer> {
   private static Path key() throws IOException {
     try {
       byte[] key = KeyPairGenerator.getInstance("Ed25519").generateKeyPair().getPrivate().getEncoded();
-      return Files.writeString(Bench.SCRATCH.resolve("audit.pem"),
+      return Files.writeString(Folders.SCRATCH.resolve("audit.pem"),
           "-----BEGIN PRIVATE KEY-----\n" + Base64.getEncoder().encodeToString(key) + "\n-----END PRIVATE KEY-----\n");
     } catch (NoSuchAlgorithmException inNoJdk) {
       throw new IllegalStateException(inNoJdk);
