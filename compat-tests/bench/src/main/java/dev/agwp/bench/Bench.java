@@ -1,6 +1,15 @@
 package dev.agwp.bench;
 
-import dev.agwp.bench.Contender.NotOffered;
+import dev.agwp.bench.measure.Contender.NotOffered;
+import dev.agwp.bench.measure.Folders;
+import dev.agwp.bench.measure.Postgres;
+import dev.agwp.bench.measure.Row;
+import dev.agwp.bench.measure.Spread;
+import dev.agwp.bench.measure.WarmUp;
+import dev.agwp.bench.probe.Probe;
+import dev.agwp.bench.report.Machine;
+import dev.agwp.bench.report.Report;
+import dev.agwp.bench.report.Results;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,14 @@
 package dev.agwp.bench;
 
+import dev.agwp.bench.measure.Folders;
+import dev.agwp.bench.measure.Pace;
+import dev.agwp.bench.measure.Postgres;
+import dev.agwp.bench.measure.Spread;
+import dev.agwp.bench.measure.WarmUp;
+import dev.agwp.bench.probe.Cost;
+import dev.agwp.bench.product.Agwp;
+import dev.agwp.bench.product.Load;
+import dev.agwp.bench.product.OnPostgres;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,7 @@
 package dev.agwp.bench;
 
+import dev.agwp.bench.product.Agwp;
+import dev.agwp.bench.product.Claimed;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,6 +2,16 @@ package dev.agwp.bench;
 
 import dev.agwp.bench.Offered.Kind;
 import dev.agwp.bench.Offered.Tally;
+import dev.agwp.bench.measure.Folders;
+import dev.agwp.bench.measure.Postgres;
+import dev.agwp.bench.measure.ProcessorTime;
+import dev.agwp.bench.product.Agwp;
+import dev.agwp.bench.product.Claimed;
+import dev.agwp.bench.product.LeanHttp;
+import dev.agwp.bench.product.OnPostgres;
+import dev.agwp.bench.product.Way;
+import dev.agwp.bench.report.Machine;
+import dev.agwp.bench.report.Plots;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.SQLException;

@@ -1,5 +1,17 @@
 package dev.agwp.bench;
 
+import dev.agwp.bench.measure.Callers;
+import dev.agwp.bench.measure.Folders;
+import dev.agwp.bench.measure.Postgres;
+import dev.agwp.bench.product.Agwp;
+import dev.agwp.bench.product.Claimed;
+import dev.agwp.bench.product.HttpCaller;
+import dev.agwp.bench.product.HttpClaims;
+import dev.agwp.bench.product.LeanHttp;
+import dev.agwp.bench.product.OnPostgres;
+import dev.agwp.bench.product.Way;
+import dev.agwp.bench.report.Curves;
+import dev.agwp.bench.report.Machine;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
