@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.agwp.spec.Contract;
 import dev.agwp.spec.diff.Change;
 import dev.agwp.spec.diff.Rule;
+import dev.agwp.spec.diff.consumers.Consumers;
+import dev.agwp.spec.diff.consumers.Traffic;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

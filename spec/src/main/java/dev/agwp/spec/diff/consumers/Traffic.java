@@ -1,4 +1,4 @@
-package dev.agwp.spec.diff.gate;
+package dev.agwp.spec.diff.consumers;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads who calls what from a HAR file, Prometheus metrics, an access log or a list. */
-final class Traffic {
+public final class Traffic {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String METRIC = "agwp_calls_total";
   private static final Pattern OF_METRICS = Pattern.compile("(?m)^(?:# TYPE \\w+ \\w+$|" + METRIC + "\\{)");
@@ -33,10 +33,10 @@ final class Traffic {
    * @param sent names of the fields of the request; null where they are not known
    * @param read names of the fields of the response; null where they are not known
    */
-  record Use(String consumer, String called, Set<String> sent, Set<String> read) {}
+  public record Use(String consumer, String called, Set<String> sent, Set<String> read) {}
 
   /** @throws IllegalArgumentException when the text is in none of the formats, or has no call */
-  static List<Use> parse(String text) {
+  public static List<Use> parse(String text) {
     Stream<String> lines = text.lines().map(String::strip).filter(line -> !line.isEmpty() && !line.startsWith("#"));
     List<Use> uses = (text.stripLeading().startsWith("{") ? har(text)
         : OF_METRICS.matcher(text).find() ? lines.filter(line -> line.startsWith(METRIC + "{")).map(Traffic::series) : lines.map(Traffic::line))

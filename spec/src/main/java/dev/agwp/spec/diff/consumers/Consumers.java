@@ -1,12 +1,12 @@
-package dev.agwp.spec.diff.gate;
+package dev.agwp.spec.diff.consumers;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.spec.Contract;
 import dev.agwp.spec.diff.Change;
 import dev.agwp.spec.diff.Rule;
+import dev.agwp.spec.diff.consumers.Traffic.Use;
 import dev.agwp.spec.diff.document.Document;
 import dev.agwp.spec.diff.document.Document.Operation;
-import dev.agwp.spec.diff.gate.Traffic.Use;
 import dev.agwp.spec.diff.report.Impact;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Who uses what of a contract: a change touches some of them, or none. In doubt a consumer is touched. */
-final class Consumers {
+public final class Consumers {
   /** These touch whoever leaves the field out. */
   private static final Set<Rule> OF_OMISSION =
       Set.of(Rule.REQUEST_PROPERTY_REQUIRED, Rule.REQUEST_REQUIRED_PROPERTY_ADDED, Rule.DEFAULT_CHANGED, Rule.DEFAULT_REMOVED);
@@ -81,7 +81,7 @@ final class Consumers {
   }
 
   /** @throws IllegalArgumentException when no use is of either document, which must not pass for nobody being touched */
-  Consumers(List<Use> uses, Contract before, Contract after) {
+  public Consumers(List<Use> uses, Contract before, Contract after) {
     for (Document document : List.of(new Document(before), new Document(after))) {
       document.operations(document.twins()).values().forEach(operation -> {
         Call call = calls.computeIfAbsent(operation.method() + " " + Document.shape(operation.path()), each -> new Call(operation));
@@ -140,11 +140,11 @@ final class Consumers {
   }
 
   /** Calls that neither document has. */
-  Set<String> unknown() {
+  public Set<String> unknown() {
     return unknown;
   }
 
-  Impact touchedBy(Change change) {
+  public Impact touchedBy(Change change) {
     String rule = change.rule().id();
     String field = field(change.place());
     boolean anyField = field == null || OF_OMISSION.contains(change.rule());
