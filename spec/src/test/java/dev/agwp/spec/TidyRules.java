@@ -1,8 +1,10 @@
 package dev.agwp.spec;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -10,6 +12,7 @@ import java.util.regex.Pattern;
 
 /** The rules of the house that a machine can keep. Each gives the lines of a text that break it. */
 final class TidyRules {
+  static final int PACKAGE_LINES_MAX = 1_500;
   static final int FILE_LINES_MAX = 400;
   static final int METHOD_LINES_MAX = 60;
 
@@ -57,6 +60,13 @@ final class TidyRules {
       }
     }
     return broken;
+  }
+
+  /** @param lines of each package, by its folder and without those of its parts */
+  static List<String> tooLargeWithoutParts(Map<Path, Long> lines) {
+    return lines.keySet().stream().filter(folder -> lines.get(folder) > PACKAGE_LINES_MAX)
+        .filter(folder -> lines.keySet().stream().noneMatch(part -> part.startsWith(folder) && !part.equals(folder)))
+        .map(folder -> folder + ": package of " + lines.get(folder) + " lines").toList();
   }
 
   static List<String> bannedNames(String java) {

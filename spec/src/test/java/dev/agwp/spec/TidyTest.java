@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -40,6 +42,18 @@ final class TidyTest {
   @Test
   void files_and_methods_are_short() {
     assertKept(".java", file -> true, TidyRules::tooLong, "class A {\n  void a() {\n" + "    b();\n".repeat(60) + "  }\n}\n");
+  }
+
+  @Test
+  void a_package_is_small_or_has_parts() {
+    Map<Path, Long> lines = new TreeMap<>();
+    Repository.files(".java").stream().filter(file -> file.toString().contains("/src/main/"))
+        .forEach(file -> lines.merge(file.getParent(), Repository.read(file).lines().count(), Long::sum));
+
+    assertThat(lines).isNotEmpty();
+    assertThat(TidyRules.tooLargeWithoutParts(lines)).isEmpty();
+    assertThat(TidyRules.tooLargeWithoutParts(Map.of(Path.of("a"), 1_501L, Path.of("a/b"), 1_501L, Path.of("a/bc"), 1_500L)))
+        .containsExactly("a/b: package of 1501 lines");
   }
 
   @Test
