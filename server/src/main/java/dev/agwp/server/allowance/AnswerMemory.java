@@ -11,13 +11,15 @@ import java.util.function.LongSupplier;
  */
 public final class AnswerMemory {
   /** However small the heap is: enough for seven browsers that open /docs in the same moment. */
-  private static final long FOR_FILES_BYTES_MIN = 40L * 1024 * 1024;
+  private static final long APART_BYTES_MIN = 40L * 1024 * 1024;
 
   private final long bytesMax;
   private final long oneAnswerBytesMax = Runtime.getRuntime().maxMemory() / 4 * 3;
   private final Set<AnswerShare> counted = new HashSet<>();
   /** Apart from the others, since they need no credential: what strangers hold makes no claim shorter. */
   private final Set<AnswerShare> ofFiles = new HashSet<>();
+  /** Apart too: they take nothing from the answers to holders, and strangers nothing from them. */
+  private final Set<AnswerShare> ofReads = new HashSet<>();
   /** The one that may have more than is left, or a large answer would never be given beside others; null for none. */
   private AnswerShare overdraws;
 
@@ -29,7 +31,7 @@ public final class AnswerMemory {
    * What this thread reads from now on is for the answer to one call, until {@link AnswerShare#leaveThread}.
    *
    * @param connected whether its client can still be answered
-   * @param unreadBytes what was written to that client and is not taken
+   * @param unreadBytes the memory of what was written to that client and is not taken
    */
   public AnswerShare begin(BooleanSupplier connected, LongSupplier unreadBytes) {
     return AnswerShare.ofThread(this, connected, unreadBytes);
@@ -54,9 +56,18 @@ public final class AnswerMemory {
 
   /** Whether there is room for this answer, which is a file. It counts from then on. */
   synchronized boolean takesFile(AnswerShare share) {
-    ofFiles.removeIf(other -> other.held() == 0);
-    long bytes = share.held() + ofFiles.stream().mapToLong(AnswerShare::held).sum();
-    return bytes <= Math.max(FOR_FILES_BYTES_MIN, bytesMax / 2) && ofFiles.add(share);
+    return takes(share, ofFiles);
+  }
+
+  /** As {@link #takesFile}, of one thing that is read with a credential. */
+  synchronized boolean takesRead(AnswerShare share) {
+    return takes(share, ofReads);
+  }
+
+  private boolean takes(AnswerShare share, Set<AnswerShare> alike) {
+    alike.removeIf(other -> other == share || other.held() == 0);
+    long bytes = share.held() + alike.stream().mapToLong(AnswerShare::held).sum();
+    return bytes <= Math.max(APART_BYTES_MIN, bytesMax / 2) && alike.add(share);
   }
 
   synchronized void count(AnswerShare share) {

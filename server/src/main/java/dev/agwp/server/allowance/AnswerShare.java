@@ -15,8 +15,6 @@ public final class AnswerShare {
 
   /** As they came from the database, as text, and three times on their way out. */
   private static final long MEMORY_PER_BYTE = 5;
-  /** With TLS: its records, each in a larger buffer, and a copy of them, all until its last byte is taken. */
-  private static final long MEMORY_PER_BYTE_OF_FILE = 3;
   /** A row of no more is not counted, so that most calls take no lock. */
   private static final long SMALL_ROW_BYTES = 1024;
   /** Nor is an answer of no more. */
@@ -32,7 +30,8 @@ public final class AnswerShare {
   private volatile long bytes;
   private volatile boolean onThread;
   private volatile boolean written;
-  private volatile long ofFile;
+  /** Memory that is counted apart from that of claims and pages. */
+  private volatile long apart;
 
   private AnswerShare(AnswerMemory memory, BooleanSupplier connected, LongSupplier unreadBytes) {
     this.memory = memory;
@@ -108,9 +107,24 @@ public final class AnswerShare {
     if (this == NONE || fileBytes <= SMALL_ANSWER_BYTES) {
       return;
     }
-    ofFile = fileBytes * MEMORY_PER_BYTE_OF_FILE;
+    apart = fileBytes * Unread.MEMORY_PER_BYTE_MAX;
     if (!memory.takesFile(this)) {
       throw new ApiException(UNAVAILABLE, "too many fetch large files at once, or do not read them; ask again");
+    }
+  }
+
+  /**
+   * The answer is one thing that its caller only reads, such as an attestation, and cannot be shorter.
+   *
+   * @throws ApiException {@code unavailable} while others who read such things hold too much
+   */
+  public void needToRead(long answerBytes) {
+    if (this == NONE || answerBytes <= SMALL_ANSWER_BYTES) {
+      return;
+    }
+    apart = answerBytes * Unread.MEMORY_PER_BYTE_MAX;
+    if (!memory.takesRead(this)) {
+      throw new ApiException(UNAVAILABLE, "too many fetch large answers at once, or do not read them; ask again");
     }
   }
 
@@ -139,9 +153,8 @@ public final class AnswerShare {
   /** Bytes of memory. */
   long held() {
     if (isInWork()) {
-      return bytes * MEMORY_PER_BYTE + ofFile;
+      return bytes * MEMORY_PER_BYTE + apart;
     }
-    long unread = connected.getAsBoolean() ? unreadBytes.getAsLong() : 0;
-    return unread > 0 && ofFile > 0 ? ofFile : unread;
+    return connected.getAsBoolean() ? unreadBytes.getAsLong() : 0;
   }
 }

@@ -1,5 +1,6 @@
 package dev.agwp.server.job;
 
+import dev.agwp.server.allowance.AnswerShare;
 import dev.agwp.server.allowance.Deadline;
 import dev.agwp.server.api.JobsApi;
 import dev.agwp.server.attestation.StoredAttestation;
@@ -95,12 +96,16 @@ public final class JobResource implements JobsApi {
   public CompletionStage<Job> getJob(String jobId, Integer waitSeconds) {
     ContainerRequestContext request = CurrentRequest.get();
     Caller caller = Caller.of(request);
-    Job job = operations.read().one(caller, jobId);
-    if (waitSeconds == null || waitSeconds == 0 || job.getFinishedAt() != null) {
+    AnswerShare answer = AnswerShare.ofCall();
+    boolean mayWait = waitSeconds != null && waitSeconds > 0;
+    // A call that is going to wait holds no memory meanwhile.
+    Job job = operations.read().one(caller, jobId, row -> answer.needToRead(mayWait && row.finishedAt() == null ? 0 : row.bytes()));
+    if (!mayWait || job.getFinishedAt() != null) {
       return CompletableFuture.completedFuture(job);
     }
     CompletionStage<Boolean> waited = waiters.untilEnded(jobId, waitSeconds, Caller.goneOrLapsed(request));
-    return Deadline.afterWaiting(waitSeconds, waited.thenApply(ended -> operations.read().one(caller, jobId)).toCompletableFuture());
+    CompletionStage<Job> atLast = waited.thenApply(ended -> operations.read().one(caller, jobId, row -> answer.needToRead(row.bytes())));
+    return Deadline.afterWaiting(waitSeconds, atLast.toCompletableFuture());
   }
 
   @Override
@@ -136,6 +141,7 @@ public final class JobResource implements JobsApi {
   @Override
   public byte[] getAttestation(String jobId) {
     StoredAttestation attestation = operations.read().attestation(Caller.of(CurrentRequest.get()), jobId);
+    AnswerShare.ofCall().needToRead(attestation.body().length);
     Answer.mediaType(CurrentRequest.get(), attestation.mediaType());
     return attestation.body();
   }

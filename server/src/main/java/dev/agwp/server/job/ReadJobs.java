@@ -11,6 +11,7 @@ import dev.agwp.server.message.Job;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.problem.Reason;
 import dev.agwp.server.storage.Database;
+import java.util.function.Consumer;
 
 /** getJob and getAttestation. */
 public final class ReadJobs {
@@ -21,11 +22,17 @@ public final class ReadJobs {
   }
 
   public Job one(Caller caller, String jobId) {
+    return one(caller, jobId, job -> {});
+  }
+
+  /** @param found is told of its row, and may refuse the call */
+  Job one(Caller caller, String jobId, Consumer<JobRow> found) {
     return database.read(tx -> {
       JobRow job = JobMapper.of(tx).find(jobId);
       if (job == null || !caller.queues().allow(job.queue())) {
         throw LostClaim.unknown(tx, jobId);
       }
+      found.accept(job);
       return job.toMessage().waitingFor(job.isQueued() ? JobMapper.of(tx).waitingFor(jobId) : null);
     });
   }

@@ -5,6 +5,7 @@ import static dev.agwp.server.problem.ErrorCode.NOT_FOUND;
 import static dev.agwp.server.problem.ErrorCode.PERMISSION_DENIED;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.agwp.server.allowance.AnswerShare;
 import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.audit.AuditMapper;
 import dev.agwp.server.caller.Caller;
@@ -26,6 +27,7 @@ import dev.agwp.spec.audit.Event;
 import dev.agwp.spec.audit.Event.Field;
 import dev.agwp.spec.audit.EventKind;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 
@@ -45,7 +47,9 @@ final class Schedules {
   }
 
   Schedule one(Caller caller, String name) {
-    return database.read(tx -> known(caller, name, ScheduleMapper.of(tx).find(name))).toMessage();
+    ScheduleRow schedule = database.read(tx -> known(caller, name, ScheduleMapper.of(tx).find(name)));
+    AnswerShare.ofCall().needToRead(schedule.job().getBytes(StandardCharsets.UTF_8).length);
+    return schedule.toMessage();
   }
 
   private static ScheduleRow known(Caller caller, String name, ScheduleRow row) {

@@ -38,7 +38,7 @@ public final class ClientConnection {
   /** Tells, whenever asked, whether the caller has yet to take some of what was written to it. */
   public static BooleanSupplier behind(ContainerRequestContext request) {
     OpenConnection client = OpenConnection.of((Connection<?>) request.getProperty(PROPERTY));
-    return () -> client.unreadBytes() > 0;
+    return () -> client.unread().bytes() > 0;
   }
 
   private static boolean hasEnded(Connection<?> connection, ContainerRequestContext request) {

@@ -1,5 +1,6 @@
 package dev.agwp.server.http.connection;
 
+import dev.agwp.server.allowance.Unread;
 import java.io.ByteArrayOutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -12,6 +13,7 @@ import org.glassfish.grizzly.Connection;
 import org.glassfish.grizzly.Grizzly;
 import org.glassfish.grizzly.attributes.Attribute;
 import org.glassfish.grizzly.nio.NIOConnection;
+import org.glassfish.grizzly.ssl.SSLUtils;
 
 /** A client's connection: what the client is to send us by when, how much of a body has come, and who it is. */
 public final class OpenConnection {
@@ -31,10 +33,9 @@ public final class OpenConnection {
   private final AtomicReference<Debt> debt = new AtomicReference<>(NONE);
   private final AtomicInteger bodyBytes = new AtomicInteger();
   private final AtomicLong heldBytes;
+  private final Unread unread;
   private ByteArrayOutputStream body;
   private RequestHead head;
-  private volatile long unreadSinceNanos;
-  private volatile boolean unread;
   private volatile String principal;
   private volatile boolean answering;
   private volatile boolean spare;
@@ -45,6 +46,7 @@ public final class OpenConnection {
     this.connection = connection;
     this.heldBytes = heldBytes;
     address = ((InetSocketAddress) connection.getPeerAddress()).getAddress();
+    unread = new Unread(((NIOConnection) connection).getAsyncWriteQueue()::spaceInBytes, () -> SSLUtils.getSSLEngine(connection) != null);
   }
 
   /** @param heldBytes of the bodies of all clients */
@@ -137,27 +139,9 @@ public final class OpenConnection {
     heldBytes.addAndGet(-bodyBytes.getAndSet(0));
   }
 
-  /** Bytes of answers that the client has not taken. */
-  public int unreadBytes() {
-    return ((NIOConnection) connection).getAsyncWriteQueue().spaceInBytes();
-  }
-
-  /** The client has taken all of its answers. */
-  void hasReadAll() {
-    unread = false;
-  }
-
-  /** Whether answers wait to be taken for longer than that; looked at now and then. */
-  boolean readsTooSlowly(long nowNanos, Duration within) {
-    if (unreadBytes() == 0) {
-      unread = false;
-      return false;
-    }
-    if (!unread) {
-      unreadSinceNanos = nowNanos;
-      unread = true;
-    }
-    return nowNanos - unreadSinceNanos >= within.toNanos();
+  /** The answers that the client has not taken. */
+  public Unread unread() {
+    return unread;
   }
 
   /** It has sent a request that is to be answered. */
@@ -195,7 +179,7 @@ public final class OpenConnection {
 
   /** Whether it waits for an answer, or has one to take. */
   boolean isBusy() {
-    return answering || unreadBytes() > 0;
+    return answering || unread.bytes() > 0;
   }
 
   /** Whether it is one more than may be open: it has one request, which is refused unless it is of a supervisor or a holder. */

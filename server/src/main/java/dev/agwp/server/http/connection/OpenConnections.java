@@ -1,5 +1,6 @@
 package dev.agwp.server.http.connection;
 
+import dev.agwp.server.allowance.Unread;
 import dev.agwp.server.background.Background;
 import dev.agwp.server.http.message.BodyLimit;
 import dev.agwp.server.http.message.Problems;
@@ -10,7 +11,6 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.InetAddress;
-import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -125,7 +125,6 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
 
   private void endTheLate() {
     long now = System.nanoTime();
-    long unread = 0;
     for (OpenConnection client : open) {
       switch (client.overdue(now)) {
         case HEAD -> end(client, "slow_head");
@@ -135,18 +134,13 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
         }
         case END -> end(client, "slow_body");
         default -> {
-          if (client.readsTooSlowly(now, limits.answer())) {
+          if (client.unread().isOlderThan(limits.answer(), now)) {
             end(client, "slow_reader");
           }
         }
       }
-      unread += client.unreadBytes();
     }
-    while (unread > limits.heldBytesMax()) {
-      Optional<OpenConnection> most = open.stream().filter(each -> each.unreadBytes() > 0).max(Comparator.comparingInt(OpenConnection::unreadBytes));
-      unread -= most.isEmpty() ? unread : most.get().unreadBytes();
-      most.ifPresent(client -> end(client, "unread_answers"));
-    }
+    Unread.beyond(limits.heldBytesMax(), open, OpenConnection::unread).forEach(client -> end(client, "unread_answers"));
   }
 
   void end(OpenConnection client, String why) {

@@ -39,13 +39,13 @@ public final class WholeRequests extends BaseFilter {
       // It was refused already.
       return context.getStopAction();
     }
-    int unread = client.unreadBytes();
+    int unread = client.unread().bytes();
     if (unread > Limits.UNREAD_BYTES_MAX) {
       connections.end(client, "unread_answers");
       return context.getStopAction();
     }
     if (unread == 0) {
-      client.hasReadAll();
+      client.unread().isTaken();
     }
     if (content.isLast() && client.owes(What.NOTHING)) {
       return content.getContent().hasRemaining() ? pass(context, client, content.getHttpHeader(), copy(content.getContent())) : pass(context, client);

@@ -35,10 +35,14 @@ public record Page(long newest, long oldest, String nextToken) {
   /** How many of the first rows of these sizes fit, fewer while other answers are large, and at least one. The call holds memory for them. */
   public static int rowsThatFit(List<Long> sizes) {
     long wanted = Math.min(BYTES_MAX, sizes.stream().mapToLong(Long::longValue).sum());
-    long left = AnswerShare.ofCall().holdUpTo(wanted);
+    AnswerShare answer = AnswerShare.ofCall();
+    long left = answer.holdUpTo(wanted);
     int fit = 0;
     while (fit < sizes.size() && sizes.get(fit) <= left) {
       left -= sizes.get(fit++);
+    }
+    if (fit == 0 && !sizes.isEmpty()) {
+      answer.needToRead(sizes.get(0));
     }
     return Math.max(1, fit);
   }

@@ -2,6 +2,7 @@ package dev.agwp.server.lease.integration;
 
 import static dev.agwp.server.problem.ErrorCode.NOT_FOUND;
 
+import dev.agwp.server.allowance.AnswerShare;
 import dev.agwp.server.archive.Removed;
 import dev.agwp.server.http.page.Page;
 import dev.agwp.server.http.page.PageToken;
@@ -10,6 +11,7 @@ import dev.agwp.server.message.ListIntegrationsResponse;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.problem.Reason;
 import dev.agwp.server.storage.Database;
+import java.nio.charset.StandardCharsets;
 
 /** getIntegration and listIntegrations. */
 final class ReadIntegrations {
@@ -26,6 +28,7 @@ final class ReadIntegrations {
     return database.read(tx -> {
       IntegrationRow integration = IntegrationMapper.of(tx).find(integrationId);
       if (integration != null) {
+        AnswerShare.ofCall().needToRead(integration.paths().getBytes(StandardCharsets.UTF_8).length);
         return integration.toMessage();
       }
       throw Removed.INTEGRATION.isAsOld(tx, integrationId)
