@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
  */
 public final class AnswerMemory {
   /** However small the heap is: enough for seven browsers that open /docs in the same moment. */
-  private static final long APART_BYTES_MIN = 40L * 1024 * 1024;
+  private static final long FOR_FILES_BYTES_MIN = 40L * 1024 * 1024;
 
   private final long bytesMax;
   private final long oneAnswerBytesMax = Runtime.getRuntime().maxMemory() / 4 * 3;
@@ -56,18 +56,18 @@ public final class AnswerMemory {
 
   /** Whether there is room for this answer, which is a file. It counts from then on. */
   synchronized boolean takesFile(AnswerShare share) {
-    return takes(share, ofFiles);
+    return takes(share, ofFiles, Math.max(FOR_FILES_BYTES_MIN, bytesMax / 2));
   }
 
-  /** As {@link #takesFile}, of one thing that is read with a credential. */
+  /** As {@link #takesFile}, of one thing that is read with a credential. These have all that {@link Unread#beyond} leaves to answers. */
   synchronized boolean takesRead(AnswerShare share) {
-    return takes(share, ofReads);
+    return takes(share, ofReads, 2 * bytesMax);
   }
 
-  private boolean takes(AnswerShare share, Set<AnswerShare> alike) {
+  private static boolean takes(AnswerShare share, Set<AnswerShare> alike, long allBytesMax) {
     alike.removeIf(other -> other == share || other.held() == 0);
     long bytes = share.held() + alike.stream().mapToLong(AnswerShare::held).sum();
-    return bytes <= Math.max(APART_BYTES_MIN, bytesMax / 2) && alike.add(share);
+    return (alike.isEmpty() || bytes <= allBytesMax) && alike.add(share);
   }
 
   synchronized void count(AnswerShare share) {

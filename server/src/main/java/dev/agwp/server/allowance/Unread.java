@@ -13,12 +13,17 @@ import java.util.function.IntSupplier;
 public final class Unread {
   /** With TLS: its records, each in a larger buffer, and a copy of them. */
   static final long MEMORY_PER_BYTE_MAX = 3;
+  /** A write of a few bytes keeps whole buffers. This is over twice as much, since such answers need no credential. */
+  static final long MEMORY_PER_WRITE_MIN = 32 * 1024;
+  /** The kernel takes more only once a good part of its own buffer is sent. */
+  static final Duration STALLED_AFTER = Duration.ofSeconds(5);
 
   private final IntSupplier bytes;
   private final BooleanSupplier isEncrypted;
-  /** Since there last was nothing to take. */
-  private volatile long writtenBytes;
-  private volatile long writtenSinceNanos;
+  /** Of all that was written since there last was nothing to take. */
+  private volatile long memory;
+  private volatile int bytesLastSeen;
+  private volatile long stillSinceNanos = System.nanoTime();
   private volatile boolean isSeen;
   private volatile long seenSinceNanos;
 
@@ -32,20 +37,27 @@ public final class Unread {
     return bytes.getAsInt();
   }
 
-  /** Before so many more are written, by one thread at a time. */
-  public void grows(long moreBytes) {
+  /**
+   * Before so many more are written, by one thread at a time.
+   *
+   * @return the memory that they hold
+   */
+  public long grows(long moreBytes) {
+    long more = Math.max(MEMORY_PER_WRITE_MIN, moreBytes * (isEncrypted.getAsBoolean() ? MEMORY_PER_BYTE_MAX : 1));
     if (bytes() == 0) {
-      writtenSinceNanos = System.nanoTime();
-      writtenBytes = moreBytes;
+      stillSinceNanos = System.nanoTime();
+      bytesLastSeen = 0;
+      memory = more;
     } else {
-      writtenBytes += moreBytes;
+      memory += more;
     }
+    return more;
   }
 
   /** An answer holds all of its memory until its last byte is taken. */
   public long heldBytes() {
     int left = bytes();
-    return left == 0 ? 0 : Math.max(left, writtenBytes) * (isEncrypted.getAsBoolean() ? MEMORY_PER_BYTE_MAX : 1);
+    return left == 0 ? 0 : Math.max(left, memory);
   }
 
   /** The client has taken all of its answers. */
@@ -66,32 +78,42 @@ public final class Unread {
     return nowNanos - seenSinceNanos >= limit.toNanos();
   }
 
-  private record Seen<C>(C client, long bytes, long heldBytes, long ageNanos) {}
+  /** For how long the client was not seen to take anything. */
+  private long stillNanos(long nowNanos) {
+    int left = bytes();
+    if (left < bytesLastSeen) {
+      stillSinceNanos = nowNanos;
+    }
+    bytesLastSeen = left;
+    return nowNanos - stillSinceNanos;
+  }
+
+  private record Seen<C>(C client, long heldBytes, long stillNanos) {}
 
   /**
-   * The clients that are to go, so that all others hold no more than this: those who have left their answers lying for the longest. The largest
-   * answer counts only as it is sent, since {@link AnswerMemory} lets one have more than is left.
+   * The clients that are to go, first those who have taken nothing for the longest. All together may hold twice as much as those who are stalled: so
+   * some who read nothing leave room for those who do.
    */
-  public static <C> List<C> beyond(long heldBytesMax, Collection<C> clients, Function<C, Unread> unreadOf) {
-    long nowNanos = System.nanoTime();
-    List<Seen<C>> left = new ArrayList<>();
+  public static <C> List<C> beyond(long stalledBytesMax, Collection<C> clients, Function<C, Unread> unreadOf, long nowNanos) {
+    List<Seen<C>> behind = new ArrayList<>();
     for (C client : clients) {
       Unread unread = unreadOf.apply(client);
       long heldBytes = unread.heldBytes();
       if (heldBytes > 0) {
-        left.add(new Seen<>(client, unread.bytes(), heldBytes, nowNanos - unread.writtenSinceNanos));
+        behind.add(new Seen<>(client, heldBytes, unread.stillNanos(nowNanos)));
       }
     }
-    Seen<C> largest = left.stream().max(Comparator.comparingLong(Seen::heldBytes)).orElse(null);
-    left.sort(Comparator.comparingLong(Seen::ageNanos));
+    behind.sort(Comparator.comparingLong(Seen::stillNanos));
     long allBytes = 0;
+    long stalledBytes = 0;
     List<C> toGo = new ArrayList<>();
-    for (Seen<C> each : left) {
-      long counted = each == largest ? each.bytes() : each.heldBytes();
-      if (allBytes + counted > heldBytesMax) {
+    for (Seen<C> each : behind) {
+      long ifStalled = each.stillNanos() < STALLED_AFTER.toNanos() ? 0 : each.heldBytes();
+      if (allBytes + each.heldBytes() > 2 * stalledBytesMax || stalledBytes + ifStalled > stalledBytesMax) {
         toGo.add(each.client());
       } else {
-        allBytes += counted;
+        allBytes += each.heldBytes();
+        stalledBytes += ifStalled;
       }
     }
     return toGo;

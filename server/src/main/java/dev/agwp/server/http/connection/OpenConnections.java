@@ -17,8 +17,9 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.glassfish.grizzly.filterchain.BaseFilter;
@@ -39,7 +40,8 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
   private final Queue<OpenConnection> spare = new ConcurrentLinkedQueue<>();
   private final Map<InetAddress, Integer> byAddress = new ConcurrentHashMap<>();
   private final AtomicLong heldBytes = new AtomicLong();
-  private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(Background.threads("agwp-deadlines"));
+  private final AtomicLong writtenSinceLook = new AtomicLong();
+  private final ScheduledExecutorService clock = new ScheduledThreadPoolExecutor(1, Background.threads("agwp-deadlines"), new DiscardPolicy());
 
   public OpenConnections(Limits limits, Problems problems, MeterRegistry metrics) {
     this.limits = limits;
@@ -140,7 +142,20 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
         }
       }
     }
-    Unread.beyond(limits.heldBytesMax(), open, OpenConnection::unread).forEach(client -> end(client, "unread_answers"));
+    endTheUnread();
+  }
+
+  /** Before so many bytes are written to a client. A second is too long to wait for the next look: answers can fill the heap in less. */
+  void writes(OpenConnection client, int bytes) {
+    if (writtenSinceLook.addAndGet(client.unread().grows(bytes)) > limits.heldBytesMax() / 4) {
+      writtenSinceLook.set(0);
+      clock.execute(this::endTheUnread);
+    }
+  }
+
+  private void endTheUnread() {
+    long stalledBytesMax = Math.max(limits.heldBytesMax(), Limits.UNREAD_BYTES_MAX);
+    Unread.beyond(stalledBytesMax, open, OpenConnection::unread, System.nanoTime()).forEach(client -> end(client, "unread_answers"));
   }
 
   void end(OpenConnection client, String why) {

@@ -122,7 +122,7 @@ public final class StrictHttpCodec extends HttpServerFilter {
     if (!response.isAcknowledgement()) {
       client.answerBegins();
     }
-    client.unread().grows(packet instanceof HttpContent content ? content.getContent().remaining() : 0);
+    connections.writes(client, packet instanceof HttpContent content ? content.getContent().remaining() : 0);
     NextAction next = super.handleWrite(context);
     // Grizzly would serve the next request while it closes the connection (RFC 9112, 9.6).
     if (response.isCommitted() && !response.getProcessingState().isStayAlive() && client.owes(What.NOTHING)) {

@@ -150,7 +150,7 @@ final class HostileClientsTest {
   }
 
   @Test
-  void when_unread_answers_take_too_much_memory_the_largest_goes() throws IOException {
+  void an_unread_answer_that_takes_too_much_memory_goes() throws IOException {
     Api api = database.serve(new Limits(100, 100, LONG, LONG, LONG, LONG, MEGABYTE));
     largeJobs(api);
 

@@ -2,6 +2,7 @@ package dev.agwp.server.http.connection;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.lease.Leases;
@@ -11,25 +12,30 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.Certificates;
 import dev.agwp.server.testing.TestDatabase;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who may read cannot fill the heap by what it asks for under TLS and does not take. The heap is the least that the docs allow. */
+/** Nobody can fill the heap by what it asks for under TLS and does not take. The heap is the least that the docs allow. */
 final class SlowReadersTest {
   /** More than any request can store: on the loopback the kernel takes up to 4 MiB off the server, where on a network it takes little. */
   private static final int BYTES = 6_000_000;
   private static final int CROWD = 20;
+  private static final String HEALTH = "GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n";
   private static final String OK = "HTTP/1.1 200";
   private static final String UNAVAILABLE = "HTTP/1.1 503";
 
@@ -98,8 +104,32 @@ final class SlowReadersTest {
     await().until(() -> statusOf(get).equals(OK));
   }
 
+  @Test
+  void strangers_who_send_request_after_request_and_take_no_answer_are_cut_off_before_they_fill_the_heap() throws IOException {
+    byte[] many = HEALTH.repeat(100).getBytes(US_ASCII);
+    List<CompletableFuture<Void>> strangers = new ArrayList<>();
+    for (int i = 0; i < 8; i++) {
+      OutputStream stranger = slowReader().getOutputStream();
+      strangers.add(CompletableFuture.runAsync(() -> assertThatIOException().isThrownBy(() -> {
+        while (true) {
+          stranger.write(many);
+        }
+      }), task -> new Thread(task).start()));
+    }
+
+    strangers.forEach(stranger -> stranger.orTimeout(2, TimeUnit.MINUTES).join());
+
+    assertThat(statusOf(HEALTH)).isEqualTo(OK);
+  }
+
   /** On a connection of its own, which takes no more of the answer than that. */
   private String statusOf(String request) throws IOException {
+    Socket client = slowReader();
+    client.getOutputStream().write(request.getBytes(US_ASCII));
+    return new String(client.getInputStream().readNBytes(OK.length()), US_ASCII);
+  }
+
+  private Socket slowReader() throws IOException {
     URI address = server.address();
     Socket plain = new Socket();
     sockets.add(plain);
@@ -107,8 +137,6 @@ final class SlowReadersTest {
     plain.setTcpNoDelay(true);
     plain.setSoTimeout(20_000);
     plain.connect(new InetSocketAddress(address.getHost(), address.getPort()));
-    Socket client = tls.createSocket(plain, address.getHost(), address.getPort(), true);
-    client.getOutputStream().write(request.getBytes(US_ASCII));
-    return new String(client.getInputStream().readNBytes(OK.length()), US_ASCII);
+    return tls.createSocket(plain, address.getHost(), address.getPort(), true);
   }
 }
