@@ -1,9 +1,11 @@
 package dev.agwp.server.allowance;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -13,6 +15,8 @@ import java.util.function.IntSupplier;
 public final class Unread {
   /** With TLS: its records, each in a larger buffer, and a copy of them. */
   static final long MEMORY_PER_BYTE_MAX = 3;
+  /** Without: twice what it takes, since with that much they would leave too little to bodies. */
+  private static final long MEMORY_PER_PLAIN_BYTE = 2;
   /** A write of a few bytes keeps whole buffers. This is over twice as much, since such answers need no credential. */
   static final long MEMORY_PER_WRITE_MIN = 32 * 1024;
   /** The kernel takes more only once a good part of its own buffer is sent. */
@@ -20,12 +24,16 @@ public final class Unread {
 
   private final IntSupplier bytes;
   private final BooleanSupplier isEncrypted;
-  /** Of all that was written since there last was nothing to take. */
+  /** Those that may not be taken whole, the oldest first; and their bytes and memory together. */
+  private final Deque<Write> writes = new ArrayDeque<>();
+  private long writtenBytes;
   private volatile long memory;
   private volatile int bytesLastSeen;
   private volatile long stillSinceNanos = System.nanoTime();
   private volatile boolean isSeen;
   private volatile long seenSinceNanos;
+
+  private record Write(long bytes, long memory) {}
 
   /** @param bytes that wait to be sent */
   public Unread(IntSupplier bytes, BooleanSupplier isEncrypted) {
@@ -38,20 +46,28 @@ public final class Unread {
   }
 
   /**
-   * Before so many more are written, by one thread at a time.
+   * Before so many more are written.
    *
    * @return the memory that they hold
    */
-  public long grows(long moreBytes) {
-    long more = Math.max(MEMORY_PER_WRITE_MIN, moreBytes * (isEncrypted.getAsBoolean() ? MEMORY_PER_BYTE_MAX : 1));
-    if (bytes() == 0) {
+  public synchronized long grows(long moreBytes) {
+    int left = bytes();
+    if (left == 0) {
       stillSinceNanos = System.nanoTime();
       bytesLastSeen = 0;
-      memory = more;
-    } else {
-      memory += more;
     }
-    return more;
+    // More is sent than is counted here, by headers and records: so none is forgotten too soon.
+    while (!writes.isEmpty() && writtenBytes - writes.getFirst().bytes() >= left) {
+      Write taken = writes.removeFirst();
+      writtenBytes -= taken.bytes();
+      memory -= taken.memory();
+    }
+    long perByte = isEncrypted.getAsBoolean() ? MEMORY_PER_BYTE_MAX : MEMORY_PER_PLAIN_BYTE;
+    Write more = new Write(moreBytes, Math.max(MEMORY_PER_WRITE_MIN, moreBytes * perByte));
+    writes.addLast(more);
+    writtenBytes += more.bytes();
+    memory += more.memory();
+    return more.memory();
   }
 
   /** An answer holds all of its memory until its last byte is taken. */

@@ -10,7 +10,6 @@ import dev.agwp.server.allowance.AnswerMemory;
 import dev.agwp.server.allowance.AnswerShare;
 import dev.agwp.server.allowance.Deadline;
 import dev.agwp.server.allowance.Deadlines;
-import dev.agwp.server.http.connection.ClientCertificate;
 import dev.agwp.server.http.connection.ClientConnection;
 import dev.agwp.server.http.connection.OpenConnection;
 import dev.agwp.server.http.connection.RawRefusal;
@@ -22,6 +21,7 @@ import dev.agwp.server.http.message.Format;
 import dev.agwp.server.http.message.Negotiation;
 import dev.agwp.server.http.message.Problems;
 import dev.agwp.server.http.message.RequestId;
+import dev.agwp.server.http.tls.ClientCertificate;
 import dev.agwp.server.problem.ApiException;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -134,7 +134,10 @@ final class FrontHandler extends HttpHandler {
     // Nothing from here on asks under which name it was called, and Jersey fails at names that Java's URI has not, such as a_b.
     request.getRequest().getHeaders().setValue(Header.Host).setString(HOST);
     Deadline deadline = deadlines.begin((long) request.getAttribute(Call.STARTED_NANOS), answerInstead(request, client, headers));
-    AnswerShare answer = answers.begin(request.getRequest().getConnection()::isOpen, client.unread()::heldBytes);
+    long number = client.requests();
+    // What its client has not taken counts once, for the last of its calls.
+    AnswerShare answer =
+        answers.begin(request.getRequest().getConnection()::isOpen, () -> client.requests() == number ? client.unread().heldBytes() : 0);
     request.addAfterServiceListener(answered -> answer.isWritten());
     try {
       jersey.service(request, response);

@@ -36,7 +36,18 @@ final class UnreadTest {
     assertThat(client.unread.heldBytes()).isZero();
     client.isSent(MEGABYTE);
     assertThat(client.unread.heldBytes()).isEqualTo(3 * MEGABYTE);
-    assertThat(new Client(false, MEGABYTE).unread.heldBytes()).isEqualTo(MEGABYTE);
+    assertThat(new Client(false, MEGABYTE).unread.heldBytes()).isEqualTo(2 * MEGABYTE);
+  }
+
+  @Test
+  void what_a_client_has_taken_counts_no_longer_though_it_is_always_an_answer_behind() {
+    Client client = new Client(true, MEGABYTE);
+    for (int i = 0; i < 10; i++) {
+      client.isSent(MEGABYTE);
+      client.left -= MEGABYTE;
+    }
+
+    assertThat(client.unread.heldBytes()).isEqualTo(6 * MEGABYTE);
   }
 
   @Test
@@ -53,19 +64,19 @@ final class UnreadTest {
     Client first = new Client(false, MEGABYTE);
     Client second = new Client(false, MEGABYTE);
     List<Client> all = List.of(second, reads, first);
-    assertThat(toGo(2 * MEGABYTE, all, Duration.ZERO)).isEmpty();
+    assertThat(toGo(4 * MEGABYTE, all, Duration.ZERO)).isEmpty();
 
     reads.left--;
 
-    assertThat(toGo(2 * MEGABYTE - 1, all, Duration.ZERO)).containsExactly(first);
+    assertThat(toGo(4 * MEGABYTE - 1, all, Duration.ZERO)).containsExactly(first);
   }
 
   @Test
   void those_who_have_stalled_may_hold_half_as_much() {
     List<Client> all = List.of(new Client(false, MEGABYTE), new Client(false, MEGABYTE));
 
-    assertThat(toGo(MEGABYTE, all, Duration.ZERO)).isEmpty();
-    assertThat(toGo(MEGABYTE, all, Unread.STALLED_AFTER)).containsExactly(all.get(0));
+    assertThat(toGo(2 * MEGABYTE, all, Duration.ZERO)).isEmpty();
+    assertThat(toGo(2 * MEGABYTE, all, Unread.STALLED_AFTER)).containsExactly(all.get(0));
   }
 
   private static List<Client> toGo(long stalledBytesMax, List<Client> all, Duration later) {

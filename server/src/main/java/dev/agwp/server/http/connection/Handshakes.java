@@ -1,6 +1,7 @@
 package dev.agwp.server.http.connection;
 
 import dev.agwp.server.http.connection.OpenConnection.What;
+import dev.agwp.server.http.tls.ClientCertificate;
 import dev.agwp.server.http.tls.ClientRecords;
 import dev.agwp.server.http.tls.RecordMemory;
 import java.io.IOException;

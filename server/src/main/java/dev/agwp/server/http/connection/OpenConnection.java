@@ -1,7 +1,8 @@
 package dev.agwp.server.http.connection;
 
+import com.fasterxml.jackson.core.util.ByteArrayBuilder;
+import dev.agwp.server.allowance.LastRead;
 import dev.agwp.server.allowance.Unread;
-import java.io.ByteArrayOutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -34,7 +35,9 @@ public final class OpenConnection {
   private final AtomicInteger bodyBytes = new AtomicInteger();
   private final AtomicLong heldBytes;
   private final Unread unread;
-  private ByteArrayOutputStream body;
+  private final LastRead lastRead;
+  /** In blocks: an array that doubles would take twice of what is counted. */
+  private ByteArrayBuilder body;
   private RequestHead head;
   private volatile String principal;
   private volatile boolean answering;
@@ -46,6 +49,7 @@ public final class OpenConnection {
     this.connection = connection;
     this.heldBytes = heldBytes;
     address = ((InetSocketAddress) connection.getPeerAddress()).getAddress();
+    lastRead = new LastRead(heldBytes);
     unread = new Unread(((NIOConnection) connection).getAsyncWriteQueue()::spaceInBytes, () -> SSLUtils.getSSLEngine(connection) != null);
   }
 
@@ -114,11 +118,11 @@ public final class OpenConnection {
   /** Takes over a part of a body; answers how many bytes of it there are now. */
   int keep(Buffer part) {
     if (body == null) {
-      body = new ByteArrayOutputStream();
+      body = new ByteArrayBuilder();
     }
     byte[] bytes = new byte[part.remaining()];
     part.get(bytes);
-    body.writeBytes(bytes);
+    body.write(bytes);
     heldBytes.addAndGet(bytes.length);
     bodyBytes.addAndGet(bytes.length);
     return body.size();
@@ -137,6 +141,10 @@ public final class OpenConnection {
   /** What {@link #keep} has taken counts no longer: it is being worked on, or thrown away. */
   public void letGo() {
     heldBytes.addAndGet(-bodyBytes.getAndSet(0));
+  }
+
+  LastRead lastRead() {
+    return lastRead;
   }
 
   /** The answers that the client has not taken. */
@@ -175,6 +183,11 @@ public final class OpenConnection {
   /** Its request has been answered, as far as that is in our hands. */
   public void isAnswered() {
     answering = false;
+  }
+
+  /** Whether no request of it is on its way or being answered. */
+  boolean isBetweenRequests() {
+    return !answering && owes(What.NOTHING);
   }
 
   /** Whether it waits for an answer, or has one to take. */

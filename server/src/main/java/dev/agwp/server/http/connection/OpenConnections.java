@@ -2,11 +2,11 @@ package dev.agwp.server.http.connection;
 
 import dev.agwp.server.allowance.Unread;
 import dev.agwp.server.background.Background;
+import dev.agwp.server.http.connection.OpenConnection.What;
 import dev.agwp.server.http.message.BodyLimit;
 import dev.agwp.server.http.message.Problems;
 import dev.agwp.server.http.message.RequestId;
 import dev.agwp.server.problem.ApiException;
-import dev.agwp.server.problem.ErrorCode;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -22,6 +22,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.glassfish.grizzly.Buffer;
 import org.glassfish.grizzly.filterchain.BaseFilter;
 import org.glassfish.grizzly.filterchain.FilterChainContext;
 import org.glassfish.grizzly.filterchain.NextAction;
@@ -91,9 +92,26 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
   }
 
   @Override
+  public NextAction handleRead(FilterChainContext context) {
+    OpenConnection client = OpenConnection.of(context.getConnection());
+    int bytes = context.<Buffer>getMessage().remaining();
+    if (client.owes(What.BODY)) {
+      client.lastRead().wentOn(bytes);
+    } else {
+      client.lastRead().was(client.owes(What.TOO_LATE) || client.owes(What.END) ? 0 : bytes);
+    }
+    if (!client.connection().isOpen()) {
+      // It was closed meanwhile, and handleClose may not come again.
+      client.lastRead().isLetGo();
+    }
+    return context.getInvokeAction();
+  }
+
+  @Override
   public NextAction handleClose(FilterChainContext context) {
     OpenConnection client = OpenConnection.of(context.getConnection());
     if (client != null) {
+      client.lastRead().isLetGo();
       forget(client);
     }
     return context.getInvokeAction();
@@ -128,6 +146,9 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
   private void endTheLate() {
     long now = System.nanoTime();
     for (OpenConnection client : open) {
+      if (client.isBetweenRequests()) {
+        client.lastRead().isLetGo();
+      }
       switch (client.overdue(now)) {
         case HEAD -> end(client, "slow_head");
         case BODY -> {
@@ -176,9 +197,13 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
   /** Refuses a request before it is one, and closes the connection. As bytes: there is no request yet that Grizzly could answer. */
   void refuse(OpenConnection client, ApiException refusal) {
     client.giveUp();
-    // What is refused for its method here is CONNECT, which asks for no path.
-    Map<String, String> headers = refusal.code() == ErrorCode.METHOD_NOT_ALLOWED ? Map.of(RequestId.HEADER, RequestId.fresh(), "Allow", "")
-        : Map.of(RequestId.HEADER, RequestId.fresh());
+    client.lastRead().isLetGo();
+    Map<String, String> headers = switch (refusal.code()) {
+      // What is refused for its method here is CONNECT, which asks for no path.
+      case METHOD_NOT_ALLOWED -> Map.of(RequestId.HEADER, RequestId.fresh(), "Allow", "");
+      case UNAVAILABLE -> Map.of(RequestId.HEADER, RequestId.fresh(), "Retry-After", String.valueOf(refusal.retryAfterSeconds()));
+      default -> Map.of(RequestId.HEADER, RequestId.fresh());
+    };
     client.connection().write(RawRefusal.of(refusal, problems, headers, client.asksForHeadersOnly()));
     // Closed at once it would be reset while the client sends, and the refusal be lost. What comes meanwhile is thrown away.
     clock.schedule(client.connection()::closeSilently, LEFT_OPEN_MS, TimeUnit.MILLISECONDS);

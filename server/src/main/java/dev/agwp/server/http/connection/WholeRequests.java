@@ -48,6 +48,10 @@ public final class WholeRequests extends BaseFilter {
       client.unread().isTaken();
     }
     if (content.isLast() && client.owes(What.NOTHING)) {
+      if (client.lastRead().isLarge() && !connections.holdFew()) {
+        connections.refuse(client, BodyLimit.tooManyUnfinished());
+        return context.getStopAction();
+      }
       return content.getContent().hasRemaining() ? pass(context, client, content.getHttpHeader(), copy(content.getContent())) : pass(context, client);
     }
     return gather(context, client, content);

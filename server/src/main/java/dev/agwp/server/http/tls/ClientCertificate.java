@@ -1,4 +1,4 @@
-package dev.agwp.server.http.connection;
+package dev.agwp.server.http.tls;
 
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateParsingException;
@@ -29,7 +29,7 @@ public final class ClientCertificate {
   private ClientCertificate() {}
 
   /** Null when it has none of them, or one that cannot be a principal. */
-  static String principal(X509Certificate certificate) {
+  public static String principal(X509Certificate certificate) {
     String name = Stream.of(alternative(certificate, URI_NAME), alternative(certificate, DNS_NAME), commonName(certificate))
         .flatMap(Optional::stream).findFirst().orElse("");
     if (NAME.matcher(name).matches()) {
@@ -41,7 +41,7 @@ public final class ClientCertificate {
   }
 
   /** As a whole handshake judges it, by this machine's clock. Who resumes a session shows nothing, and the JDK does not look again. */
-  static boolean hasExpired(X509Certificate certificate) {
+  public static boolean hasExpired(X509Certificate certificate) {
     try {
       certificate.checkValidity();
       return false;
