@@ -26,6 +26,8 @@ import org.glassfish.grizzly.Buffer;
 import org.glassfish.grizzly.filterchain.BaseFilter;
 import org.glassfish.grizzly.filterchain.FilterChainContext;
 import org.glassfish.grizzly.filterchain.NextAction;
+import org.glassfish.grizzly.http.HttpRequestPacket;
+import org.glassfish.grizzly.http.Method;
 
 /** All clients' connections: how many there may be, and an end to those whose client does not send or read in time. */
 public final class OpenConnections extends BaseFilter implements AutoCloseable {
@@ -95,10 +97,10 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
   public NextAction handleRead(FilterChainContext context) {
     OpenConnection client = OpenConnection.of(context.getConnection());
     int bytes = context.<Buffer>getMessage().remaining();
-    if (client.owes(What.BODY)) {
+    if (client.owes(What.BODY) || client.owes(What.END)) {
       client.lastRead().wentOn(bytes);
     } else {
-      client.lastRead().was(client.owes(What.TOO_LATE) || client.owes(What.END) ? 0 : bytes);
+      client.lastRead().was(client.owes(What.TOO_LATE) ? 0 : bytes);
     }
     if (!client.connection().isOpen()) {
       // It was closed meanwhile, and handleClose may not come again.
@@ -120,6 +122,11 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
   /** Whether bodies that are on their way, or wait to be worked on, take no more memory than all of them may. */
   boolean holdFew() {
     return heldBytes.get() <= limits.heldBytesMax();
+  }
+
+  /** Whether what was last read of this client is too much. It has some more room than bodies, so that those keep no whole request out. */
+  boolean hasReadTooMuchOf(OpenConnection client) {
+    return client.lastRead().isLarge() && heldBytes.get() > limits.heldBytesMax() + limits.heldBytesMax() / 4;
   }
 
   /** How many may be open before one is closed for the next. */
@@ -196,15 +203,24 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
 
   /** Refuses a request before it is one, and closes the connection. As bytes: there is no request yet that Grizzly could answer. */
   void refuse(OpenConnection client, ApiException refusal) {
+    refuse(client, refusal, RequestId.fresh(), client.asksForHeadersOnly());
+  }
+
+  /** The same of one that is parsed, and is not to wait for a thread with what it holds. */
+  void refuse(OpenConnection client, ApiException refusal, HttpRequestPacket request) {
+    refuse(client, refusal, RequestId.of(request.getHeader(RequestId.HEADER)), request.getMethod() == Method.HEAD);
+  }
+
+  private void refuse(OpenConnection client, ApiException refusal, String id, boolean headersOnly) {
     client.giveUp();
     client.lastRead().isLetGo();
     Map<String, String> headers = switch (refusal.code()) {
       // What is refused for its method here is CONNECT, which asks for no path.
-      case METHOD_NOT_ALLOWED -> Map.of(RequestId.HEADER, RequestId.fresh(), "Allow", "");
-      case UNAVAILABLE -> Map.of(RequestId.HEADER, RequestId.fresh(), "Retry-After", String.valueOf(refusal.retryAfterSeconds()));
-      default -> Map.of(RequestId.HEADER, RequestId.fresh());
+      case METHOD_NOT_ALLOWED -> Map.of(RequestId.HEADER, id, "Allow", "");
+      case UNAVAILABLE -> Map.of(RequestId.HEADER, id, "Retry-After", String.valueOf(refusal.retryAfterSeconds()));
+      default -> Map.of(RequestId.HEADER, id);
     };
-    client.connection().write(RawRefusal.of(refusal, problems, headers, client.asksForHeadersOnly()));
+    client.connection().write(RawRefusal.of(refusal, problems, headers, headersOnly));
     // Closed at once it would be reset while the client sends, and the refusal be lost. What comes meanwhile is thrown away.
     clock.schedule(client.connection()::closeSilently, LEFT_OPEN_MS, TimeUnit.MILLISECONDS);
   }

@@ -48,8 +48,8 @@ public final class WholeRequests extends BaseFilter {
       client.unread().isTaken();
     }
     if (content.isLast() && client.owes(What.NOTHING)) {
-      if (client.lastRead().isLarge() && !connections.holdFew()) {
-        connections.refuse(client, BodyLimit.tooManyUnfinished());
+      if (connections.hasReadTooMuchOf(client)) {
+        connections.refuse(client, BodyLimit.tooManyUnfinished(), (HttpRequestPacket) content.getHttpHeader());
         return context.getStopAction();
       }
       return content.getContent().hasRemaining() ? pass(context, client, content.getHttpHeader(), copy(content.getContent())) : pass(context, client);
@@ -134,6 +134,12 @@ public final class WholeRequests extends BaseFilter {
     client.owes(What.END, limits.body());
     client.dropBody();
     client.letGo();
+    if (connections.hasReadTooMuchOf(client)) {
+      // Its head keeps what it came in until the connection is closed, so that is not put off, though a reset may overtake the refusal.
+      connections.refuse(client, refusal, request);
+      client.connection().closeSilently();
+      return context.getStopAction();
+    }
     request.setAttribute(REFUSAL, refusal);
     return pass(context, client);
   }

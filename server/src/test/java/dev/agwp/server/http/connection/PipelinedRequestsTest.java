@@ -45,6 +45,8 @@ final class PipelinedRequestsTest {
     await().until(() -> api.get("/metrics").text().contains("agwp_claims_waiting 1"));
 
     assertThat(RawHttp.answer(send(MANY))).startsWith("HTTP/1.1 503").contains("Retry-After: ", "nothing was done");
+    assertThat(send("HEAD /healthz HTTP/1.1\r\nHost: a\r\nX-Request-Id: mine\r\n\r\n" + MANY)).asString(US_ASCII)
+        .startsWith("HTTP/1.1 503").contains("X-Request-Id: mine").endsWith("\r\n\r\n");
     assertThat(RawHttp.answer(send(HEALTH + HEALTH))).startsWith("HTTP/1.1 200");
 
     String job = api.aQueuedJob();
@@ -53,6 +55,17 @@ final class PipelinedRequestsTest {
       assertThat(RawHttp.answer(first)).startsWith("HTTP/1.1 200");
     }
     await().until(() -> RawHttp.answer(send(MANY)).startsWith("HTTP/1.1 200"));
+  }
+
+  @Test
+  void a_body_that_was_refused_counts_with_what_its_head_came_in_for_as_long_as_the_rest_is_waited_for() throws IOException {
+    String tooLarge = "POST /v1/jobs HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nContent-Length: 5000000\r\n\r\n" + MANY;
+    assertThat(RawHttp.answer(send(tooLarge))).startsWith("HTTP/1.1 413");
+    sockets.get(0).getOutputStream().write(' ');
+
+    // To its end: this one is closed at once, where the first has a minute.
+    assertThat(send(tooLarge)).asString(US_ASCII).startsWith("HTTP/1.1 413");
+    assertThat(RawHttp.answer(send(MANY))).startsWith("HTTP/1.1 503");
   }
 
   @Test
