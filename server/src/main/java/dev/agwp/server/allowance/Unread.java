@@ -15,7 +15,7 @@ import java.util.function.IntSupplier;
 public final class Unread {
   /** With TLS: its records, each in a larger buffer, and a copy of them. */
   static final long MEMORY_PER_BYTE_MAX = 3;
-  /** Without: twice what it takes, since with that much they would leave too little to bodies. */
+  /** Without: twice what it takes, or they would leave too little of the heap to bodies. */
   private static final long MEMORY_PER_PLAIN_BYTE = 2;
   /** A write of a few bytes keeps whole buffers. This is over twice as much, since such answers need no credential. */
   static final long MEMORY_PER_WRITE_MIN = 32 * 1024;
@@ -28,8 +28,10 @@ public final class Unread {
   private final Deque<Write> writes = new ArrayDeque<>();
   private long writtenBytes;
   private volatile long memory;
+  /** By these it is told for how long the client has taken nothing. */
   private volatile int bytesLastSeen;
   private volatile long stillSinceNanos = System.nanoTime();
+  /** And by these for how long it has not taken all. */
   private volatile boolean isSeen;
   private volatile long seenSinceNanos;
 
