@@ -49,7 +49,7 @@ final class SlowReadersTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"/v1/jobs/ENDED/attestation", "/v1/jobs/ENDED", "/v1/jobs/ENDED?wait_seconds=1", "/v1/jobs?state=succeeded",
-      "/v1/schedules/nightly", "/v1/integrations/INTEGRATION"})
+      "/v1/jobs/QUEUED?wait_seconds=1", "/v1/schedules/nightly", "/v1/integrations/INTEGRATION"})
   void while_large_answers_lie_unread_more_are_refused_and_holders_are_served(String template) throws IOException {
     try (TestDatabase database = TestDatabase.sqlite()) {
       Api api = database.serve(TIGHT);
@@ -70,6 +70,7 @@ final class SlowReadersTest {
   private static String withAllLarge(TestDatabase database, Api api, String template) {
     String ended = api.aClaimedJob("w");
     api.call("complete", ended, "w", "\"attestation\": {\"media_type\": \"text/plain\", \"body\": \"eA==\"}").ok();
+    String queued = api.post("/v1/jobs", "{\"queue\": \"unclaimed\"}").ok().get("job_id").asText();
     api.patch("/v1/schedules/nightly", "{\"cron\": \"0 0 1 1 *\", \"job\": {\"queue\": \"q\"}}").ok();
     Leases leases = Leases.of(api);
     String integration = leases.integrate(leases.given("alice", "a"), List.of("a")).ok().get("integration_id").asText();
@@ -79,7 +80,7 @@ final class SlowReadersTest {
     database.change("update job set payload = '{\"a\": " + texts + "}'");
     database.change("update schedule set job = '{\"queue\": \"q\", \"payload\": {\"a\": " + texts + "}}'");
     database.change("update integration set paths = '" + texts + "'");
-    return template.replace("ENDED", ended).replace("INTEGRATION", integration);
+    return template.replace("ENDED", ended).replace("QUEUED", queued).replace("INTEGRATION", integration);
   }
 
   /** Under TLS, where an answer holds the most, and with the least heap that the docs allow. */
