@@ -11,6 +11,7 @@ import dev.agwp.server.background.RareWarning;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.sqlite.DiskReserve;
 import dev.agwp.server.storage.sqlite.FileMapper;
+import dev.agwp.server.storage.sqlite.OneWriter;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
@@ -28,8 +29,6 @@ public final class Database implements AutoCloseable {
   /** How often a transaction is begun again after the database broke it off to resolve a deadlock. */
   private static final int TRIES_MAX = 3;
   private static final long AWAY_NANOS = TimeUnit.SECONDS.toNanos(10);
-  /** As long as others wait for the one writer of SQLite. */
-  private static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(5);
   private static final int SHRUNK_PAGES = 1_000;
 
   private final DatabaseKind kind;
@@ -41,13 +40,13 @@ public final class Database implements AutoCloseable {
   private final SqlSessionFactory sessions;
   /** Null where the disk is another's. */
   private final DiskReserve reserve;
+  /** Null where many write at once. */
+  private final OneWriter writer;
   private final RareWarning warning = new RareWarning(Database.class);
 
   private final String url;
   /** Until when nobody waits for a connection where none is free: somebody has just waited in vain, and nobody was given one since. */
   private volatile long awayUntilNanos = System.nanoTime();
-  /** Since when the one writer of SQLite is in a transaction; null while it is in none. */
-  private volatile Long writesSinceNanos;
 
   private Database(DatabaseKind kind, String url, Tables tables, HikariDataSource writePool, HikariDataSource readPool,
       SqlSessionFactory sessions) {
@@ -55,6 +54,7 @@ public final class Database implements AutoCloseable {
     this.url = url;
     this.reserve = kind == DatabaseKind.SQLITE
         ? new DiskReserve(Migrations.file(url), DiskReserve.BYTES, () -> read(tx -> tx.mapper(FileMapper.class).freeBytes())) : null;
+    this.writer = kind == DatabaseKind.SQLITE ? new OneWriter(writePool.getConnectionTimeout()) : null;
     this.tables = tables;
     this.writePool = writePool;
     this.readPool = readPool;
@@ -142,7 +142,7 @@ public final class Database implements AutoCloseable {
   public <T> T inTransaction(Function<Transaction, T> work) {
     for (int tries = 1;; tries++) {
       try {
-        return once(writePool, work);
+        return writer == null ? once(writePool, work) : writer.afterOthers(() -> once(writePool, work));
       } catch (PersistenceException failed) {
         SQLException cause = sqlCause(failed);
         if (!kind.mayBeTriedAgain(cause) || tries == TRIES_MAX) {
@@ -180,20 +180,23 @@ public final class Database implements AutoCloseable {
       return false;
     }
     int excess = read(tx -> tx.mapper(FileMapper.class).excessPages(DiskReserve.BYTES));
-    if (excess > 0) {
-      // Not by MyBatis, which takes the first step of the statement alone, and with it one page.
-      try (Connection connection = connection(writePool, true); Statement statement = connection.createStatement()) {
-        writes(writePool, System.nanoTime());
-        try {
-          statement.executeUpdate("pragma incremental_vacuum(" + Math.min(excess, SHRUNK_PAGES) + ")");
-        } finally {
-          writes(writePool, null);
-        }
-      } catch (SQLException failed) {
-        throw explained(new PersistenceException(failed), failed);
-      }
+    try {
+      return excess > 0 && writer.afterOthers(() -> giveBack(excess)) < excess;
+    } catch (PersistenceException failed) {
+      throw explained(failed, sqlCause(failed));
     }
-    return excess > SHRUNK_PAGES;
+  }
+
+  /** Not by MyBatis, which takes the first step of the statement alone, and with it one page. */
+  private int giveBack(int pagesMax) {
+    int pages = Math.min(pagesMax, SHRUNK_PAGES);
+    try (Connection connection = connection(writePool, true); Statement statement = connection.createStatement()) {
+      writer.hasBegun();
+      statement.executeUpdate("pragma incremental_vacuum(" + pages + ")");
+      return pages;
+    } catch (SQLException failed) {
+      throw new PersistenceException(failed);
+    }
   }
 
   /** Whether there is a connection at all: to ask for one while the database is away takes long. */
@@ -203,8 +206,7 @@ public final class Database implements AutoCloseable {
 
   /** Whether nothing can be changed, though all can be read: as where the disk of an SQLite file hangs. */
   boolean isWriterStuck() {
-    Long since = writesSinceNanos;
-    return since != null && System.nanoTime() - since > STUCK_NANOS;
+    return writer != null && writer.isStuck();
   }
 
   /** Tells whether the database answers this question. */
@@ -294,7 +296,9 @@ public final class Database implements AutoCloseable {
     try (SqlSession session = sessions.openSession(connection)) {
       // SQLite has no connection that could be ended by another thread, and waits for nobody but its one writer.
       Deadline.waitFor(hasReplicas() ? connection : null);
-      writes(pool, System.nanoTime());
+      if (pool != readPool) {
+        writer.hasBegun();
+      }
       try {
         Transaction transaction = new Transaction(session, tables);
         T answer = work.apply(transaction);
@@ -306,14 +310,7 @@ public final class Database implements AutoCloseable {
         throw failed;
       } finally {
         Deadline.waitFor(null);
-        writes(pool, null);
       }
-    }
-  }
-
-  private void writes(HikariDataSource pool, Long sinceNanos) {
-    if (pool != readPool) {
-      writesSinceNanos = sinceNanos;
     }
   }
 

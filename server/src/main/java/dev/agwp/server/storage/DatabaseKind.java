@@ -21,7 +21,7 @@ enum DatabaseKind {
   SQLITE("jdbc:sqlite:", "sqlite", 4, 2) {
     @Override
     HikariConfig writePool(String url) {
-      // One writer: the pool's queue is fair and costs nothing, SQLite's own wait is neither.
+      // One connection, which OneWriter hands on: SQLite's own wait is neither fair nor cheap.
       HikariConfig pool = pool(url, 1);
       pool.setPoolName("agwp-write");
       SQLiteConfig config = sqlite(SQLiteConfig.TransactionMode.IMMEDIATE);
