@@ -11,6 +11,7 @@ import dev.agwp.server.http.connection.UpgradesIgnored;
 import dev.agwp.server.http.connection.WholeRequests;
 import dev.agwp.server.http.entrance.Entrance;
 import dev.agwp.server.http.entrance.FirstBytes;
+import dev.agwp.server.http.entrance.LastingSelectors;
 import dev.agwp.server.http.message.Answer;
 import dev.agwp.server.http.message.BodyMemory;
 import dev.agwp.server.http.message.FieldRules;
@@ -211,6 +212,7 @@ public final class HttpListener {
         .setQueue(new LinkedBlockingQueue<>())
         .setDaemon(true));
     listener.getTransport().setMemoryManager(new SmallPools());
+    listener.getTransport().setSelectorHandler(new LastingSelectors());
     listener.getTransport().setReuseAddress(true);
     listener.getTransport().setTcpNoDelay(true);
     // A worker keeps one connection for its whole life: a limit would cut it in the middle of a busy stretch.

@@ -19,7 +19,6 @@ import org.glassfish.grizzly.CompletionHandler;
 import org.glassfish.grizzly.Connection;
 import org.glassfish.grizzly.Grizzly;
 import org.glassfish.grizzly.attributes.Attribute;
-import org.glassfish.grizzly.nio.DefaultSelectorHandler;
 import org.glassfish.grizzly.nio.RegisterChannelResult;
 import org.glassfish.grizzly.nio.RoundRobinConnectionDistributor;
 import org.glassfish.grizzly.nio.SelectorRunner;
@@ -31,7 +30,7 @@ import org.glassfish.grizzly.nio.transport.TCPNIOTransport;
  * probes among them; other threads read the rest. In a rush it first takes all connections from the system, which costs little, and they stand in
  * line for their readers, but for those of holders.
  */
-public final class Entrance extends DefaultSelectorHandler implements AutoCloseable {
+public final class Entrance extends LastingSelectors implements AutoCloseable {
   /** So many are accepted, or let in by a reader, before its thread looks at its other connections again. More that wait are a rush. */
   private static final int AT_A_TIME = 32;
   /** A reader that finds more to read at once is in a rush. */
