@@ -3,7 +3,6 @@ package dev.agwp.server.allowance;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 
 /**
  * The memory for large answers of all calls together, from when their rows are read until their clients have taken them (ADR-0058). Answers that
@@ -31,10 +30,10 @@ public final class AnswerMemory {
    * What this thread reads from now on is for the answer to one call, until {@link AnswerShare#leaveThread}.
    *
    * @param connected whether its client can still be answered
-   * @param unreadBytes the memory of what was written to that client and is not taken
+   * @param unread what was written to that client and is not taken
    */
-  public AnswerShare begin(BooleanSupplier connected, LongSupplier unreadBytes) {
-    return AnswerShare.ofThread(this, connected, unreadBytes);
+  public AnswerShare begin(BooleanSupplier connected, Unread unread) {
+    return AnswerShare.ofThread(this, connected, unread);
   }
 
   /** For an answer that can be shorter. One that is alone is as long as it likes. */
@@ -65,18 +64,19 @@ public final class AnswerMemory {
   }
 
   private static boolean takes(AnswerShare share, Set<AnswerShare> alike, long allBytesMax) {
-    alike.removeIf(other -> other == share || other.held() == 0);
+    alike.remove(share);
+    forgetTheTaken(alike);
     long bytes = share.held() + alike.stream().mapToLong(AnswerShare::held).sum();
     return (alike.isEmpty() || bytes <= allBytesMax) && alike.add(share);
   }
 
   synchronized void count(AnswerShare share) {
-    forgetTheTaken();
+    forgetTheTaken(counted);
     counted.add(share);
   }
 
   private long heldBesides(AnswerShare share) {
-    forgetTheTaken();
+    forgetTheTaken(counted);
     long bytes = 0;
     for (AnswerShare other : counted) {
       bytes += other == share ? 0 : other.held();
@@ -84,8 +84,12 @@ public final class AnswerMemory {
     return bytes;
   }
 
-  /** Asked and not told: nobody tells of a connection that was reset while its call waited. */
-  private void forgetTheTaken() {
-    counted.removeIf(share -> share.held() == 0);
+  /**
+   * Asked and not told: nobody tells of a connection that was reset while its call waited. Of the written answers of one connection one is kept,
+   * which counts for all that its client has not taken.
+   */
+  private static void forgetTheTaken(Set<AnswerShare> shares) {
+    Set<Unread> clients = new HashSet<>();
+    shares.removeIf(share -> share.held() == 0 || !share.isInWork() && !clients.add(share.unread()));
   }
 }

@@ -6,12 +6,11 @@ import dev.agwp.server.problem.ApiException;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 
 /** What the answer to one call has of the {@link AnswerMemory}. Bytes are those of payloads, results and paths, as the database has them. */
 public final class AnswerShare {
   /** Of work that no call has asked for: it is given all, and not counted. */
-  public static final AnswerShare NONE = new AnswerShare(null, () -> false, () -> 0);
+  public static final AnswerShare NONE = new AnswerShare(null, () -> false, null);
 
   /** As they came from the database, as text, and three times on their way out. */
   private static final long MEMORY_PER_BYTE = 5;
@@ -25,7 +24,7 @@ public final class AnswerShare {
 
   private final AnswerMemory memory;
   private final BooleanSupplier connected;
-  private final LongSupplier unreadBytes;
+  private final Unread unread;
   private final Set<String> rows = new HashSet<>();
   private volatile long bytes;
   private volatile boolean onThread;
@@ -33,14 +32,14 @@ public final class AnswerShare {
   /** Memory that is counted apart from that of claims and pages. */
   private volatile long apart;
 
-  private AnswerShare(AnswerMemory memory, BooleanSupplier connected, LongSupplier unreadBytes) {
+  private AnswerShare(AnswerMemory memory, BooleanSupplier connected, Unread unread) {
     this.memory = memory;
     this.connected = connected;
-    this.unreadBytes = unreadBytes;
+    this.unread = unread;
   }
 
-  static AnswerShare ofThread(AnswerMemory memory, BooleanSupplier connected, LongSupplier unreadBytes) {
-    AnswerShare share = new AnswerShare(memory, connected, unreadBytes);
+  static AnswerShare ofThread(AnswerMemory memory, BooleanSupplier connected, Unread unread) {
+    AnswerShare share = new AnswerShare(memory, connected, unread);
     share.onThread = true;
     OF_THREAD.set(share);
     return share;
@@ -150,11 +149,16 @@ public final class AnswerShare {
     return onThread || !written && connected.getAsBoolean();
   }
 
+  /** The same for all calls of one connection. */
+  Unread unread() {
+    return unread;
+  }
+
   /** Bytes of memory. */
   long held() {
     if (isInWork()) {
       return bytes * MEMORY_PER_BYTE + apart;
     }
-    return connected.getAsBoolean() ? unreadBytes.getAsLong() : 0;
+    return connected.getAsBoolean() ? unread.heldBytes() : 0;
   }
 }

@@ -10,6 +10,7 @@ public final class LastRead {
 
   private final AtomicLong allBytes;
   private final AtomicInteger bytes = new AtomicInteger();
+  private volatile boolean wasIdle;
 
   /** @param allBytes of the requests of all clients, among which it counts */
   public LastRead(AtomicLong allBytes) {
@@ -18,6 +19,7 @@ public final class LastRead {
 
   /** In place of the one before. */
   public void was(int readBytes) {
+    wasIdle = false;
     int counted = readBytes > SMALL_BYTES ? readBytes : 0;
     if (counted != bytes.get()) {
       allBytes.addAndGet(counted - bytes.getAndSet(counted));
@@ -27,6 +29,14 @@ public final class LastRead {
   /** More of a body, whose head keeps the read in which it came. */
   public void wentOn(int readBytes) {
     was(Math.max(readBytes, bytes.get()));
+  }
+
+  /** Now and then. Idle once is not enough to let go: so is a connection between a read and its first request, and between two of those. */
+  public void isLookedAt(boolean isIdle) {
+    if (isIdle && wasIdle) {
+      isLetGo();
+    }
+    wasIdle = isIdle;
   }
 
   public void isLetGo() {

@@ -134,10 +134,7 @@ final class FrontHandler extends HttpHandler {
     // Nothing from here on asks under which name it was called, and Jersey fails at names that Java's URI has not, such as a_b.
     request.getRequest().getHeaders().setValue(Header.Host).setString(HOST);
     Deadline deadline = deadlines.begin((long) request.getAttribute(Call.STARTED_NANOS), answerInstead(request, client, headers));
-    long number = client.requests();
-    // What its client has not taken counts once, for the last of its calls.
-    AnswerShare answer =
-        answers.begin(request.getRequest().getConnection()::isOpen, () -> client.requests() == number ? client.unread().heldBytes() : 0);
+    AnswerShare answer = answers.begin(request.getRequest().getConnection()::isOpen, client.unread());
     request.addAfterServiceListener(answered -> answer.isWritten());
     try {
       jersey.service(request, response);

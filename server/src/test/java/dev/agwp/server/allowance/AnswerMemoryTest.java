@@ -126,8 +126,26 @@ final class AnswerMemoryTest {
     assertThatThrownBy(() -> second.need("more than the heap has", Runtime.getRuntime().maxMemory() / 5)).isInstanceOf(ApiException.class);
   }
 
+  @Test
+  void what_a_client_has_not_taken_counts_once_whatever_it_asks_for_behind_it() {
+    AnswerMemory memory = new AnswerMemory(MEGABYTE);
+    Unread unread = new Unread(() -> 3 * MEGABYTE / 2, () -> false);
+    for (int answerBytes : List.of(MEGABYTE / 10, MEGABYTE / 10, 10)) {
+      AnswerShare share = waiting(memory, unread);
+      share.needToRead(answerBytes);
+      share.isWritten();
+    }
+
+    assertThatThrownBy(() -> waiting(memory).needToRead(MEGABYTE / 5)).hasMessageContaining("do not read them");
+    waiting(memory).needToRead(MEGABYTE / 10);
+  }
+
   private static AnswerShare waiting(AnswerMemory memory) {
-    AnswerShare share = memory.begin(() -> true, () -> 0);
+    return waiting(memory, new Unread(() -> 0, () -> false));
+  }
+
+  private static AnswerShare waiting(AnswerMemory memory, Unread ofItsClient) {
+    AnswerShare share = memory.begin(() -> true, ofItsClient);
     share.leaveThread();
     return share;
   }

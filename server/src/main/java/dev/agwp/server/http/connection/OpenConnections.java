@@ -97,9 +97,10 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
   public NextAction handleRead(FilterChainContext context) {
     OpenConnection client = OpenConnection.of(context.getConnection());
     int bytes = context.<Buffer>getMessage().remaining();
-    if (client.owes(What.BODY) || client.owes(What.END)) {
+    if (client.owes(What.BODY)) {
       client.lastRead().wentOn(bytes);
-    } else {
+    } else if (!client.owes(What.END)) {
+      // The rest of a body that was refused is thrown away as it comes; only its head keeps a read.
       client.lastRead().was(client.owes(What.TOO_LATE) ? 0 : bytes);
     }
     if (!client.connection().isOpen()) {
@@ -124,9 +125,10 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
     return heldBytes.get() <= limits.heldBytesMax();
   }
 
-  /** Whether what was last read of this client is too much. It has some more room than bodies, so that those keep no whole request out. */
+  /** Whether what was last read of this client is too much. Whole requests have more room than refused ones, and those more than bodies. */
   boolean hasReadTooMuchOf(OpenConnection client) {
-    return client.lastRead().isLarge() && heldBytes.get() > limits.heldBytesMax() + limits.heldBytesMax() / 4;
+    long beyondBodies = limits.heldBytesMax() / (client.owes(What.END) ? 8 : 4);
+    return client.lastRead().isLarge() && heldBytes.get() > limits.heldBytesMax() + beyondBodies;
   }
 
   /** How many may be open before one is closed for the next. */
@@ -153,9 +155,7 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
   private void endTheLate() {
     long now = System.nanoTime();
     for (OpenConnection client : open) {
-      if (client.isBetweenRequests()) {
-        client.lastRead().isLetGo();
-      }
+      client.lastRead().isLookedAt(client.isBetweenRequests());
       switch (client.overdue(now)) {
         case HEAD -> end(client, "slow_head");
         case BODY -> {

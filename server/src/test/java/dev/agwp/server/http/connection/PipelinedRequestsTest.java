@@ -23,6 +23,7 @@ final class PipelinedRequestsTest {
   private static final int AHEAD = 10;
   private static final String HEALTH = "GET /healthz HTTP/1.1\r\nHost: a\r\n\r\n";
   private static final String MANY = ("GET /healthz HTTP/1.1\r\nHost: a\r\nX-Filler: " + "x".repeat(2_000) + "\r\n\r\n").repeat(AHEAD);
+  private static final String TOO_LARGE = "POST /v1/jobs HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nContent-Length: 50000000\r\n\r\n";
   private static final String CLAIM = "{\"queues\": [\"q\"], \"worker\": \"w\", \"wait_seconds\": 60}";
   private static final String WAITS =
       "POST /v1/jobs/claim HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nContent-Length: " + CLAIM.length() + "\r\n\r\n" + CLAIM;
@@ -59,13 +60,22 @@ final class PipelinedRequestsTest {
 
   @Test
   void a_body_that_was_refused_counts_with_what_its_head_came_in_for_as_long_as_the_rest_is_waited_for() throws IOException {
-    String tooLarge = "POST /v1/jobs HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nContent-Length: 5000000\r\n\r\n" + MANY;
+    String tooLarge = TOO_LARGE + MANY;
     assertThat(RawHttp.answer(send(tooLarge))).startsWith("HTTP/1.1 413");
     sockets.get(0).getOutputStream().write(' ');
 
     // To its end: this one is closed at once, where the first has a minute.
     assertThat(send(tooLarge)).asString(US_ASCII).startsWith("HTTP/1.1 413");
     assertThat(RawHttp.answer(send(MANY))).startsWith("HTTP/1.1 503");
+  }
+
+  @Test
+  void the_rest_of_a_body_that_was_refused_is_thrown_away_and_keeps_nobody_out() throws IOException {
+    assertThat(RawHttp.answer(send(TOO_LARGE))).startsWith("HTTP/1.1 413");
+    // More than the kernel takes before the server reads.
+    sockets.get(0).getOutputStream().write(new byte[20_000_000]);
+
+    assertThat(RawHttp.answer(send(MANY))).startsWith("HTTP/1.1 200");
   }
 
   @Test

@@ -1,0 +1,27 @@
+package dev.agwp.server.allowance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+final class LastReadTest {
+  private static final int LARGE = 64 * 1024;
+
+  private final AtomicLong all = new AtomicLong();
+  private final LastRead read = new LastRead(all);
+
+  @Test
+  void it_counts_until_its_connection_is_seen_idle_twice_in_a_row() {
+    read.isLookedAt(true);
+    read.was(LARGE);
+
+    read.isLookedAt(true);
+    read.isLookedAt(false);
+    read.isLookedAt(true);
+    assertThat(all).hasValue(LARGE);
+
+    read.isLookedAt(true);
+    assertThat(all).hasValue(0);
+  }
+}
