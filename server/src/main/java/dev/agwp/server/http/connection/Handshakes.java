@@ -17,6 +17,7 @@ import org.glassfish.grizzly.Grizzly;
 import org.glassfish.grizzly.attributes.Attribute;
 import org.glassfish.grizzly.filterchain.FilterChainContext;
 import org.glassfish.grizzly.filterchain.NextAction;
+import org.glassfish.grizzly.memory.Buffers;
 import org.glassfish.grizzly.ssl.SSLBaseFilter;
 import org.glassfish.grizzly.ssl.SSLConnectionContext;
 import org.glassfish.grizzly.ssl.SSLEngineConfigurator;
@@ -44,6 +45,17 @@ public final class Handshakes extends SSLBaseFilter {
     });
     context.setMessage(data);
     return data.hasRemaining() ? context.getInvokeAction() : context.getStopAction();
+  }
+
+  /** Grizzly keeps the buffer of a connection's last record, 25 KB, until it has to copy an answer that cannot be sent at once. So it copies none. */
+  @Override
+  public NextAction handleWrite(FilterChainContext context) throws IOException {
+    Connection<?> connection = context.getConnection();
+    synchronized (connection) {
+      NextAction next = super.handleWrite(context);
+      COPY_CLONER.clone(connection, Buffers.EMPTY_BUFFER);
+      return next;
+    }
   }
 
   private ClientRecords records(Connection<?> connection) {

@@ -9,6 +9,7 @@ import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.AgwpCommand.Running;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.Certificates;
+import dev.agwp.testing.Command;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -79,6 +80,32 @@ final class PinnedMemoryTest {
 
       assertAlive(authority.client(null).getSocketFactory(), server.address());
     }
+  }
+
+  @Test
+  void a_connection_of_tls_keeps_no_buffer_of_its_last_answer() throws IOException {
+    int crowd = 150;
+    SocketFactory tls = authority().client(null).getSocketFactory();
+    try (Running server = serve("--tls-cert", "cert.pem", "--tls-key", "key.pem")) {
+      // Each of the server's threads keeps something of its first call.
+      for (int i = 0; i < crowd; i++) {
+        assertAlive(tls, server.address());
+      }
+      long before = heapBytes(server);
+
+      for (int i = 0; i < crowd; i++) {
+        assertAlive(tls, server.address());
+      }
+
+      assertThat((heapBytes(server) - before) / crowd).as("bytes for each, of which that buffer alone would be more").isLessThan(25_000);
+    }
+  }
+
+  /** What is in use, after a collection. */
+  private long heapBytes(Running server) {
+    String classes =
+        Command.run(folder, List.of(Command.ofJdk("jcmd"), String.valueOf(server.process().pid()), "GC.class_histogram")).output().strip();
+    return Long.parseLong(classes.substring(classes.lastIndexOf(' ') + 1));
   }
 
   @Test
