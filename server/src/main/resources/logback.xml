@@ -10,6 +10,7 @@
       <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z', UTC} %-5level %logger{24} ${message}${ids}%n${trace}</pattern>
     </encoder>
   </appender>
+  <turboFilter class="dev.agwp.server.telemetry.HangUps"/>
   <logger name="agwp" level="info"/>
   <logger name="dev.agwp" level="info"/>
   <!-- It warns of every resource that is registered as an instance, and then serves it. -->

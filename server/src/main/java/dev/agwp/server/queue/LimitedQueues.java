@@ -20,11 +20,15 @@ import org.slf4j.LoggerFactory;
 public final class LimitedQueues implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LimitedQueues.class);
   private static final long EVERY_MS = 1_000;
+  /** Their number tells of a new one, since none ceases to be limited; but for a database that has gone back to what it was before. */
+  private static final int READ_ANYWAY_EVERY = 60;
 
   private final Database database;
   private final QueueSignals signals;
   private final Set<String> names = ConcurrentHashMap.newKeySet();
   private final RepeatedWork repeated = new RepeatedWork("agwp-limited-queues", EVERY_MS, last -> look());
+  private long looks;
+  private int lastRead;
 
   public LimitedQueues(Database database, QueueSignals signals) {
     this.database = database;
@@ -36,9 +40,14 @@ public final class LimitedQueues implements AutoCloseable {
     repeated.start();
   }
 
+  /** Counts before it reads: with a queue for each branch they are tens of thousands after some years. */
   private void look() {
     try {
-      names.addAll(database.read(tx -> QueueMapper.of(tx).limited()));
+      if (looks++ % READ_ANYWAY_EVERY == 0 || database.read(tx -> QueueMapper.of(tx).countLimited()) != lastRead) {
+        List<String> all = database.read(tx -> QueueMapper.of(tx).limited());
+        names.addAll(all);
+        lastRead = all.size();
+      }
     } catch (ApiException | PersistenceException databaseFailed) {
       LOG.debug("could not look for limited queues, trying again: {}", databaseFailed.getMessage());
     }

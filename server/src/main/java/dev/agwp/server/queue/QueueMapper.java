@@ -19,6 +19,8 @@ public interface QueueMapper {
   /** Which of all queues are limited. */
   List<String> limited();
 
+  int countLimited();
+
   int limit(@Param("names") Collection<String> names);
 
   List<String> lock(@Param("names") Collection<String> names);

@@ -43,6 +43,10 @@
     select name from queue where limited
   </select>
 
+  <select id="countLimited" resultType="int">
+    select count(*) from queue where limited
+  </select>
+
   <update id="limit">
     update queue
        set limited = true

@@ -7,6 +7,8 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.OutputStreamAppender;
+import ch.qos.logback.core.read.ListAppender;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -29,6 +31,20 @@ final class LogTextTest {
   @Test
   void a_message_without_a_cause_is_one_line() {
     assertThat(written("it failed", null)).endsWith(" it failed" + System.lineSeparator()).hasLineCount(1);
+  }
+
+  @Test
+  void that_a_client_has_left_is_no_error_and_what_else_fails_in_an_answer_is() {
+    Logger jersey = (Logger) LoggerFactory.getLogger(HangUps.TOLD_BY);
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.start();
+    jersey.addAppender(log);
+
+    jersey.error("it has left", new IOException("Broken pipe"));
+    jersey.error("it cannot be written", new IllegalStateException());
+
+    jersey.detachAppender(log);
+    assertThat(log.list).extracting(ILoggingEvent::getMessage).contains("it cannot be written").doesNotContain("it has left");
   }
 
   private static String written(String message, Throwable cause) {
