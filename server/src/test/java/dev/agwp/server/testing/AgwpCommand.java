@@ -57,10 +57,10 @@ public final class AgwpCommand {
     return new Running(process, URI.create(address.group()), log);
   }
 
-  /** A server that ends at its first OutOfMemoryError. */
+  /** A server that ends at its first OutOfMemoryError, and whose full collections leave nothing dead in its heap. */
   public Running serveWithHeap(int mib, String... options) throws IOException {
     ProcessBuilder command = command(Stream.concat(Stream.of("serve", "--port", "0"), Stream.of(options)).toArray(String[]::new));
-    command.environment().put("JDK_JAVA_OPTIONS", "-Xmx" + mib + "m -XX:+ExitOnOutOfMemoryError");
+    command.environment().put("JDK_JAVA_OPTIONS", "-Xmx" + mib + "m -XX:+ExitOnOutOfMemoryError -XX:MarkSweepDeadRatio=0");
     return start(command);
   }
 

@@ -4,15 +4,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.channels.Selector;
+import java.util.List;
 import org.glassfish.grizzly.nio.SelectorHandler;
 import org.glassfish.grizzly.nio.SelectorRunner;
 import org.glassfish.grizzly.nio.transport.TCPNIOTransportBuilder;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 final class LastingSelectorsTest {
-  @Test
-  void a_selector_that_is_woken_for_each_of_thousands_of_answers_is_not_replaced() throws IOException {
-    SelectorHandler handler = new LastingSelectors();
+  private static final Workers NONE = new Workers() {
+    @Override
+    public void acceptorGoesFirst(boolean does) {}
+
+    @Override
+    public void readersAreBehind(boolean are) {}
+  };
+
+  /** With TLS, and without. */
+  static List<SelectorHandler> handlers() {
+    return List.of(new LastingSelectors(), new Entrance(null, NONE));
+  }
+
+  @ParameterizedTest
+  @MethodSource("handlers")
+  void a_selector_that_is_woken_for_each_of_thousands_of_answers_is_not_replaced(SelectorHandler handler) throws IOException {
     SelectorRunner runner = SelectorRunner.create(TCPNIOTransportBuilder.newInstance().build());
     try (Selector first = runner.getSelector()) {
       for (int answer = 0; answer < 10_000; answer++) {
