@@ -47,7 +47,7 @@ public final class Handshakes extends SSLBaseFilter {
     return data.hasRemaining() ? context.getInvokeAction() : context.getStopAction();
   }
 
-  /** Grizzly keeps the buffer of a connection's last record, 25 KB, until it has to copy an answer that cannot be sent at once. So it copies none. */
+  /** Grizzly keeps the 25 KB of a connection's last record until it copies what cannot be sent at once. So it is given an empty buffer to copy. */
   @Override
   public NextAction handleWrite(FilterChainContext context) throws IOException {
     Connection<?> connection = context.getConnection();
