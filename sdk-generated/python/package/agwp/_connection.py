@@ -79,16 +79,20 @@ class Alarms:
     """Calls functions at given times of ``time.monotonic()`` from one thread, which ends when there has been nothing to do for a while."""
 
     _IDLE_SECONDS = 10.0
+    _UNSWEPT_MAX = 1000
 
     def __init__(self) -> None:
         self._changed = threading.Condition()
         self._order = itertools.count()
         self._pending: List[Tuple[float, int, Alarm]] = []
         self._running = False
+        self._sweep_at = self._UNSWEPT_MAX
 
     def at(self, when: float, action: Callable[[], None]) -> Alarm:
         alarm = Alarm(action)
         with self._changed:
+            if len(self._pending) >= self._sweep_at:
+                self._sweep()
             heapq.heappush(self._pending, (when, next(self._order), alarm))
             if not self._running:
                 self._running = True
@@ -96,6 +100,12 @@ class Alarms:
             if self._pending[0][2] is alarm:
                 self._changed.notify()
         return alarm
+
+    def _sweep(self) -> None:
+        """Else a cancelled one stays until its time while an earlier one is pending: that of a heartbeat may be hours away."""
+        self._pending = [each for each in self._pending if each[2].action is not None]
+        heapq.heapify(self._pending)
+        self._sweep_at = 2 * len(self._pending) + self._UNSWEPT_MAX
 
     def _run(self) -> None:
         while True:

@@ -6,10 +6,12 @@ import asyncio
 import threading
 import time
 import unittest
+import weakref
 from datetime import datetime
 from typing import Any, Dict, List
 
 import agwp
+from agwp._connection import Alarm, Alarms
 from support import JOB, LOST, SERVER, Stub, a_queue, answer, problem
 
 TAKEN = answer(200, JOB)
@@ -181,6 +183,24 @@ class AsyncClientTest(unittest.IsolatedAsyncioTestCase):
                     await call
                 await asyncio.wait_for(gone.wait(), 10)
         self.assertEqual(len(answers_before) + 1, len(stub.requests))
+
+
+class AlarmsTest(unittest.TestCase):
+    def test_those_of_ended_jobs_are_not_kept_while_a_claim_waits(self) -> None:
+        alarms = Alarms()
+        rung = threading.Event()
+        of_claim = alarms.at(time.monotonic() + 3600, rung.set)
+        self.addCleanup(of_claim.cancel)
+
+        of_jobs: weakref.WeakSet[Alarm] = weakref.WeakSet()
+        for _ in range(10_000):
+            heartbeat = alarms.at(time.monotonic() + 7200, rung.set)
+            of_jobs.add(heartbeat)
+            heartbeat.cancel()
+
+        self.assertLess(len(of_jobs), 2_000)
+        alarms.at(time.monotonic(), rung.set)
+        self.assertTrue(rung.wait(10), "a new one still rings")
 
 
 @unittest.skipUnless(SERVER, "AGWP_SERVER names no server")

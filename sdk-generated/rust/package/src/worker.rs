@@ -214,7 +214,7 @@ impl WorkerBuilder {
     }
 
     /// Who hears what the worker does. It is called by the future of [`Worker::run`], one event after the other, and holds up no heartbeat.
-    /// Defaults to nobody.
+    /// Events wait for it in memory, with their jobs, so it must keep up with those. Defaults to nobody.
     pub fn on_event(mut self, listener: impl FnMut(Event) + Send + 'static) -> Self {
         self.on_event = Box::new(listener);
         self

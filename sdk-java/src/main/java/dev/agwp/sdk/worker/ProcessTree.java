@@ -148,7 +148,8 @@ final class ProcessTree implements AutoCloseable {
     for (ProcessHandle handle : all) {
       while (untilNanos - System.nanoTime() > 0 && isRunning(handle)) {
         uninterrupted(() -> {
-          handle.onExit().completeOnTimeout(handle, LOOK_NANOS, TimeUnit.NANOSECONDS).join();
+          // Not onExit: of a process that is no child it asks on a thread of its own, for ever where nobody removes the entry.
+          TimeUnit.NANOSECONDS.sleep(LOOK_NANOS);
           return 0;
         });
       }
