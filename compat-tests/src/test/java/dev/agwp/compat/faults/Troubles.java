@@ -149,16 +149,17 @@ final class Troubles implements AutoCloseable {
     try (Connection connection = cluster.postgres().connect(); Statement statement = connection.createStatement()) {
       statement.execute("begin; lock table schedule");
       for (int i = 0; i < STUCK_CALLS; i++) {
-        new Thread(() -> listSchedules(replica), "stuck").start();
+        new Thread(() -> getSchedule(replica), "stuck").start();
       }
       last(fault);
       statement.execute("rollback");
     }
   }
 
-  private static void listSchedules(Replica replica) {
+  /** Not a list, of which few get a connection (ADR-0063). */
+  private static void getSchedule(Replica replica) {
     try (Session stuck = Session.patient(replica.directUri())) {
-      stuck.get("/v1/schedules", null);
+      stuck.get("/v1/schedules/none", null);
     }
   }
 
