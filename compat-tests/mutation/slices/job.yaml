@@ -196,19 +196,6 @@ survivors:
     - line: request.requestId() != null
       change: with true
       why: A request without an id is then looked up too, and never found.
-    - line: claimSince(queues, runAtMin
-      change: multiplication
-      why: Fewer jobs are taken from behind the head, and who gets none goes on as ever.
-  job.write.QueueHeads:
-    - line: heldForLooks >= HELD_AFTER_LOOKS
-      change: boundary
-      why: It begins a second later.
-    - line: asked.get(queue, first -> true)
-      change: 'False'
-      why: Only the keys are read.
-    - line: < GOOD_FOR_NANOS
-      change: boundary
-      why: It differs in one nanosecond.
   job.write.UnfencedCounts:
     - line: row.calls() == counts.get(
       change: with true

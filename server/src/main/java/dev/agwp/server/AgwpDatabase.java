@@ -6,6 +6,7 @@ import dev.agwp.server.attestation.AttestationMapper;
 import dev.agwp.server.attestation.KeyMapper;
 import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.audit.AuditMapper;
+import dev.agwp.server.job.bookmark.BookmarkMapper;
 import dev.agwp.server.job.bulk.JobChangeMapper;
 import dev.agwp.server.job.graph.DependencyMapper;
 import dev.agwp.server.job.store.JobMapper;
@@ -52,7 +53,7 @@ public final class AgwpDatabase {
     return new Tables(
         List.of(JobMapper.class, QueueMapper.class, AttestationMapper.class, KeyMapper.class, TokenMapper.class, AuditMapper.class,
             LeaseMapper.class, IntegrationMapper.class, RemovedMapper.class, RetentionMapper.class, SizeMapper.class, ScheduleMapper.class,
-            JobChangeMapper.class, DependencyMapper.class, WebhookMapper.class),
+            JobChangeMapper.class, DependencyMapper.class, WebhookMapper.class, BookmarkMapper.class),
         Map.of(NewQueues.class, () -> new NewQueues(knownQueues), AfterCommit.class, AfterCommit::new, AuditLog.class, AuditLog::new));
   }
 }

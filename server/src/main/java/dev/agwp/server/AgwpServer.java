@@ -17,6 +17,7 @@ import dev.agwp.server.http.HttpListener;
 import dev.agwp.server.job.JobOperations;
 import dev.agwp.server.job.JobResource;
 import dev.agwp.server.job.JobWaiters;
+import dev.agwp.server.job.bookmark.Bookmarks;
 import dev.agwp.server.job.bulk.JobChangeResource;
 import dev.agwp.server.job.bulk.JobChanges;
 import dev.agwp.server.job.bulk.UnknownFields;
@@ -25,7 +26,6 @@ import dev.agwp.server.job.graph.BlockedJobs;
 import dev.agwp.server.job.write.DueJobs;
 import dev.agwp.server.job.write.JobMeters;
 import dev.agwp.server.job.write.JobWrites;
-import dev.agwp.server.job.write.QueueHeads;
 import dev.agwp.server.lease.LeaseResource;
 import dev.agwp.server.lease.LeaseWaiters;
 import dev.agwp.server.lease.integration.IntegrationResource;
@@ -91,7 +91,7 @@ public final class AgwpServer implements RunningServer {
   private final EndedJobs endedJobs;
   private final OldRecords oldRecords;
   private final CutLog cutLog;
-  private final QueueHeads queueHeads;
+  private final Bookmarks bookmarks;
   private final EndedCounts endedCounts;
   private final ScheduledRuns scheduledRuns;
   private final JobChanges jobChanges;
@@ -115,8 +115,8 @@ public final class AgwpServer implements RunningServer {
     stalls = database.hasReplicas() ? endingStalls() : null;
     QueueSignals signals = new QueueSignals(waiters::wake, queue -> tellReplicas(QueueSignals.CHANNEL, queue));
     limitedQueues = new LimitedQueues(database, signals);
-    queueHeads = new QueueHeads(database);
-    JobWrites writes = new JobWrites(new ValidatedChanges(), limitedQueues, queueHeads, signals, new JobMeters(metrics), jobWaiters::wake);
+    bookmarks = new Bookmarks(database);
+    JobWrites writes = new JobWrites(new ValidatedChanges(), limitedQueues, bookmarks, signals, new JobMeters(metrics), jobWaiters::wake);
     dueJobs = new DueJobs(database, writes, signals, expiredLeases);
     sequencer = new Sequencer(database, counter(metrics, "agwp.audit.events.sealed", "Events of the audit log that this server sealed"),
         eventWaiters::wake, options.compress());
@@ -158,12 +158,12 @@ public final class AgwpServer implements RunningServer {
     http = HttpListener.start(options.host(), options.port(), options.limits(), options.calls(), options.tls(), options.origins(), contract,
         metrics, resources);
     uri = URI.create((options.tls() == null ? "http://" : "https://") + bracketed(options.host()) + ":" + http.port());
-    startWork(only, options.relaxedOrder());
+    startWork(only);
   }
 
   private void gauges(PrometheusMeterRegistry metrics) {
     gauge(metrics, "agwp.claims.waiting", "Claims that wait for a job", waiters::waiting);
-    gauge(metrics, "agwp.queues.relaxed", "Queues that are claimed from in relaxed order, since a snapshot is held", queueHeads::relaxed);
+    gauge(metrics, "agwp.queues.bookmarked", "Queues whose claims begin behind what a held snapshot keeps", bookmarks::queues);
     gauge(metrics, "agwp.jobs.waited", "Calls that wait for a job to end", jobWaiters::waiting);
     gauge(metrics, "agwp.leases.waiting", "Acquires that wait for a file lease", leaseWaiters::waiting);
     gauge(metrics, "agwp.events.waited", "Calls and streams that wait for events", eventWaiters::waiting);
@@ -173,7 +173,7 @@ public final class AgwpServer implements RunningServer {
         .register(metrics);
   }
 
-  private void startWork(OneCaller only, boolean relaxedOrder) {
+  private void startWork(OneCaller only) {
     if (replicas != null) {
       replicas.start();
       stalls.start();
@@ -192,9 +192,7 @@ public final class AgwpServer implements RunningServer {
     jobChanges.start();
     blockedJobs.start();
     deliveries.start();
-    if (relaxedOrder && database.hasReplicas()) {
-      queueHeads.start();
-    }
+    bookmarks.start();
     if (checkpoints != null) {
       checkpoints.start();
     }
@@ -310,7 +308,7 @@ public final class AgwpServer implements RunningServer {
     deliveries.close();
     dueJobs.close();
     limitedQueues.close();
-    queueHeads.close();
+    bookmarks.close();
     endedJobs.close();
     oldRecords.close();
     cutLog.close();

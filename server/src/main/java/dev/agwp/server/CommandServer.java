@@ -32,7 +32,7 @@ final class CommandServer implements OwnServer {
     checkSchema(url);
     server = AgwpServer.start(new ServerOptions("127.0.0.1", 0, url, false, AccessOptions.DEFAULTS,
         Limits.of(Limits.CONNECTIONS_MAX_DEFAULT, Limits.CONNECTIONS_MAX_DEFAULT), CallLimits.DEFAULT, null, AuditOptions.NONE, Retention.FOR_EVER,
-        Destinations.NONE, false, null, AllowedOrigins.NONE, false), contract, caller);
+        Destinations.NONE, false, null, AllowedOrigins.NONE), contract, caller);
   }
 
   /** A server makes a database that is not there, and brings an older one up to date. */

@@ -156,7 +156,7 @@ final class DeprecatedOperationsTest {
     change.accept(document);
     return AgwpServer.start(new ServerOptions("127.0.0.1", 0, database.url(), false, AccessOptions.DEFAULTS,
         Limits.of(Limits.CONNECTIONS_MAX_DEFAULT, Limits.CONNECTIONS_MAX_DEFAULT), CallLimits.DEFAULT, null, AuditOptions.NONE, Retention.FOR_EVER,
-        Destinations.NONE, false, null, AllowedOrigins.NONE, false),
+        Destinations.NONE, false, null, AllowedOrigins.NONE),
         CompletableFuture.completedFuture(Contract.parse(document.toString())));
   }
 }

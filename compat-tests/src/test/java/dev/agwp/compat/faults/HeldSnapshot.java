@@ -17,7 +17,6 @@ final class HeldSnapshot {
   private static final int CALLERS = 16;
   private static final Duration TURN = Duration.ofSeconds(1);
   private static final double PERCENT_MIN = 80;
-  private static final String RELAXED = "--relaxed-order";
 
   private final List<SteadyWorker> ofHeld;
   private final List<SteadyWorker> ofFree;
@@ -36,11 +35,7 @@ final class HeldSnapshot {
 
   /** @param length for which it is held, of which the last quarter counts */
   static List<Measured> measure(Duration length) throws SQLException {
-    return List.of(measure(length, Goal.HELD_SNAPSHOT_IN_ORDER), measure(length, Goal.HELD_SNAPSHOT, RELAXED));
-  }
-
-  private static Measured measure(Duration length, Goal goal, String... options) throws SQLException {
-    try (Alone held = new Alone(options); Alone free = new Alone(options); Connection holder = held.postgres.connect();
+    try (Alone held = new Alone(); Alone free = new Alone(); Connection holder = held.postgres.connect();
         Statement statement = holder.createStatement()) {
       HeldSnapshot both = new HeldSnapshot(held, free);
       Duration quarter = length.dividedBy(4);
@@ -50,9 +45,9 @@ final class HeldSnapshot {
       Jobs before = both.work(length.minus(quarter));
       Jobs last = both.work(quarter);
       double percent = 100.0 * last.held() / last.free();
-      return goal.measured(percent >= PERCENT_MIN, "%s%.0f %% in the last %d s of %d, %,d jobs against %,d; %,d had ended under it before",
-          options.length == 0 ? "" : "with `" + String.join(" ", options) + "` ", percent, quarter.toSeconds(), length.toSeconds(), last.held(),
-          last.free(), before.held());
+      return List.of(Goal.HELD_SNAPSHOT.measured(percent >= PERCENT_MIN,
+          "%.0f %% in the last %d s of %d, %,d jobs against %,d; %,d had ended under it before",
+          percent, quarter.toSeconds(), length.toSeconds(), last.held(), last.free(), before.held()));
     }
   }
 

@@ -51,7 +51,7 @@ public final class ServerHost {
         AgwpServer server = AgwpServer.start(new ServerOptions("127.0.0.1", 0, url, false, AccessOptions.DEFAULTS,
             Limits.of(Limits.CONNECTIONS_MAX_DEFAULT, Limits.CONNECTIONS_MAX_DEFAULT), CallLimits.DEFAULT, null,
             AuditOptions.NONE, Retention.FOR_EVER, new Destinations(new NamePatterns(List.of(HostedServer.WEBHOOK_HOST)), List.of()), false, null,
-            AllowedOrigins.NONE, false));
+            AllowedOrigins.NONE));
         servers.put(name, server);
         told = server.uri().toString();
       } catch (IOException | RuntimeException failed) {

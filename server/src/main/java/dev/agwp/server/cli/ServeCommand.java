@@ -196,11 +196,6 @@ public final class ServeCommand implements Callable<Integer> {
           + "on this database, and none will again (default: store them as they are).")
   private boolean compress;
 
-  @Option(names = "--relaxed-order",
-      description = "Keep claims fast while a backup or another program holds a snapshot of PostgreSQL. Meanwhile a job that comes back, or is "
-          + "given a run_at in the past, may be passed over for three seconds (default: strict order, and claims get slower with each job).")
-  private boolean relaxedOrder;
-
   @Option(names = "--webhook-host", paramLabel = "HOST", split = ",",
       description = "Webhooks may be sent to these hosts, such as ci.example or *.ci.example, over https and to public addresses "
           + "(default: none are sent).")
@@ -243,7 +238,7 @@ public final class ServeCommand implements Callable<Integer> {
       server = wiring.start(new ServerOptions(host, port, db.url(), requireFencing, access(), limits(),
           CallLimits.ofTime(callTimeout), tls(), audit,
           new Retention(retainSucceeded, retainDead, retainCancelled, retainAttestations, retainLeases, retainIntegrations, retainAudit, archive),
-          webhooks, compress, telemetry.otlpEndpoint(command.commandLine()), origins(), relaxedOrder));
+          webhooks, compress, telemetry.otlpEndpoint(command.commandLine()), origins()));
       probes = healthPort == null ? null : server.serveProbes(healthPort);
     } catch (CannotOpenDatabase | BadAccessOptions | IOException refused) {
       command.commandLine().getErr().println("Could not start: " + refused.getMessage());

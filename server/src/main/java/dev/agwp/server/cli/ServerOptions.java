@@ -26,9 +26,8 @@ import java.net.URI;
  * @param compress whether attestations and sealed events are stored compressed, which no server before 1.7.0 reads
  * @param otlpEndpoint where traces and metrics are sent; null for nowhere
  * @param origins whose pages may call it
- * @param relaxedOrder whether claims may pass over an old job for three seconds while a snapshot of PostgreSQL is held
  */
 public record ServerOptions(
     String host, int port, String db, boolean requireFencing, AccessOptions access, Limits limits, CallLimits calls,
     TlsFiles.Options tls, AuditOptions audit, Retention retention, Destinations webhooks, boolean compress, URI otlpEndpoint,
-    AllowedOrigins origins, boolean relaxedOrder) {}
+    AllowedOrigins origins) {}

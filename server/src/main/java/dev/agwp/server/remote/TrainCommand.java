@@ -83,7 +83,7 @@ public final class TrainCommand implements Callable<Integer> {
   private static ServerOptions options(Path folder) {
     return new ServerOptions("127.0.0.1", 0, "jdbc:sqlite:" + folder.resolve("agwp.db"), false, AccessOptions.DEFAULTS,
         Limits.of(Limits.CONNECTIONS_MAX_DEFAULT, Limits.CONNECTIONS_MAX_DEFAULT), CallLimits.DEFAULT, null, AuditOptions.NONE, Retention.FOR_EVER,
-        Destinations.NONE, false, null, AllowedOrigins.NONE, false);
+        Destinations.NONE, false, null, AllowedOrigins.NONE);
   }
 
   private static void doAJob(URI server) throws IOException {

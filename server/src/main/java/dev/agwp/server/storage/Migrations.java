@@ -24,7 +24,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 /** Brings the schema up to date as the server starts; replicas that start at once take turns. */
 final class Migrations {
   /** The last file of each folder. */
-  static final String NEWEST = "0030";
+  static final String NEWEST = "0031";
   /** What there is of an SQLite file without tables. */
   private static final long ONE_PAGE = 4_096;
   private static final String FOLDER = "dev/agwp/server/storage/migrations/";

@@ -34,8 +34,8 @@ public final class HotStatements {
     statements.put("claim", Map.of("queue", "q0", "rows", claimOf("w", CALLS), "maxJobs", CALLS, "jobsMax", CALLS));
     statements.put("claimFromAny", Map.of("queues", List.of("q0", "q1"), "rows", claimOf("w", CALLS), "maxJobs", CALLS, "jobsMax", CALLS));
     statements.put("findClaimed", Map.of("rows", claimOf("w", 1)));
-    statements.put("settleDue", Map.of("jobsMax", CALLS));
-    statements.put("millisUntilDue", Map.of());
+    statements.put("settleDue", Map.of("dueAtMin", Long.MIN_VALUE, "jobsMax", CALLS));
+    statements.put("millisUntilDue", Map.of("dueAtMin", Long.MIN_VALUE));
     statements.put("find", Map.of("jobId", "j1"));
     statements.put("findLiveByUniqueKey", Map.of("queue", "q0", "uniqueKey", "k1"));
     statements.put("awaitHeld", Map.of("jobId", "j1", "holder", "local|w"));

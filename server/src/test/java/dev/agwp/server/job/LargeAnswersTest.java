@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.caller.Caller;
+import dev.agwp.server.job.bookmark.Bookmarks;
 import dev.agwp.server.job.claim.ClaimWaiters;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.write.DueJobs;
 import dev.agwp.server.job.write.JobMeters;
 import dev.agwp.server.job.write.JobWrites;
-import dev.agwp.server.job.write.QueueHeads;
 import dev.agwp.server.lease.integration.ValidatedChanges;
 import dev.agwp.server.message.ClaimJobRequest;
 import dev.agwp.server.message.CompleteJobRequest;
@@ -77,7 +77,7 @@ final class LargeAnswersTest {
   private static JobOperations operations(Database database, ClaimWaiters waiters) {
     MeterRegistry metrics = new SimpleMeterRegistry();
     QueueSignals signals = new QueueSignals(waiters::wake, queue -> {});
-    JobWrites writes = new JobWrites(new ValidatedChanges(), new LimitedQueues(database, signals), new QueueHeads(database), signals,
+    JobWrites writes = new JobWrites(new ValidatedChanges(), new LimitedQueues(database, signals), new Bookmarks(database), signals,
         new JobMeters(metrics), jobId -> {});
     return JobOperations.on(database, writes, signals, new DueJobs(database, writes, signals, metrics.counter("expired")), waiters, metrics, false,
         false);

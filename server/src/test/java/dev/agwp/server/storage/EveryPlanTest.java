@@ -30,8 +30,7 @@ final class EveryPlanTest {
   private static final Set<String> NOT_EXPLAINED =
       Set.of("AttestationMapper.store", "AuditMapper.seal", "JobMapper.search", "JobMapper.searchedTo", "JobMapper.lockFound");
   private static final List<String> AT_AN_END = List.of("AuditMapper.removeCut audit_event_pkey", "JobMapper.lastSeq job_pkey",
-      "JobMapper.millisUntilDue job_due", "DependencyMapper.anyUnsettled job_dependency_unsettled",
-      "DependencyMapper.takeUnsettled job_dependency_unsettled");
+      "DependencyMapper.anyUnsettled job_dependency_unsettled", "DependencyMapper.takeUnsettled job_dependency_unsettled");
   /** After a restore, and the report that is chosen where it is the quicker one. */
   private static final List<String> MEANT_TO_READ_ALL =
       List.of("LeaseMapper.endAll lease", "LeaseMapper.endAllPaths lease_path_of_lease", "QueueMapper.loadsByWalk job_due");
@@ -98,7 +97,7 @@ final class EveryPlanTest {
 
   /** What the text of some statements depends on. */
   private static Map<String, Object> lists() {
-    Map<String, Object> lists = new HashMap<>(Map.of("rows", List.of(Map.of(), Map.of())));
+    Map<String, Object> lists = new HashMap<>(Map.of("rows", List.of(Map.of(), Map.of()), "byQueue", Map.of("a", List.of(), "b", List.of())));
     List.of("jobIds", "names", "notInZones", "notNamed", "patterns", "queues", "states", "tickets", "tokens")
         .forEach(name -> lists.put(name, List.of("a", "b")));
     return lists;

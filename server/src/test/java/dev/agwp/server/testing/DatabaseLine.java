@@ -65,7 +65,7 @@ public final class DatabaseLine implements AutoCloseable {
 
   private Api serve(String url, CallLimits calls) throws IOException {
     AgwpServer server = AgwpServer.start(new ServerOptions("127.0.0.1", 0, url, false, AccessOptions.DEFAULTS, Limits.of(1_000, 1_000), calls, null,
-        AuditOptions.NONE, Retention.FOR_EVER, Destinations.NONE, false, null, AllowedOrigins.NONE, false));
+        AuditOptions.NONE, Retention.FOR_EVER, Destinations.NONE, false, null, AllowedOrigins.NONE));
     servers.add(server);
     return new Api(server.uri(), server);
   }

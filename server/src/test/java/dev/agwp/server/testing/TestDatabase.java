@@ -172,26 +172,22 @@ public final class TestDatabase implements AutoCloseable {
 
   /** As {@link #serve}, with {@code --webhook-host} and {@code --webhook-network}. */
   public Api serve(Destinations webhooks) {
-    return serve(CallLimits.DEFAULT, webhooks, false, AllowedOrigins.NONE, false);
+    return serve(CallLimits.DEFAULT, webhooks, false, AllowedOrigins.NONE);
   }
 
   /** As {@link #serve}, with {@code --allow-origin}. */
   public Api serve(AllowedOrigins origins, CallLimits calls) {
-    return serve(calls, Destinations.NONE, false, origins, false);
+    return serve(calls, Destinations.NONE, false, origins);
   }
 
   /** As {@link #serve}, with {@code --compress}. */
   public Api serveCompressing() {
-    return serve(CallLimits.DEFAULT, Destinations.NONE, true, AllowedOrigins.NONE, false);
+    return serve(CallLimits.DEFAULT, Destinations.NONE, true, AllowedOrigins.NONE);
   }
 
-  public Api serveInRelaxedOrder() {
-    return serve(CallLimits.DEFAULT, Destinations.NONE, false, AllowedOrigins.NONE, true);
-  }
-
-  private Api serve(CallLimits calls, Destinations webhooks, boolean compress, AllowedOrigins origins, boolean relaxedOrder) {
+  private Api serve(CallLimits calls, Destinations webhooks, boolean compress, AllowedOrigins origins) {
     return start(new ServerOptions("127.0.0.1", 0, url, false, AccessOptions.DEFAULTS, ANY_NUMBER, calls, null, AuditOptions.NONE,
-        Retention.FOR_EVER, webhooks, compress, null, origins, relaxedOrder));
+        Retention.FOR_EVER, webhooks, compress, null, origins));
   }
 
   /** As {@link #serve}, over HTTPS. */
@@ -207,7 +203,7 @@ public final class TestDatabase implements AutoCloseable {
   private Api serve(boolean requireFencing, AccessOptions access, Limits limits, TlsFiles.Options tls, AuditOptions audit,
       Retention retention) {
     return start(new ServerOptions("127.0.0.1", 0, url, requireFencing, access, limits, CallLimits.DEFAULT, tls, audit, retention,
-        Destinations.NONE, false, null, AllowedOrigins.NONE, false));
+        Destinations.NONE, false, null, AllowedOrigins.NONE));
   }
 
   private Api start(ServerOptions options) {

@@ -3,6 +3,7 @@ package dev.agwp.server.job.store;
 import dev.agwp.server.http.page.Page;
 import dev.agwp.server.storage.Transaction;
 import java.util.List;
+import java.util.Map;
 import org.apache.ibatis.annotations.Param;
 
 /** The statements of JobMapper.xml. A null row means refused: nothing was changed. */
@@ -16,12 +17,13 @@ public interface JobMapper {
 
   JobRow findLiveByUniqueKey(@Param("queue") String queue, @Param("uniqueKey") String uniqueKey);
 
-  List<SettledJob> settleDue(@Param("jobsMax") int jobsMax);
+  /** @param dueAtMin before which none is looked for, here and in {@link #millisUntilDue} */
+  List<SettledJob> settleDue(@Param("dueAtMin") long dueAtMin, @Param("jobsMax") int jobsMax);
 
   /** Those of them that are queued again, for later. */
   List<String> backOff(@Param("names") String[] expiredJobIds);
 
-  Long millisUntilDue();
+  Long millisUntilDue(@Param("dueAtMin") long dueAtMin);
 
   /**
    * In no particular order: RETURNING has none. In {@link JobRow#CLAIM_ORDER} the first are those of the first request.
@@ -36,15 +38,9 @@ public interface JobMapper {
   List<JobRow> claimFromAny(@Param("queues") List<String> queues, @Param("rows") List<Claiming> requests, @Param("maxJobs") int maxJobs,
       @Param("jobsMax") int jobsMax);
 
-  /** As {@link #claimFromAny}, among the jobs whose {@code run_at} is no earlier. On PostgreSQL alone, as the next two. */
-  List<JobRow> claimSince(@Param("queues") List<String> queues, @Param("runAtMin") long runAtMin, @Param("rows") List<Claiming> requests,
+  /** As {@link #claimFromAny}, on PostgreSQL alone. @param byQueue all its priorities, the highest first */
+  List<JobRow> claimFromBookmarks(@Param("byQueue") Map<String, List<Stretch>> byQueue, @Param("rows") List<Claiming> requests,
       @Param("maxJobs") int maxJobs, @Param("jobsMax") int jobsMax);
-
-  /** The least {@code run_at} of the claimable jobs, and no later than now; null where they have more than 100 priorities. */
-  Long earliestClaimable(@Param("queue") String queue);
-
-  /** What tells the oldest snapshot from others, where it keeps thousands of old rows of jobs; else null. */
-  String costlySnapshot();
 
   /** As {@link #claim}, from queues of which some are limited; {@link dev.agwp.server.queue.LimitedQueues#lock} comes before. */
   List<JobRow> claimLimited(@Param("queues") List<String> queues, @Param("rows") List<Claiming> requests, @Param("maxJobs") int maxJobs,

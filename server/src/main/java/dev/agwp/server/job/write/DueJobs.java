@@ -1,7 +1,6 @@
 package dev.agwp.server.job.write;
 
 import dev.agwp.server.background.Background;
-import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.SettledJob;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.queue.QueueSignals;
@@ -77,7 +76,7 @@ public final class DueJobs implements AutoCloseable {
       try {
         List<SettledJob> settled = database.inTransaction(tx -> writes.settle(tx, SETTLED_MAX));
         announce(settled);
-        Long dueInMs = settled.size() == SETTLED_MAX ? Long.valueOf(0) : database.read(tx -> JobMapper.of(tx).millisUntilDue());
+        Long dueInMs = settled.size() == SETTLED_MAX ? Long.valueOf(0) : database.read(writes::millisUntilDue);
         wakeIn(dueInMs == null ? LOOK_EVERY_MS : Math.min(LOOK_EVERY_MS, Math.max(dueInMs, LOOK_AGAIN_MS)));
       } catch (ApiException | PersistenceException databaseFailed) {
         LOG.atLevel(Database.loudness(databaseFailed)).log("could not look for due jobs, trying again: {}", databaseFailed.getMessage());

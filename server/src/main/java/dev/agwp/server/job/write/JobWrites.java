@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toList;
 
 import dev.agwp.server.attestation.AttestationMapper;
 import dev.agwp.server.audit.AuditLog;
+import dev.agwp.server.job.bookmark.Bookmarks;
 import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.Completion;
 import dev.agwp.server.job.store.JobCall;
@@ -13,6 +14,7 @@ import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.store.NewJob;
 import dev.agwp.server.job.store.OfHolder;
 import dev.agwp.server.job.store.SettledJob;
+import dev.agwp.server.job.store.Stretch;
 import dev.agwp.server.queue.AfterCommit;
 import dev.agwp.server.queue.LimitedQueues;
 import dev.agwp.server.queue.NewQueues;
@@ -39,16 +41,17 @@ public final class JobWrites {
 
   private final JobListener listener;
   private final LimitedQueues limited;
-  private final QueueHeads heads;
+  private final Bookmarks bookmarks;
   private final QueueSignals signals;
   private final JobMeters meters;
   private final Consumer<String> ended;
 
   /** @param ended is told the id of each job that has ended, once that is committed */
-  public JobWrites(JobListener listener, LimitedQueues limited, QueueHeads heads, QueueSignals signals, JobMeters meters, Consumer<String> ended) {
+  public JobWrites(JobListener listener, LimitedQueues limited, Bookmarks bookmarks, QueueSignals signals, JobMeters meters,
+      Consumer<String> ended) {
     this.listener = listener;
     this.limited = limited;
-    this.heads = heads;
+    this.bookmarks = bookmarks;
     this.signals = signals;
     this.meters = meters;
     this.ended = ended;
@@ -123,9 +126,6 @@ public final class JobWrites {
       repeatable.forEach(request -> claimed.put(request, inOrder(before.stream().filter(request::gave).toList())));
       repeatable.forEach(request -> claimed.get(request).forEach(job -> request.answer().need(job.jobId(), job.bytes())));
     }
-    if (heads.isSnapshotHeld()) {
-      withoutJobs(requests, claimed).values().forEach(alike -> claimBehindHeads(tx, alike, claimed));
-    }
     Map<List<Object>, List<Claiming>> byWish = withoutJobs(requests, claimed);
     List<SettledJob> settled = byWish.isEmpty() ? List.of() : settle(tx, SETTLED_PER_CLAIM_MAX);
     // Asked once: a queue that turns out to be limited meanwhile is not locked.
@@ -144,26 +144,25 @@ public final class JobWrites {
         .collect(groupingBy(request -> List.of(request.queues(), request.maxJobs()), LinkedHashMap::new, toList()));
   }
 
-  /** Who gets nothing here goes on as ever, so none is told that there is no job while there is one (ADR-0059). */
-  private void claimBehindHeads(Transaction tx, List<Claiming> requests, Map<JobCall, List<JobRow>> claimed) {
-    List<String> queues = requests.get(0).queues();
-    int maxJobs = requests.get(0).maxJobs();
-    Long runAtMin = limited.isAmong(queues) ? null : heads.runAtMin(queues);
-    if (runAtMin != null) {
-      give(tx, requests, JobMapper.of(tx).claimSince(queues, runAtMin, requests, maxJobs, requests.size() * maxJobs), claimed);
-    }
-  }
-
   private void claimAlike(Transaction tx, List<Claiming> requests, boolean areCounted, Map<JobCall, List<JobRow>> claimed) {
-    List<String> queues = requests.get(0).queues();
-    int maxJobs = requests.get(0).maxJobs();
-    int jobsMax = requests.size() * maxJobs;
     if (areCounted) {
       claimLimited(tx, requests, claimed);
     } else {
-      give(tx, requests, queues.size() == 1 ? JobMapper.of(tx).claim(queues.get(0), requests, maxJobs, jobsMax)
-          : JobMapper.of(tx).claimFromAny(queues, requests, maxJobs, jobsMax), claimed);
+      List<JobRow> jobs = claimFirst(JobMapper.of(tx), requests);
+      bookmarks.claimed(requests.get(0).queues(), jobs);
+      give(tx, requests, jobs, claimed);
     }
+  }
+
+  private List<JobRow> claimFirst(JobMapper jobs, List<Claiming> requests) {
+    List<String> queues = requests.get(0).queues();
+    int maxJobs = requests.get(0).maxJobs();
+    int jobsMax = requests.size() * maxJobs;
+    Map<String, List<Stretch>> stretches = bookmarks.stretches(queues);
+    if (stretches != null) {
+      return jobs.claimFromBookmarks(stretches, requests, maxJobs, jobsMax);
+    }
+    return queues.size() == 1 ? jobs.claim(queues.get(0), requests, maxJobs, jobsMax) : jobs.claimFromAny(queues, requests, maxJobs, jobsMax);
   }
 
   /** Jobs that are too many together stand in each other's way, but not in that of those behind them: who got none looks there. */
@@ -208,13 +207,18 @@ public final class JobWrites {
 
   /** Looks at jobs whose time has come, see {@link JobMapper#settleDue}. */
   public List<SettledJob> settle(Transaction tx, int jobsMax) {
-    List<SettledJob> settled = JobMapper.of(tx).settleDue(jobsMax);
+    List<SettledJob> settled = JobMapper.of(tx).settleDue(bookmarks.dueAtMin(), jobsMax);
     List<SettledJob> expired = settled.stream().filter(SettledJob::leaseExpired).toList();
     String[] again = expired.stream().filter(SettledJob::claimable).map(SettledJob::jobId).toArray(String[]::new);
     Set<String> later = again.length == 0 ? Set.of() : Set.copyOf(JobMapper.of(tx).backOff(again));
     changed(tx, expired.stream().map(job -> JobEvents.leaseExpired(job, later.contains(job.jobId()) ? "queued" : job.state())).toList());
     changed(tx, settled.stream().filter(SettledJob::cannotBeClaimed).map(JobEvents::cannotBeClaimed).toList());
     return settled;
+  }
+
+  /** As {@link JobMapper#millisUntilDue}. */
+  Long millisUntilDue(Transaction tx) {
+    return JobMapper.of(tx).millisUntilDue(bookmarks.dueAtMin());
   }
 
   /** The jobs that were ended, each with its attestation; see {@link JobMapper#complete}. */

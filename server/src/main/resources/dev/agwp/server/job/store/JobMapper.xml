@@ -126,7 +126,7 @@
     due as materialized (
       select seq as due_seq, (select now_ms from clock) as now_ms
         from job
-       where due_at &lt;= (select now_ms from clock)
+       where due_at between #{dueAtMin} and (select now_ms from clock)
        order by due_at
        limit <include refid="jobs_max"/>
       <include refid="dialect.skip_locked"/>
@@ -170,7 +170,7 @@
   <select id="millisUntilDue" resultType="java.lang.Long">
     select due_at - <include refid="dialect.now_ms"/>
       from job
-     where due_at is not null
+     where due_at >= #{dueAtMin}
      order by due_at
      limit 1
   </select>
@@ -259,45 +259,38 @@
     <include refid="given_to_requests"/>
   </select>
 
-  <!-- The same among jobs from a run_at on. The index has that, so it passes over earlier ones without asking whether they are still there. -->
-  <select id="claimSince" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true" databaseId="postgresql">
+  <!-- The parameter stretches as rows, in their order. -->
+  <sql id="stretches">
+    rows from (json_to_recordset(cast(#{stretches,typeHandler=dev.agwp.server.storage.values.JsonRows} as json))
+                 as (queue text, highest integer, lowest integer, bookmark bigint, noted_since bigint, noted_until bigint))
+      with ordinality as stretch (queue, highest, lowest, bookmark, noted_since, noted_until, place)
+  </sql>
+
+  <!-- The run_at of its bookmark, or of a job that has come before that since. Who sees the job sees its note: one transaction wrote both. -->
+  <sql id="beginning_of_stretch">
+    case when (select now_ms from clock) between noted_since and noted_until
+         then least(bookmark, (select min(late_job.run_at)
+                                 from late_job
+                                where late_job.queue = stretch.queue and late_job.priority = highest and noted_at >= noted_since))
+         else -9223372036854775808 end
+  </sql>
+
+  <!-- The same jobs, without a walk over what a snapshot keeps before them (ADR-0059). A stretch is read only if those before it gave too few. -->
+  <select id="claimFromBookmarks" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true" databaseId="postgresql">
     with <include refid="clock"/>,
     candidate as materialized (
-      <foreach collection="queues" item="queue" separator=" union all ">
-        select candidate_seq, priority, run_at, bytes
-          from (<include refid="claimable_of_queue"/> and run_at >= #{runAtMin} <include refid="first_in_order"/>) as of_one_queue
+      <foreach collection="byQueue" index="queue" item="stretches" separator=" union all ">
+        (select candidate_seq, priority, run_at, bytes
+           from <include refid="stretches"/>,
+                lateral (<include refid="claimable_of_queue"/>
+                            and priority between lowest and highest
+                            and run_at >= <include refid="beginning_of_stretch"/>
+                         <include refid="first_in_order"/>) as of_stretch
+          order by place
+          limit <include refid="jobs_max"/>)
       </foreach>
     ),
     <include refid="given_to_requests"/>
-  </select>
-
-  <!-- One look for each priority. -->
-  <select id="earliestClaimable" resultType="java.lang.Long" databaseId="postgresql">
-    with recursive head as (
-      (select priority, run_at, 1 as place from job where queue = #{queue} and claimable order by priority desc, run_at limit 1)
-      union all
-      select lower.*, place + 1
-        from head, lateral (
-          select priority, run_at from job where queue = #{queue} and claimable and priority &lt; head.priority order by priority desc, run_at limit 1
-        ) as lower
-       where place &lt;= 100
-    )
-    select case when count(*) &lt;= 100 then least(min(run_at), <include refid="dialect.now_ms"/>) end from head
-  </select>
-
-  <!--
-    Of a session, a standby or a slot; a transaction that has written is in the snapshot of this very statement. Autovacuum has no user, and keeps
-    nothing for long. Fewer dead rows cost a claim less than a millisecond.
-  -->
-  <select id="costlySnapshot" resultType="string" databaseId="postgresql">
-    select cast(oldest as text)
-      from (select backend_xmin as oldest from pg_stat_activity where usesysid is not null and (datname = current_database() or datname is null)
-            union all
-            select xmin from pg_replication_slots) as held
-     where age(oldest) > 100
-       and pg_stat_get_dead_tuples(cast('job' as regclass)) > 2000
-     order by age(oldest) desc
-     limit 1
   </select>
 
   <!--

@@ -1,0 +1,134 @@
+package dev.agwp.server.job.bookmark;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.agwp.server.job.bookmark.BookmarkMapper.Horizon;
+import dev.agwp.server.job.store.JobRow;
+import dev.agwp.server.job.store.Stretch;
+import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.storage.Database;
+import dev.agwp.server.waiting.RepeatedWork;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import org.apache.ibatis.exceptions.PersistenceException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Where claims begin while somebody holds an old snapshot of PostgreSQL. All jobs that were claimed since are still in the indexes then, and a claim
+ * that began at their heads would read each of them. It gets the same jobs either way (ADR-0059). Until this is started it knows of none.
+ */
+public final class Bookmarks implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Bookmarks.class);
+  private static final long EVERY_MS = 1_000;
+  /** One that is gone sooner was that of a slow statement. */
+  private static final int HELD_AFTER_LOOKS = 3;
+  private static final int QUEUES_MAX = 1_000;
+  /** Of one queue. Each costs a claim three look-ups. */
+  private static final int PRIORITIES_MAX = 16;
+  private static final int PRIORITY_DEFAULT = 0;
+  /** Since its last claim. */
+  private static final Duration QUEUE_KEPT_FOR = Duration.ofMinutes(5);
+  private static final int FORGOTTEN_MAX = 20_000;
+
+  private final Database database;
+  /** By queue, the highest first. No statement tells of which priorities the rows are that it cannot see: these are those that were claimed here. */
+  private final Cache<String, Set<Integer>> priorities = Caffeine.newBuilder().maximumSize(QUEUES_MAX).expireAfterAccess(QUEUE_KEPT_FOR).build();
+  private final RepeatedWork repeated = new RepeatedWork("agwp-bookmarks", EVERY_MS, this::look);
+  /** {@link Horizon#next} at the last looks, the oldest first. */
+  private final Deque<Long> nextTransactions = new ArrayDeque<>();
+  private volatile boolean isSnapshotHeld;
+  private volatile Found found = Found.NOTHING;
+  private Watch watch;
+  private long forgottenMs;
+
+  public Bookmarks(Database database) {
+    this.database = database;
+  }
+
+  public void start() {
+    if (database.hasReplicas()) {
+      repeated.start();
+    }
+  }
+
+  /** All priorities of each queue, in claim order; null where none of the queues has a bookmark. */
+  public Map<String, List<Stretch>> stretches(List<String> queues) {
+    return found.stretches(queues);
+  }
+
+  /** Says that these queues were asked for jobs, and which they gave. */
+  public void claimed(List<String> queues, List<JobRow> jobs) {
+    if (isSnapshotHeld) {
+      queues.forEach(queue -> want(queue, PRIORITY_DEFAULT));
+      jobs.forEach(job -> want(job.queue(), job.priority()));
+    }
+  }
+
+  private void want(String queue, int priority) {
+    Set<Integer> wanted = priorities.get(queue, first -> new ConcurrentSkipListSet<>(Comparator.reverseOrder()));
+    if (wanted.size() < PRIORITIES_MAX) {
+      wanted.add(priority);
+    }
+  }
+
+  /** No job is due before this time of the database: a statement makes none due before it reads the clock, but one that was due before. */
+  public long dueAtMin() {
+    return found.dueAtMin();
+  }
+
+  /** How many queues have one now. */
+  public int queues() {
+    return found.bookmarks().size();
+  }
+
+  private void look(boolean last) {
+    try {
+      if (!last) {
+        look(database.read(tx -> BookmarkMapper.of(tx).horizon()));
+      }
+    } catch (ApiException | PersistenceException databaseFailed) {
+      LOG.atLevel(Database.loudness(databaseFailed)).log("could not look where claims may begin, trying again: {}", databaseFailed.getMessage());
+    }
+  }
+
+  private void look(Horizon horizon) {
+    nextTransactions.add(horizon.next());
+    Long nextThen = nextTransactions.size() > HELD_AFTER_LOOKS ? nextTransactions.remove() : null;
+    isSnapshotHeld = nextThen != null && horizon.oldest() != null && horizon.oldest() < nextThen;
+    found = isSnapshotHeld ? found.at(horizon.nowMs()) : Found.NOTHING;
+    if (!isSnapshotHeld) {
+      watch = null;
+      priorities.invalidateAll();
+    } else if (watch == null || watch.isOver(horizon.nowMs())) {
+      watch = new Watch(database, horizon.nowMs());
+    } else {
+      found = watch.look(horizon.nowMs(), wanted()).orElse(found);
+    }
+    forget(horizon.nowMs());
+  }
+
+  private List<Stretch> wanted() {
+    return priorities.asMap().entrySet().stream()
+        .flatMap(ofQueue -> ofQueue.getValue().stream().map(priority -> Stretch.whole(ofQueue.getKey(), priority, priority))).toList();
+  }
+
+  /** What no watch of any server asks for any more; once in the time of one, or at each look while there is much. */
+  private void forget(long nowMs) {
+    if (Math.abs(nowMs - forgottenMs) > Watch.LASTS_MS
+        && database.inTransaction(tx -> BookmarkMapper.of(tx).forget(nowMs - 2 * Watch.LASTS_MS, FORGOTTEN_MAX)) < FORGOTTEN_MAX) {
+      forgottenMs = nowMs;
+    }
+  }
+
+  @Override
+  public void close() {
+    repeated.close();
+  }
+}
