@@ -1,6 +1,7 @@
 package dev.agwp.server.job.bookmark;
 
 import dev.agwp.server.job.store.Stretch;
+import dev.agwp.server.job.store.Stretch.Bookmark;
 import dev.agwp.server.storage.Transaction;
 import java.util.List;
 import org.apache.ibatis.annotations.Param;
@@ -26,8 +27,9 @@ public interface BookmarkMapper {
   /** Has late jobs noted. */
   void watch(@Param("untilMs") long untilMs);
 
-  /** For each, in their order, the {@code run_at} of its first job, or {@code atMost} where that is less. */
-  List<Long> firstRunAts(@Param("stretches") List<Stretch> ofOnePriorityEach, @Param("atMost") long atMost);
+  /** For each, in their order, the place of its first job, or the {@code run_at} of {@code atMost} where that comes before. */
+  List<Bookmark> bookmarks(@Param("stretches") List<Stretch> ofOnePriorityEach, @Param("atMost") long atMost, @Param("sinceMs") long sinceMs,
+      @Param("untilMs") long untilMs);
 
   /** The first {@code due_at} from one time on, or the other time where that is less. */
   long firstDueAt(@Param("atLeast") long atLeast, @Param("atMost") long atMost);

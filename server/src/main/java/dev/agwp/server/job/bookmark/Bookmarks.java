@@ -9,13 +9,12 @@ import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.waiting.RepeatedWork;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.TimeUnit;
 import org.apache.ibatis.exceptions.PersistenceException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,10 +26,8 @@ import org.slf4j.LoggerFactory;
 public final class Bookmarks implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Bookmarks.class);
   private static final long EVERY_MS = 1_000;
-  /** One that is gone sooner was that of a slow statement. */
-  private static final int HELD_AFTER_LOOKS = 3;
   private static final int QUEUES_MAX = 1_000;
-  /** Of one queue. Each costs a claim three look-ups. */
+  /** Of one queue. Each costs a claim up to three look-ups. */
   private static final int PRIORITIES_MAX = 16;
   private static final int PRIORITY_DEFAULT = 0;
   /** Since its last claim. */
@@ -40,16 +37,14 @@ public final class Bookmarks implements AutoCloseable {
   private final Database database;
   /** By queue, the highest first. No statement tells of which priorities the rows are that it cannot see: these are those that were claimed here. */
   private final Cache<String, Set<Integer>> priorities = Caffeine.newBuilder().maximumSize(QUEUES_MAX).expireAfterAccess(QUEUE_KEPT_FOR).build();
-  private final RepeatedWork repeated = new RepeatedWork("agwp-bookmarks", EVERY_MS, this::look);
-  /** {@link Horizon#next} at the last looks, the oldest first. */
-  private final Deque<Long> nextTransactions = new ArrayDeque<>();
-  private volatile boolean isSnapshotHeld;
-  private volatile Found found = Found.NOTHING;
-  private Watch watch;
+  private final RepeatedWork repeated = new RepeatedWork("agwp-bookmarks", EVERY_MS, this::lookUnless);
+  private final Lookout lookout;
+  private long lookedNanos = System.nanoTime();
   private long forgottenMs;
 
   public Bookmarks(Database database) {
     this.database = database;
+    lookout = new Lookout(database);
   }
 
   public void start() {
@@ -60,12 +55,12 @@ public final class Bookmarks implements AutoCloseable {
 
   /** All priorities of each queue, in claim order; null where none of the queues has a bookmark. */
   public Map<String, List<Stretch>> stretches(List<String> queues) {
-    return found.stretches(queues);
+    return lookout.found().stretches(queues);
   }
 
   /** Says that these queues were asked for jobs, and which they gave. */
   public void claimed(List<String> queues, List<JobRow> jobs) {
-    if (isSnapshotHeld) {
+    if (lookout.isSnapshotHeld()) {
       queues.forEach(queue -> want(queue, PRIORITY_DEFAULT));
       jobs.forEach(job -> want(job.queue(), job.priority()));
     }
@@ -80,37 +75,29 @@ public final class Bookmarks implements AutoCloseable {
 
   /** No job is due before this time of the database: a statement makes none due before it reads the clock, but one that was due before. */
   public long dueAtMin() {
-    return found.dueAtMin();
+    return lookout.found().dueAtMin();
   }
 
   /** How many queues have one now. */
   public int queues() {
-    return found.bookmarks().size();
+    return lookout.found().bookmarks().size();
   }
 
-  private void look(boolean last) {
+  private void lookUnless(boolean last) {
     try {
       if (!last) {
-        look(database.read(tx -> BookmarkMapper.of(tx).horizon()));
+        look();
       }
     } catch (ApiException | PersistenceException databaseFailed) {
       LOG.atLevel(Database.loudness(databaseFailed)).log("could not look where claims may begin, trying again: {}", databaseFailed.getMessage());
     }
   }
 
-  private void look(Horizon horizon) {
-    nextTransactions.add(horizon.next());
-    Long nextThen = nextTransactions.size() > HELD_AFTER_LOOKS ? nextTransactions.remove() : null;
-    isSnapshotHeld = nextThen != null && horizon.oldest() != null && horizon.oldest() < nextThen;
-    found = isSnapshotHeld ? found.at(horizon.nowMs()) : Found.NOTHING;
-    if (!isSnapshotHeld) {
-      watch = null;
-      priorities.invalidateAll();
-    } else if (watch == null || watch.isOver(horizon.nowMs())) {
-      watch = new Watch(database, horizon.nowMs());
-    } else {
-      found = watch.look(horizon.nowMs(), wanted()).orElse(found);
-    }
+  private void look() {
+    long passedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lookedNanos);
+    Horizon horizon = database.read(tx -> BookmarkMapper.of(tx).horizon());
+    lookedNanos = System.nanoTime();
+    lookout.look(horizon, passedMs, wanted());
     forget(horizon.nowMs());
   }
 

@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What one look has found, and from when to when that is good. Times are those of the database, in milliseconds.
+ * What one look has found, and until when that is good. Times are those of the database, in milliseconds.
  *
  * @param bookmarks by queue, the highest priority first
  * @param dueAtMin before which no job is due
  */
-record Found(Map<String, List<Stretch>> bookmarks, long dueAtMin, long sinceMs, long untilMs) {
-  static final Found NOTHING = new Found(Map.of(), Long.MIN_VALUE, 0, 0);
+record Found(Map<String, List<Stretch>> bookmarks, long dueAtMin, long untilMs) {
+  static final Found NOTHING = new Found(Map.of(), Long.MIN_VALUE, 0);
 
-  /** Nothing where its time is over, or the clock was set back. */
+  /** Nothing where its time is over. */
   Found at(long nowMs) {
-    return sinceMs <= nowMs && nowMs <= untilMs ? this : NOTHING;
+    return nowMs <= untilMs ? this : NOTHING;
   }
 
   /** With its bookmark, where it has one. */

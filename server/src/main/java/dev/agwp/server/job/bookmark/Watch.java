@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toMap;
 
 import dev.agwp.server.job.store.Stretch;
+import dev.agwp.server.job.store.Stretch.Bookmark;
 import dev.agwp.server.storage.Database;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,8 @@ import java.util.stream.IntStream;
 final class Watch {
   /** Twice as long as it is used, so that its last bookmarks are good until the next one has found its first. */
   static final long LASTS_MS = 120_000;
+  /** By so much the clock may be set back while bookmarks are kept. */
+  static final long SET_BACK_MS_MAX = 100;
   /** More than the trigger {@code job_late} lets pass without a note. */
   private static final long MARGIN_MS = 110;
   private static final long UNKNOWN = Long.MIN_VALUE;
@@ -38,9 +41,8 @@ final class Watch {
     });
   }
 
-  /** Also where the clock was set back. */
   boolean isOver(long nowMs) {
-    return nowMs < Math.max(beganMs, lookedMs) || nowMs > beganMs + LASTS_MS / 2;
+    return nowMs > beganMs + LASTS_MS / 2;
   }
 
   /**
@@ -50,18 +52,18 @@ final class Watch {
    * @param wanted of one priority each, those of a queue the highest first
    */
   Optional<Found> look(long nowMs, List<Stretch> wanted) {
-    long sinceMs = unseenSince(nowMs);
-    if (sinceMs == UNKNOWN) {
+    long unseenMs = unseenSince(nowMs);
+    if (unseenMs == UNKNOWN) {
       return Optional.empty();
     }
+    long sinceMs = unseenMs - SET_BACK_MS_MAX;
     long atMost = sinceMs - MARGIN_MS;
     long untilMs = beganMs + LASTS_MS;
-    List<Stretch> from = wanted.stream().map(found::marked).toList();
-    List<Long> runAts = database.read(tx -> BookmarkMapper.of(tx).firstRunAts(from, atMost));
+    List<Stretch> last = wanted.stream().map(found::marked).toList();
+    List<Bookmark> next = database.read(tx -> BookmarkMapper.of(tx).bookmarks(last, atMost, sinceMs, untilMs));
     long dueAtMin = database.read(tx -> BookmarkMapper.of(tx).firstDueAt(found.dueAtMin(), atMost));
-    Map<String, List<Stretch>> bookmarks =
-        IntStream.range(0, from.size()).mapToObj(i -> from.get(i).from(runAts.get(i), sinceMs, untilMs)).collect(groupingBy(Stretch::queue));
-    found = new Found(bookmarks, dueAtMin, sinceMs, untilMs);
+    found = new Found(IntStream.range(0, last.size()).mapToObj(i -> last.get(i).from(next.get(i))).collect(groupingBy(Stretch::queue)), dueAtMin,
+        untilMs);
     return Optional.of(found);
   }
 

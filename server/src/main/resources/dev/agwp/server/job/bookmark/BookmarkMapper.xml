@@ -32,18 +32,21 @@
     insert into late_job_watch (until) values (#{untilMs})
   </insert>
 
-  <select id="firstRunAts" resultType="long" databaseId="postgresql">
+  <select id="bookmarks" resultType="dev.agwp.server.job.store.Stretch$Bookmark" databaseId="postgresql">
     with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms)
-    select least(#{atMost},
-                 (select run_at
-                    from job
-                   where queue = stretch.queue
-                     and claimable
-                     and priority = highest
-                     and run_at >= <include refid="dev.agwp.server.job.store.JobMapper.beginning_of_stretch"/>
-                   order by run_at
-                   limit 1))
+    select coalesce(run_at, #{atMost}) as from_run_at, coalesce(seq, 0) as from_seq, #{sinceMs} as noted_since, #{untilMs} as noted_until
       from <include refid="dev.agwp.server.job.store.JobMapper.stretches"/>
+      left join lateral (
+        select run_at, seq
+          from job
+         where queue = stretch.queue
+           and claimable
+           and priority = highest
+           and (run_at, seq) >= (beginning[1], beginning[2])
+           and run_at &lt;= #{atMost}
+         order by run_at, seq
+         limit 1
+      ) as first on true
      order by place
   </select>
 

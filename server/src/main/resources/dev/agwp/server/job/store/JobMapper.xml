@@ -259,20 +259,20 @@
     <include refid="given_to_requests"/>
   </select>
 
-  <!-- The parameter stretches as rows, in their order. -->
+  <!--
+    The parameter stretches as rows, each with the run_at and seq at which it begins: its bookmark, or a job that has come before that since. Who sees
+    such a job sees its note, since one transaction wrote both. With more notes than are worth reading, it begins at its head.
+  -->
   <sql id="stretches">
     rows from (json_to_recordset(cast(#{stretches,typeHandler=dev.agwp.server.storage.values.JsonRows} as json))
-                 as (queue text, highest integer, lowest integer, bookmark bigint, noted_since bigint, noted_until bigint))
-      with ordinality as stretch (queue, highest, lowest, bookmark, noted_since, noted_until, place)
-  </sql>
-
-  <!-- The run_at of its bookmark, or of a job that has come before that since. Who sees the job sees its note: one transaction wrote both. -->
-  <sql id="beginning_of_stretch">
-    case when (select now_ms from clock) between noted_since and noted_until
-         then least(bookmark, (select min(late_job.run_at)
-                                 from late_job
-                                where late_job.queue = stretch.queue and late_job.priority = highest and noted_at >= noted_since))
-         else -9223372036854775808 end
+                 as (queue text, highest integer, lowest integer, from_run_at bigint, from_seq bigint, noted_since bigint, noted_until bigint))
+      with ordinality as stretch (queue, highest, lowest, from_run_at, from_seq, noted_since, noted_until, place)
+    cross join lateral (
+      select case when count(*) &lt; 5000 and (select now_ms from clock) between noted_since and noted_until
+                  then least(array[from_run_at, from_seq], min(array[run_at, seq]))
+                  else array[-9223372036854775808, 0] end as beginning
+        from (select run_at, seq from late_job where queue = stretch.queue and priority = highest and noted_at >= noted_since limit 5000) as noted
+    ) as begins
   </sql>
 
   <!-- The same jobs, without a walk over what a snapshot keeps before them (ADR-0059). A stretch is read only if those before it gave too few. -->
@@ -284,7 +284,7 @@
            from <include refid="stretches"/>,
                 lateral (<include refid="claimable_of_queue"/>
                             and priority between lowest and highest
-                            and run_at >= <include refid="beginning_of_stretch"/>
+                            and (run_at, seq) >= (beginning[1], beginning[2])
                          <include refid="first_in_order"/>) as of_stretch
           order by place
           limit <include refid="jobs_max"/>)

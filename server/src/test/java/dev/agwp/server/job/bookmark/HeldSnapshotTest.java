@@ -1,5 +1,7 @@
 package dev.agwp.server.job.bookmark;
 
+import static java.util.function.Function.identity;
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,6 +12,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -20,6 +23,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 final class HeldSnapshotTest {
   private static final int GONE = 5_000;
   private static final int CLAIMS = 200;
+  private static final List<String> INDEXES = List.of("job_claim_order", "job_due");
   private static final Duration SOON = Duration.ofMinutes(1);
   private static final String LONG_AGO = "\"run_at\": \"2020-01-01T00:00:00Z\"";
 
@@ -44,6 +48,7 @@ final class HeldSnapshotTest {
     await().atMost(SOON).until(() -> hasBookmarks(2));
     api.aQueuedJob(LONG_AGO, "\"priority\": -1");
     enqueue(CLAIMS / 2, 7);
+    Map<String, Long> before = INDEXES.stream().collect(toMap(identity(), this::rowsRead));
 
     // The second half finds nothing.
     for (int i = 0; i < CLAIMS; i++) {
@@ -51,11 +56,10 @@ final class HeldSnapshotTest {
     }
 
     api.server().close();
-    // A connection tells what it has read as it ends.
+    // A connection tells what it has read as it ends, else up to ten seconds late.
     await().until(() -> database.number("select count(*) from pg_stat_activity where datname = current_database() and usesysid is not null") <= 2);
-    for (String index : List.of("job_claim_order", "job_due")) {
-      assertThat(database.number("select idx_tup_read from pg_stat_user_indexes where indexrelname = '" + index + "'")).as(index)
-          .isBetween((long) GONE, (long) CLAIMS * GONE / 4);
+    for (String index : INDEXES) {
+      assertThat(rowsRead(index)).as(index).isBetween((long) GONE, before.get(index) + CLAIMS * GONE / 3);
     }
   }
 
@@ -84,16 +88,6 @@ final class HeldSnapshotTest {
     awaitBookmarks(0);
   }
 
-  @Test
-  void while_nobody_holds_a_snapshot_nothing_is_noted() throws SQLException {
-    holder = database.connect();
-
-    // Longer than it takes to believe in one.
-    await().during(Duration.ofSeconds(6)).atMost(SOON).failFast(() -> !hasBookmarks(0)).until(() -> api.aClaimedJob("w", LONG_AGO) != null);
-
-    assertThat(database.number("select (select count(*) from late_job) + (select count(*) from late_job_watch)")).isZero();
-  }
-
   private void holdASnapshot(int priority) throws SQLException {
     holder = database.connect();
     holder.createStatement().execute("begin isolation level repeatable read; select count(*) from job");
@@ -108,6 +102,10 @@ final class HeldSnapshotTest {
 
   private boolean hasBookmarks(int queues) {
     return api.get("/metrics").text().contains("agwp_queues_bookmarked " + queues + ".0");
+  }
+
+  private long rowsRead(String index) {
+    return database.number("select idx_tup_read from pg_stat_user_indexes where indexrelname = '" + index + "'");
   }
 
   private List<String> claimed(String... extra) {

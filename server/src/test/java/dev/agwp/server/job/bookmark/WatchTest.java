@@ -25,6 +25,7 @@ final class WatchTest {
   private static final List<String> QUEUES = List.of("q", "r");
   private static final List<Integer> PRIORITIES = List.of(Integer.MAX_VALUE, 5, 1, 0, -1, -3, Integer.MIN_VALUE);
   private static final String NOW = "cast(extract(epoch from clock_timestamp()) * 1000 as bigint)";
+  private static final List<String> RUN_ATS = List.of(NOW, NOW, NOW + " - 90", NOW + " - 250", NOW + " - 60000", "1");
 
   private final TestDatabase database = TestDatabase.postgresql();
   private final Database opened = AgwpDatabase.open(database.url());
@@ -42,6 +43,13 @@ final class WatchTest {
   }
 
   @Test
+  void nothing_is_noted_while_nobody_watches() {
+    database.change(enqueue("old", "q", 0, "1"));
+
+    assertThat(database.number("select count(*) from late_job")).isZero();
+  }
+
+  @Test
   void whatever_happens_between_looks_claims_get_the_first_jobs_in_order() {
     Random random = new Random(59);
     Watch watch = new Watch(opened, now());
@@ -49,7 +57,7 @@ final class WatchTest {
     int claimed = 0;
     for (int step = 0; step < 400; step++) {
       int priority = PRIORITIES.get(random.nextInt(PRIORITIES.size()));
-      String runAt = NOW + " - " + List.of(0, 0, 90, 150, 60_000).get(random.nextInt(5));
+      String runAt = RUN_ATS.get(random.nextInt(RUN_ATS.size()));
       String anyJob = " where seq = " + (1 + random.nextInt(1 + step / 3));
       List<String> moves = List.of("priority = " + priority, "run_at = " + runAt, "queue = 'q'");
       switch (random.nextInt(10)) {
@@ -71,12 +79,13 @@ final class WatchTest {
       slow.setAutoCommit(false);
       slow.createStatement().execute(enqueue("slow", "q", 0, NOW));
       long wroteMs = now();
-      await().until(() -> now() > wroteMs + 300);
+      await().until(() -> now() > wroteMs + 500);
       look(watch, List.of(0));
       database.change(enqueue("later", "q", 0, NOW));
       Found found = look(watch, List.of(0));
       slow.commit();
 
+      assertThat(found.dueAtMin()).as("nor would a lease be that it gave").isLessThan(database.number("select min(run_at) from job"));
       assertThat(claim(found, List.of("q"), 1)).containsExactly("slow");
     }
   }
@@ -95,25 +104,51 @@ final class WatchTest {
   }
 
   @Test
+  void a_job_is_noted_by_a_transaction_whose_snapshot_is_older_than_the_watch() throws SQLException {
+    try (Connection operator = database.connect()) {
+      operator.createStatement().execute("begin isolation level repeatable read; select count(*) from job");
+      Found found = look(new Watch(opened, now()), List.of(0));
+      operator.createStatement().execute(enqueue("old", "q", 0, "1") + "; commit");
+
+      assertThat(claim(found, List.of("q"), 1)).containsExactly("old");
+    }
+  }
+
+  @Test
+  void the_first_job_is_found_among_more_late_ones_than_a_claim_reads_notes_of() {
+    Found found = look(new Watch(opened, now()), List.of(0));
+    database.change("insert into late_job select 'q', 0, " + NOW + ", 2, 1 from generate_series(1, 6000)");
+    database.change(enqueue("later", "q", 0, "2") + ";" + enqueue("first", "q", 0, "1"));
+
+    assertThat(claim(found, List.of("q"), 1)).containsExactly("first");
+  }
+
+  @Test
+  void a_bookmark_moves_on_among_jobs_of_one_time() {
+    List.of("a", "b", "c").forEach(jobId -> database.change(enqueue(jobId, "q", 0, "1")));
+    Watch watch = new Watch(opened, now());
+    assertThat(claim(look(watch, List.of(0)), List.of("q"), 2)).containsExactly("a", "b");
+
+    assertThat(look(watch, List.of(0)).marked(Stretch.whole("q", 0, 0)).bookmark().fromSeq())
+        .isEqualTo(database.number("select seq from job where job_id = 'c'"));
+  }
+
+  @Test
   void a_bookmark_counts_no_more_once_jobs_are_not_noted() {
     Found found = look(new Watch(opened, now() - Watch.LASTS_MS - 1), List.of(0));
     database.change(enqueue("old", "q", 0, "1"));
 
     assertThat(database.number("select count(*) from late_job")).isZero();
     assertThat(claim(found, List.of("q"), 1)).containsExactly("old");
-    assertThat(found.at(now())).isEqualTo(Found.NOTHING);
   }
 
   @Test
   void a_bookmark_counts_no_more_once_the_clock_was_set_back() {
     long ahead = now() + 3_600_000;
-    Watch watch = new Watch(opened, ahead);
-    Found found = watch.look(ahead, wanted(List.of(0))).orElseThrow();
+    Found found = new Watch(opened, ahead).look(ahead, wanted(List.of(0))).orElseThrow();
     database.change(enqueue("now", "q", 0, NOW));
 
     assertThat(claim(found, List.of("q"), 1)).containsExactly("now");
-    assertThat(found.at(now())).isEqualTo(Found.NOTHING);
-    assertThat(Stream.of(now(), ahead, ahead + Watch.LASTS_MS / 2 + 1).map(watch::isOver)).containsExactly(true, false, true);
   }
 
   @Test
@@ -133,7 +168,7 @@ final class WatchTest {
   @Test
   void notes_that_no_watch_asks_for_any_more_are_removed() {
     database.change("insert into late_job_watch values (" + NOW + " - 600000), (" + NOW + " + 60000)");
-    database.change("insert into late_job select 'q', 0, " + NOW + " - 600000, 1 from generate_series(1, 20001)");
+    database.change("insert into late_job select 'q', 0, " + NOW + " - 600000, 1, 1 from generate_series(1, 20001)");
     database.change(enqueue("late", "q", 0, "1"));
 
     try (Bookmarks bookmarks = new Bookmarks(opened)) {

@@ -11,7 +11,8 @@ create table late_job (
   queue text not null,
   priority integer not null,
   noted_at bigint not null,
-  run_at bigint not null
+  run_at bigint not null,
+  seq bigint not null
 );
 create index late_job_of_priority on late_job (queue, priority, noted_at);
 
@@ -23,8 +24,9 @@ create function note_late_job() returns trigger language plpgsql as $$
 declare
   now_ms bigint := extract(epoch from clock_timestamp()) * 1000;
 begin
-  if exists (select from late_job_watch where until >= now_ms) then
-    insert into late_job (queue, priority, noted_at, run_at) values (new.queue, new.priority, now_ms, new.run_at);
+  -- A transaction with one snapshot for all its statements cannot know whether a watch has begun.
+  if current_setting('transaction_isolation') <> 'read committed' or exists (select from late_job_watch where until >= now_ms) then
+    insert into late_job (queue, priority, noted_at, run_at, seq) values (new.queue, new.priority, now_ms, new.run_at, new.seq);
   end if;
   return null;
 end

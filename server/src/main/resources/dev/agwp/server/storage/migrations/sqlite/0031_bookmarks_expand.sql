@@ -7,5 +7,6 @@ create table late_job (
   queue text not null,
   priority integer not null,
   noted_at integer not null,
-  run_at integer not null
+  run_at integer not null,
+  seq integer not null
 ) strict;
