@@ -25,7 +25,7 @@ pyright --project pyproject.toml
 pyright --project tests/pyrightconfig.json
 pyright --verifytypes agwp --ignoreexternal
 
-sed -n 's/^\([a-z].*==[^ ]*\).*/\1/p' requirements-lock.txt > "$scratch/versions.txt"
+sed -n 's/^\([a-z].*==.*\) \\$/\1/p' requirements-lock.txt > "$scratch/versions.txt"
 install=$(grep '^pip install' README.md)
 for version; do
   python=$(python_of "$version")

@@ -47,7 +47,12 @@ final class SmugglingTest {
         "X: a\rTransfer-Encoding: chunked", "Transfer-Encoding: \u000bchunked", "Transfer-Encoding: xchunked", "Transfer-Encoding: chunked, identity",
         "Transfer-Encoding: chunked\r\nTransfer-Encoding: identity")
         .map(header -> Arguments.of("TE.TE " + header, POST + header + "\r\n" + inAChunk));
-    return Stream.concat(disguised, Stream.of(
+    String job = "{\"queue\": \"q\"}";
+    String beforeTrailers = POST + "Transfer-Encoding: chunked\r\n\r\n" + Integer.toHexString(job.length()) + "\r\n" + job + "\r\n0\r\n";
+    // Grizzly before 5.0.2 is reported to read such lines otherwise than a proxy does.
+    Stream<Arguments> trailers = Stream.of("a", "a\r\n\r\nb: c", "a: b\n", "a: b\rc", "a : b", " a: b", ": b", "a: b\r\n c")
+        .map(line -> Arguments.of("the trailer " + line, beforeTrailers + line + "\r\n\r\n" + HIDDEN));
+    return Stream.concat(Stream.concat(disguised, trailers), Stream.of(
         Arguments.of("a tab in the path", POST.replace("jobs", "j\tobs") + AS_BODY),
         Arguments.of("a version behind a tab in the query", POST.replace("jobs", "jobs?a\tHTTP/1.0") + AS_BODY),
         Arguments.of("CL.TE", POST + "Transfer-Encoding: chunked\r\n" + behindChunks),
