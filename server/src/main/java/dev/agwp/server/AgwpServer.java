@@ -35,6 +35,7 @@ import dev.agwp.server.operations.DocsResource;
 import dev.agwp.server.operations.HealthResource;
 import dev.agwp.server.operations.MetricsResource;
 import dev.agwp.server.operations.RootResource;
+import dev.agwp.server.operations.SetUp;
 import dev.agwp.server.operations.StoredSeries;
 import dev.agwp.server.queue.EndedCounts;
 import dev.agwp.server.queue.LimitedQueues;
@@ -183,6 +184,7 @@ public final class AgwpServer implements RunningServer {
     if (only != null) {
       return;
     }
+    SetUp.warn(database);
     dueJobs.start();
     endedJobs.start();
     oldRecords.start();

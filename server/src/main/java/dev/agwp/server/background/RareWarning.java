@@ -16,11 +16,14 @@ public final class RareWarning {
     log = LoggerFactory.getLogger(who);
   }
 
-  public void log(String format, Object... arguments) {
+  /** @return whether it was logged this time */
+  public boolean log(String format, Object... arguments) {
     long now = System.nanoTime();
     long next = nextNanos.get();
-    if (now - next >= 0 && nextNanos.compareAndSet(next, now + EVERY_NANOS)) {
+    boolean isDue = now - next >= 0 && nextNanos.compareAndSet(next, now + EVERY_NANOS);
+    if (isDue) {
       log.warn(format, arguments);
     }
+    return isDue;
   }
 }

@@ -12,4 +12,7 @@ public interface SizeMapper {
 
   /** How many more connections the database takes; null on SQLite, which has no limit. */
   Integer freeConnections();
+
+  /** On PostgreSQL alone. */
+  SetUp setUp();
 }

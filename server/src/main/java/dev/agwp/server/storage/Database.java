@@ -30,6 +30,7 @@ public final class Database implements AutoCloseable {
   private static final int TRIES_MAX = 3;
   private static final long AWAY_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final int SHRUNK_PAGES = 1_000;
+  private static final String BEHIND_A_POOLER = ". PgBouncer needs pool_mode = session, and options among its ignore_startup_parameters";
 
   private final DatabaseKind kind;
   private final Tables tables;
@@ -43,6 +44,7 @@ public final class Database implements AutoCloseable {
   /** Null where many write at once. */
   private final OneWriter writer;
   private final RareWarning warning = new RareWarning(Database.class);
+  private final RareWarning readOnly = new RareWarning(Database.class);
 
   private final String url;
   /** Until when nobody waits for a connection where none is free: somebody has just waited in vain, and nobody was given one since. */
@@ -114,7 +116,8 @@ public final class Database implements AutoCloseable {
       return new HikariDataSource(config);
     } catch (HikariPool.PoolInitializationException failed) {
       SQLException cause = sqlCause(failed);
-      throw new CannotOpenDatabase("the database cannot be opened: " + (cause == null ? failed : cause).getMessage(), failed);
+      String why = String.valueOf((cause == null ? failed : cause).getMessage());
+      throw new CannotOpenDatabase("the database cannot be opened: " + why + (why.contains("startup parameter") ? BEHIND_A_POOLER : ""), failed);
     }
   }
 
@@ -347,8 +350,10 @@ public final class Database implements AutoCloseable {
     }
     if (kind.isUnavailable(cause)) {
       warn(cause);
-      return new ApiException(UNAVAILABLE, DatabaseKind.isDiskFull(cause) ? "the disk of the database is full; its operator must free space"
-          : "the database cannot be reached or is too busy; try again");
+      if (DatabaseKind.isReadOnly(cause) && readOnly.log("connecting anew, in case another host of the database has become the primary")) {
+        writePool.getHikariPoolMXBean().softEvictConnections();
+      }
+      return new ApiException(UNAVAILABLE, DatabaseKind.whyUnavailable(cause));
     }
     return failed;
   }
@@ -362,7 +367,7 @@ public final class Database implements AutoCloseable {
     warning.log("database unavailable: {}", cause.getMessage());
   }
 
-  private static SQLException sqlCause(Throwable failed) {
+  static SQLException sqlCause(Throwable failed) {
     for (Throwable cause = failed; cause != null; cause = cause.getCause()) {
       if (cause instanceof SQLException sql) {
         return sql;

@@ -79,14 +79,12 @@ enum DatabaseKind {
       PostgresUrl.check(url);
       HikariConfig pool = pool(url, POSTGRESQL_CONNECTIONS_MAX);
       pool.setPoolName("agwp");
-      pool.addDataSourceProperty("ApplicationName", "agwp-server");
       pool.addDataSourceProperty("tcpKeepAlive", "true");
       // Else an error quotes the row that it is about into the log, a payload or the secret of a webhook with it.
       pool.addDataSourceProperty("logServerErrorDetail", "false");
       // A little more than a statement may take: nothing comes any more from a database that has frozen.
       pool.addDataSourceProperty("socketTimeout", "17");
-      pool.addDataSourceProperty("options", POSTGRESQL_OPTIONS);
-      pool.setDataSource(StalledTransactions.markedConnections(url, pool.getDataSourceProperties()));
+      pool.setDataSource(PostgresSessions.of(url, pool.getDataSourceProperties(), POSTGRESQL_SETTINGS, StalledTransactions.MARK));
       return pool;
     }
 
@@ -115,9 +113,9 @@ enum DatabaseKind {
     @Override
     boolean isUnavailable(SQLException cause) {
       String state = state(cause);
-      // 08 connection, 53 resources, 57 operator intervention (shutdown, time-outs), 55P03 lock_not_available, 25006 read-only.
+      // 08 connection, 53 resources, 57 operator intervention (shutdown, time-outs), 55P03 lock_not_available.
       return super.isUnavailable(cause) || mayBeTriedAgain(cause) || state.startsWith("08") || state.startsWith("53")
-          || state.startsWith("57") || state.equals("55P03") || state.equals("25006") || state.equals("25P03");
+          || state.startsWith("57") || state.equals("55P03") || isReadOnly(cause) || state.equals("25P03");
     }
   };
 
@@ -128,9 +126,9 @@ enum DatabaseKind {
   private static final int SQLITE_BUSY_MS = 5_000;
   private static final int POSTGRESQL_CONNECTIONS_MAX = 10;
   /** One plan for all calls, a walk of the statement's index: statistics are late where a queue fills and empties (ADR-0023). */
-  private static final String POSTGRESQL_OPTIONS = "-c lock_timeout=5s -c statement_timeout=15s -c idle_in_transaction_session_timeout=10s"
-      + " -c plan_cache_mode=force_generic_plan -c jit=off -c enable_seqscan=off -c enable_bitmapscan=off -c enable_sort=off"
-      + " -c enable_hashjoin=off -c enable_mergejoin=off -c enable_material=off";
+  private static final List<String> POSTGRESQL_SETTINGS = List.of("lock_timeout=5s", "statement_timeout=15s",
+      "idle_in_transaction_session_timeout=10s", "plan_cache_mode=force_generic_plan", "jit=off", "enable_seqscan=off", "enable_bitmapscan=off",
+      "enable_sort=off", "enable_hashjoin=off", "enable_mergejoin=off", "enable_material=off");
   private static final int WAIT_FOR_CONNECTION_MS = 5_000;
   /** For a connection that has rested to show that it works. Nothing ends this wait, so a call may be late by so much. */
   private static final int CHECK_CONNECTION_MS = 500;
@@ -205,6 +203,20 @@ enum DatabaseKind {
     return code(cause) == SQLiteErrorCode.SQLITE_FULL.code || "53100".equals(state(cause));
   }
 
+  /** Of PostgreSQL: a standby, or a primary that has given way to one. */
+  static boolean isReadOnly(SQLException cause) {
+    return "25006".equals(state(cause));
+  }
+
+  /** As callers are told it, where {@link #isUnavailable}. */
+  static String whyUnavailable(SQLException cause) {
+    if (isReadOnly(cause)) {
+      return "the database is read-only, as while another takes over; try again";
+    }
+    return isDiskFull(cause) ? "the disk of the database is full; its operator must free space"
+        : "the database cannot be reached or is too busy; try again";
+  }
+
   static boolean hasNoConnectionLeft(SQLException cause) {
     return "53300".equals(state(cause));
   }
@@ -242,7 +254,7 @@ enum DatabaseKind {
     return cause instanceof org.sqlite.SQLiteException sqlite ? sqlite.getResultCode().code : 0;
   }
 
-  private static String state(SQLException cause) {
+  static String state(SQLException cause) {
     return cause == null || cause.getSQLState() == null ? "" : cause.getSQLState();
   }
 }

@@ -13,13 +13,15 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
+import java.util.Properties;
 import javax.sql.DataSource;
 import org.apache.ibatis.io.Resources;
 import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.CoreErrorCode;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.flywaydb.database.postgresql.PostgreSQLConfigurationExtension;
-import org.postgresql.ds.PGSimpleDataSource;
 
 /** Brings the schema up to date as the server starts; replicas that start at once take turns. */
 final class Migrations {
@@ -64,11 +66,7 @@ final class Migrations {
 
   /** A migration takes as long as the tables are large. It neither waits long for a lock nor stands still with one: calls of others would queue. */
   private static DataSource withoutTimeLimits(String url) {
-    PGSimpleDataSource connections = new PGSimpleDataSource();
-    connections.setApplicationName("agwp-server");
-    connections.setOptions("-c lock_timeout=5s -c statement_timeout=0 -c idle_in_transaction_session_timeout=10s");
-    connections.setUrl(url);
-    return connections;
+    return PostgresSessions.of(url, new Properties(), List.of("lock_timeout=5s", "statement_timeout=0", "idle_in_transaction_session_timeout=10s"));
   }
 
   private static void migrate(DatabaseKind kind, DataSource pool) {
@@ -77,8 +75,22 @@ final class Migrations {
         flyway(kind, pool).migrate();
       }
     } catch (FlywayException failed) {
-      throw new CannotOpenDatabase("the schema cannot be brought up to date: " + failed.getMessage(), failed);
+      throw new CannotOpenDatabase("the schema cannot be brought up to date: " + why(failed), failed);
     }
+  }
+
+  private static String why(FlywayException failed) {
+    if (failed.getErrorCode() == CoreErrorCode.NON_EMPTY_SCHEMA_WITHOUT_SCHEMA_HISTORY_TABLE) {
+      return "it holds tables of another program. Name an empty database, or on PostgreSQL create a schema and add &currentSchema=NAME to the URL";
+    }
+    SQLException cause = Database.sqlCause(failed);
+    return switch (DatabaseKind.state(cause)) {
+      // lock_not_available and deadlock_detected.
+      case "55P03", "40P01" -> "another transaction was in the way, as a backup or a prompt in pg_stat_activity. Nothing is lost: start again";
+      // insufficient_privilege.
+      case "42501" -> cause.getMessage().lines().findFirst().orElse("") + ". Start once as a role that owns the schema and its tables";
+      default -> failed.getMessage();
+    };
   }
 
   /** Most starts change nothing, and Flyway would read every file to find that out. */
@@ -104,9 +116,10 @@ final class Migrations {
     FluentConfiguration flyway = Flyway.configure();
     // Else a migration and its row of the history are committed on two connections, and who is killed between them cannot start again.
     flyway.getConfigurationExtension(PostgreSQLConfigurationExtension.class).setTransactionalLock(false);
+    List<String> folders = kind == DatabaseKind.POSTGRESQL ? List.of(kind.databaseId(), "callbacks") : List.of(kind.databaseId());
     return flyway
         .dataSource(pool)
-        .locations("classpath:" + FOLDER + kind.databaseId())
+        .locations(folders.stream().map(folder -> "classpath:" + FOLDER + folder).toArray(String[]::new))
         .sqlMigrationPrefix("")
         .sqlMigrationSeparator("_")
         .table("schema_history")

@@ -1,12 +1,6 @@
 package dev.agwp.server.storage;
 
 import dev.agwp.server.problem.ApiException;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.Properties;
-import javax.sql.DataSource;
-import org.apache.ibatis.datasource.unpooled.UnpooledDataSource;
 import org.apache.ibatis.exceptions.PersistenceException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,10 +15,10 @@ public final class StalledTransactions {
 
   private static final Logger LOG = LoggerFactory.getLogger(StalledTransactions.class);
   /**
-   * The lock keeps nobody out: its first number, "agwp" in ASCII, tells whose connection this is, and its second after how many seconds it
-   * has stalled, here when a statement would have timed out. Dialect.xml has one for a transaction.
+   * For connections that may be ended. The lock keeps nobody out: its first number, "agwp" in ASCII, tells whose connection this is, and its second
+   * after how many seconds it has stalled, here when a statement would have timed out. Dialect.xml has one for a transaction.
    */
-  private static final String MARK = "select pg_try_advisory_lock_shared(1634170736, 15)";
+  static final String MARK = "select pg_try_advisory_lock_shared(1634170736, 15)";
   /** Once a minute. */
   private static final int CHECK_SIGHT_EVERY = 120;
 
@@ -35,23 +29,6 @@ public final class StalledTransactions {
   /** @param database one that {@link Database#hasReplicas} */
   public StalledTransactions(Database database) {
     this.database = database;
-  }
-
-  /** Connections that may be ended. Not marked by the pool, which would allow a slow database half a second for it. */
-  static DataSource markedConnections(String url, Properties options) {
-    return new UnpooledDataSource(org.postgresql.Driver.class.getName(), url, options) {
-      @Override
-      public Connection getConnection() throws SQLException {
-        Connection connection = super.getConnection();
-        try (Statement statement = connection.createStatement()) {
-          statement.execute(MARK);
-          return connection;
-        } catch (SQLException failed) {
-          connection.close();
-          throw failed;
-        }
-      }
-    };
   }
 
   /** Has PostgreSQL close their connections, and so undo them. */

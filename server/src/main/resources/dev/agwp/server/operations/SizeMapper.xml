@@ -40,4 +40,14 @@
     select null
   </select>
 
+  <select id="setUp" resultType="dev.agwp.server.operations.SetUp" databaseId="postgresql">
+    select current_setting('transaction_read_only') = 'on' as read_only,
+           current_setting('server_encoding') as encoding,
+           current_setting('synchronous_commit') &lt;&gt; 'off' as commits_wait,
+           current_setting('autovacuum') = 'on' and current_setting('track_counts') = 'on' as vacuums,
+           exists (select from pg_publication_tables, pg_class
+                    where schemaname = current_schema() and tablename = 'job_ended_change'
+                      and oid = to_regclass('job_ended_change') and relreplident = 'd') as counts_are_published
+  </select>
+
 </mapper>

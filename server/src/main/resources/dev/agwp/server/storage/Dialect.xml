@@ -74,8 +74,11 @@
   <sql id="is_in_state" databaseId="postgresql">state between #{state} and #{state}</sql>
   <sql id="is_in_state" databaseId="sqlite">state = #{state}</sql>
 
-  <!-- The parameter pattern, in which * stands for any run of characters; it holds no other character of the database's own patterns. -->
-  <sql id="like_pattern" databaseId="postgresql">like replace(replace(#{pattern}, '_', '\_'), '*', '%')</sql>
+  <!--
+    The parameter pattern, in which * stands for any run of characters; but for _ it holds no other character of the database's own patterns. What
+    a backslash means in a text depends on a setting of PostgreSQL.
+  -->
+  <sql id="like_pattern" databaseId="postgresql">like replace(replace(#{pattern}, '_', '!_'), '*', '%') escape '!'</sql>
   <sql id="like_pattern" databaseId="sqlite">glob #{pattern}</sql>
 
 </mapper>

@@ -72,6 +72,11 @@ public final class TestDatabase implements AutoCloseable {
     return postgresql("template1");
   }
 
+  /** One without a schema, with more clauses of {@code create database}, as its encoding. */
+  public static TestDatabase emptyPostgresql(String clauses) {
+    return postgresql("template0 " + clauses);
+  }
+
   /** Another of this kind, without a schema. */
   public TestDatabase empty() {
     return isPostgresql() ? emptyPostgresql() : emptySqlite();

@@ -3,6 +3,7 @@ package dev.agwp.server.remote.direct;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.cli.DatabaseOption;
 import dev.agwp.server.cli.Table;
+import dev.agwp.server.operations.SetUp;
 import dev.agwp.server.operations.SizeMapper;
 import dev.agwp.server.operations.SizeRow;
 import dev.agwp.server.problem.ApiException;
@@ -12,6 +13,7 @@ import dev.agwp.server.storage.Database;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.ibatis.exceptions.PersistenceException;
 
 /** What a database tells that its servers do not. */
@@ -27,7 +29,9 @@ final class DatabaseChecks {
       List<SizeRow> tables = database.read(tx -> tx.mapper(SizeMapper.class).sizes());
       Double oldest = database.read(tx -> tx.mapper(SizeMapper.class).oldestTransactionAgeSeconds());
       Integer free = database.read(tx -> tx.mapper(SizeMapper.class).freeConnections());
-      return List.of(schema(database), room(database, tables), deadRows(tables), transactions(oldest), pool(free, database.connectionsMax()));
+      return Stream.concat(
+          Stream.of(schema(database), room(database, tables), deadRows(tables), transactions(oldest), pool(free, database.connectionsMax())),
+          SetUp.warnings(database).stream().map(warning -> Finding.warning("set-up", warning))).toList();
     } catch (CannotOpenDatabase | ApiException | PersistenceException unreadable) {
       return List.of(Finding.fault("database", DatabaseOption.why(unreadable) + ". Is it started, and --db or AGWP_DB its URL?"));
     }

@@ -871,11 +871,14 @@
   <sql id="told">
     <choose>
       <when test="search.text.trim().isEmpty()">coalesce(summary, '') || coalesce(error_reason, '') || coalesce(error_message, '')</when>
-      <otherwise>lower(coalesce(summary, '') || ' ' || coalesce(error_reason, '') || ' ' || coalesce(error_message, ''))</otherwise>
+      <otherwise>coalesce(summary, '') || ' ' || coalesce(error_reason, '') || ' ' || coalesce(error_message, '')</otherwise>
     </choose>
   </sql>
-  <sql id="has_text" databaseId="postgresql">strpos(<include refid="told"/>, lower(#{search.text})) &gt; 0</sql>
-  <sql id="has_text" databaseId="sqlite">instr(<include refid="told"/>, lower(#{search.text})) &gt; 0</sql>
+  <!-- In a Turkish collation the small letter of I is not i. -->
+  <sql id="has_text" databaseId="postgresql">
+    strpos(lower(replace(<include refid="told"/>, 'I', 'i')), lower(replace(#{search.text}, 'I', 'i'))) &gt; 0
+  </sql>
+  <sql id="has_text" databaseId="sqlite">instr(lower(<include refid="told"/>), lower(#{search.text})) &gt; 0</sql>
 
   <!-- The last job that a search looked at; null when there is none behind it. -->
   <select id="searchedTo" resultType="java.lang.Long">

@@ -1,8 +1,9 @@
 -- An empty line ends a statement.
--- Each three characters of a text, with the number of a block of jobs before them: an index of this kind knows no order within a key.
+-- Each three characters of a text, in small letters as has_text of JobMapper.xml has them. The number of a block of jobs stands before them: an
+-- index of this kind knows no order within a key.
 create function job_trigrams(told text, block bigint) returns text[] language plpgsql immutable strict as $$
 declare
-  letters text[] = string_to_array(told, null);
+  letters text[] = string_to_array(lower(replace(told, 'I', 'i')), null);
 begin
   return array(select block::text || a || b || c from unnest(letters, letters[2:], letters[3:]) as three (a, b, c) where c is not null);
 end
@@ -20,8 +21,8 @@ begin
       select seq
         from job
        where coalesce(summary, error_reason, error_message) is not null
-         and job_trigrams(lower(coalesce(summary, '') || ' ' || coalesce(error_reason, '') || ' ' || coalesce(error_message, '')), seq / 20000)
-          @> job_trigrams(lower(wanted), block)
+         and job_trigrams(coalesce(summary, '') || ' ' || coalesce(error_reason, '') || ' ' || coalesce(error_message, ''), seq / 20000)
+          @> job_trigrams(wanted, block)
          and seq + 0 < before_seq;
     get diagnostics of_block = row_count;
     enough = enough - of_block;
@@ -40,6 +41,6 @@ create index concurrently job_by_reason on job ((error_reason || ''), (seq + 0))
 
 -- What is pending is read for each block.
 create index concurrently job_text on job
- using gin (job_trigrams(lower(coalesce(summary, '') || ' ' || coalesce(error_reason, '') || ' ' || coalesce(error_message, '')), seq / 20000))
+ using gin (job_trigrams(coalesce(summary, '') || ' ' || coalesce(error_reason, '') || ' ' || coalesce(error_message, ''), seq / 20000))
   with (gin_pending_list_limit = 64)
  where coalesce(summary, error_reason, error_message) is not null;

@@ -1,0 +1,53 @@
+package dev.agwp.server.operations;
+
+import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.storage.Database;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.ibatis.exceptions.PersistenceException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * How a PostgreSQL is set up, where that keeps a server from what it promises.
+ *
+ * @param countsArePublished whether logical replication has a table of ours that it cannot delete from
+ */
+public record SetUp(boolean readOnly, String encoding, boolean commitsWait, boolean vacuums, boolean countsArePublished) {
+  private static final Logger LOG = LoggerFactory.getLogger(SetUp.class);
+
+  /** Logs {@link #warnings}; a server starts all the same, as released ones did. */
+  public static void warn(Database database) {
+    try {
+      warnings(database).forEach(LOG::warn);
+    } catch (ApiException | PersistenceException databaseFailed) {
+      LOG.atLevel(Database.loudness(databaseFailed)).log("could not look how the database is set up: {}", databaseFailed.getMessage());
+    }
+  }
+
+  /** Each with what to do; none on SQLite. */
+  public static List<String> warnings(Database database) {
+    return database.hasReplicas() ? database.read(tx -> tx.mapper(SizeMapper.class).setUp()).warnings() : List.of();
+  }
+
+  private List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
+    if (readOnly) {
+      warnings.add("the database is read-only, so no job can be enqueued or claimed. Name the primary, or all hosts with targetServerType=primary.");
+    }
+    // The second stores bytes as they come.
+    if (!List.of("UTF8", "SQL_ASCII").contains(encoding)) {
+      warnings.add("the database is in " + encoding + ", and a call fails that has other characters. Move to one that was created with UTF8.");
+    }
+    if (!commitsWait) {
+      warnings.add("synchronous_commit is off, so a crash of the database undoes the last calls and can give a fencing token twice. Switch it on.");
+    }
+    if (!vacuums) {
+      warnings.add("autovacuum or track_counts is off, so tables grow and claims get slower with each job. Switch both on.");
+    }
+    if (countsArePublished) {
+      warnings.add("a publication keeps counts from being added up, so they grow. Run: alter table job_ended_change replica identity full");
+    }
+    return warnings;
+  }
+}

@@ -1,0 +1,53 @@
+package dev.agwp.server.storage;
+
+import static java.util.stream.Collectors.joining;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Locale;
+import java.util.Properties;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.apache.ibatis.datasource.unpooled.UnpooledDataSource;
+import org.postgresql.Driver;
+import org.postgresql.PGProperty;
+
+/** Connections to PostgreSQL that have the settings which the statements were written for, whatever the database and the role say. */
+final class PostgresSessions {
+  /** A statement after a lock must see what was committed while it waited: else a limit of a queue is counted too low. */
+  private static final String READ_COMMITTED = "set default_transaction_isolation = 'read committed'";
+
+  private PostgresSessions() {}
+
+  /**
+   * The settings are sent as a connection begins, and set once more: {@code options} in the URL take their place there, and a pooler may drop them.
+   * One that those options name stays as they say.
+   *
+   * @param settings each as {@code name=value}
+   * @param then statements that each connection runs too
+   */
+  static DataSource of(String url, Properties driver, List<String> settings, String... then) {
+    String ofUrl = Driver.parseURL(url, null).getProperty(PGProperty.OPTIONS.getName(), "").toLowerCase(Locale.ROOT).replace('-', '_');
+    Stream<String> sets = settings.stream().map(setting -> setting.split("=")).filter(setting -> !ofUrl.contains(setting[0] + "="))
+        .map(setting -> "set " + setting[0] + " = '" + setting[1] + "'");
+    String first = Stream.concat(Stream.concat(sets, Stream.of(READ_COMMITTED)), Stream.of(then)).collect(joining("; "));
+    PGProperty.APPLICATION_NAME.set(driver, "agwp-server");
+    PGProperty.OPTIONS.set(driver, settings.stream().map(setting -> "-c " + setting).collect(joining(" ")));
+    // Not by the pool, which would allow a slow database half a second for it.
+    return new UnpooledDataSource(Driver.class.getName(), url, driver) {
+      @Override
+      public Connection getConnection() throws SQLException {
+        Connection connection = super.getConnection();
+        try (Statement statement = connection.createStatement()) {
+          statement.execute(first);
+          return connection;
+        } catch (SQLException failed) {
+          connection.close();
+          throw failed;
+        }
+      }
+    };
+  }
+}

@@ -1,0 +1,180 @@
+package dev.agwp.server.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.agwp.server.AgwpDatabase;
+import dev.agwp.server.caller.NamePatterns;
+import dev.agwp.server.caller.Scope;
+import dev.agwp.server.operations.SetUp;
+import dev.agwp.server.testing.Api;
+import dev.agwp.server.testing.TestDatabase;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import org.apache.ibatis.session.SqlSession;
+import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** PostgreSQL as operators have set it up, and not as it comes. */
+@Execution(ExecutionMode.CONCURRENT)
+final class PostgresSetUpTest {
+  private static final String PUBLISH = "create publication everything for all tables";
+
+  @Test
+  void a_statement_sees_what_others_have_committed_whatever_isolation_the_database_has() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      set(database, "default_transaction_isolation = 'repeatable read'");
+
+      assertThat(settings(database.url(), "transaction_isolation")).containsExactly("read committed");
+    }
+  }
+
+  @Test
+  void options_in_the_url_change_the_settings_that_they_name_and_no_others() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      assertThat(settings(database.url() + "&options=-c%20work_mem=8MB%20--lock-timeout=2s", "work_mem", "lock_timeout", "statement_timeout", "jit"))
+          .containsExactly("8MB", "2s", "15s", "off");
+    }
+  }
+
+  @Test
+  void a_token_lists_only_its_own_queues_whatever_a_backslash_means() {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      set(database, "standard_conforming_strings = off");
+      Api api = database.serve();
+      List.of("team_a", "team-b").forEach(queue -> api.post("/v1/jobs", "{\"queue\": \"" + queue + "\"}").ok());
+
+      Api ofTeam = api.as(database.aToken("team", new NamePatterns(List.of("team_*")), Scope.READ));
+
+      assertThat(ofTeam.get("/v1/queues").ok().findValuesAsText("queue")).containsExactly("team_a");
+    }
+  }
+
+  @Test
+  void a_search_finds_either_case_of_i_in_a_turkish_collation() {
+    try (TestDatabase database = TestDatabase.emptyPostgresql("locale_provider icu icu_locale 'tr-TR' encoding 'UTF8'")) {
+      Api api = database.serve();
+      String jobId = api.aClaimedJob("w");
+      api.call("complete", jobId, "w", "\"summary\": \"FAILED in test\"").ok();
+
+      assertThat(api.get("/v1/jobs?text=failed%20IN").ok().findValuesAsText("job_id")).containsExactly(jobId);
+    }
+  }
+
+  @Test
+  void a_new_database_may_publish_all_of_its_tables() {
+    try (TestDatabase database = TestDatabase.emptyPostgresql()) {
+      database.change(PUBLISH);
+
+      AgwpDatabase.open(database.url()).close();
+
+      assertThat(database.rows("select relname from pg_class where relkind = 'r' and relnamespace = cast('public' as regnamespace) "
+          + "and relreplident = 'd' and not exists (select from pg_index where indrelid = oid and indisprimary)")).isEmpty();
+    }
+  }
+
+  @Test
+  void so_may_one_that_an_earlier_release_has_made() {
+    try (TestDatabase database = asOfTheLastRelease()) {
+      database.change(PUBLISH);
+
+      database.serve().aQueuedJob();
+
+      await().until(() -> database.number("select count(*) from job_ended_change") == 0);
+    }
+  }
+
+  @Test
+  void a_backup_is_not_in_the_way_of_an_upgrade_and_a_transaction_that_has_written_is_named() throws SQLException {
+    try (TestDatabase database = asOfTheLastRelease(); Connection other = database.connect(); Statement statement = other.createStatement()) {
+      statement.execute("begin; update job set priority = 1");
+      assertThatThrownBy(() -> AgwpDatabase.open(database.url() + "&options=-c%20lock_timeout=100ms")).isInstanceOf(CannotOpenDatabase.class)
+          .hasMessageContaining("another transaction was in the way").hasMessageEndingWith("start again");
+
+      statement.execute("commit; begin isolation level repeatable read; lock table "
+          + String.join(", ", database.rows("select tablename from pg_tables where schemaname = 'public'")) + " in access share mode");
+      AgwpDatabase.open(database.url()).close();
+    }
+  }
+
+  @Test
+  void tables_of_another_program_are_left_alone_and_a_schema_of_its_own_is_advised() {
+    try (TestDatabase database = TestDatabase.emptyPostgresql()) {
+      database.change("create table job (title text); create schema agwp");
+
+      assertThatThrownBy(() -> AgwpDatabase.open(database.url())).isInstanceOf(CannotOpenDatabase.class).hasMessageContaining("&currentSchema=");
+      AgwpDatabase.open(database.url() + "&currentSchema=agwp").close();
+    }
+  }
+
+  @Test
+  void a_role_that_may_not_make_tables_is_told_so() {
+    try (TestDatabase database = TestDatabase.emptyPostgresql()) {
+      String ofReader = database.url() + "&options=-c%20role=pg_read_all_data";
+
+      assertThatThrownBy(() -> AgwpDatabase.open(ofReader)).isInstanceOf(CannotOpenDatabase.class)
+          .hasMessageEndingWith("permission denied for schema public. Start once as a role that owns the schema and its tables");
+    }
+  }
+
+  @Test
+  void connections_that_cannot_write_are_given_up_so_that_a_new_primary_is_found() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection operator = database.connect()) {
+      set(database, "default_transaction_read_only = on");
+      Api api = database.serve();
+      assertThat(api.post("/v1/jobs", "{\"queue\": \"q\"}").text()).contains("unavailable", "read-only");
+      // Its pool is full again, of connections that keep this setting.
+      await().until(() -> database.number("select count(*) from pg_stat_activity where datname = current_database()") >= 12);
+
+      operator.createStatement().execute("alter database " + operator.getCatalog() + " reset default_transaction_read_only");
+
+      await().atMost(Duration.ofSeconds(40)).until(() -> api.post("/v1/jobs", "{\"queue\": \"q\"}").status() < 300);
+    }
+  }
+
+  @Test
+  void what_a_server_cannot_make_up_for_is_told_with_what_to_do() {
+    try (TestDatabase database = TestDatabase.emptyPostgresql("encoding 'LATIN1' locale 'C'"); TestDatabase usual = TestDatabase.postgresql()) {
+      AgwpDatabase.open(database.url()).close();
+      database.change("alter table job_ended_change replica identity default; " + PUBLISH);
+      List.of("synchronous_commit = off", "track_counts = off", "default_transaction_read_only = on").forEach(each -> set(database, each));
+
+      assertThat(warnings(usual.url() + "&options=-c%20synchronous_commit=on")).isEmpty();
+      assertThat(warnings(database.url())).hasSize(5).asString()
+          .contains("read-only", "LATIN1", "synchronous_commit", "track_counts", "replica identity full");
+    }
+  }
+
+  private static List<String> warnings(String url) {
+    try (Database opened = AgwpDatabase.openToRead(url)) {
+      return SetUp.warnings(opened);
+    }
+  }
+
+  private static TestDatabase asOfTheLastRelease() {
+    TestDatabase database = TestDatabase.emptyPostgresql();
+    Flyway.configure().dataSource(database.url(), null, null).locations("classpath:dev/agwp/server/storage/migrations/postgresql")
+        .sqlMigrationPrefix("").sqlMigrationSeparator("_").table("schema_history").target("0027").load().migrate();
+    return database;
+  }
+
+  private static void set(TestDatabase database, String setting) {
+    database.change("alter database " + database.rows("select current_database()").get(0) + " set " + setting);
+  }
+
+  private static List<String> settings(String url, String... names) throws SQLException {
+    try (Database opened = AgwpDatabase.open(url); SqlSession session = opened.openSession();
+        ResultSet row = session.getConnection().createStatement()
+            .executeQuery("select array[current_setting('" + String.join("'), current_setting('", names) + "')]")) {
+      row.next();
+      return List.of((String[]) row.getArray(1).getArray());
+    }
+  }
+}
