@@ -1,6 +1,8 @@
 package dev.agwp.sdk.worker;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.sdk.AgwpException;
 import dev.agwp.sdk.Outcome;
@@ -14,7 +16,8 @@ import java.util.List;
 
 /** What the worker does, a line at a time, for a person or (with {@code --json}) for a program. */
 final class ProgressLines implements WorkerListener {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  /** In ASCII: what is printed passes through the encoding of the locale, which may have no other characters. */
+  private static final JsonMapper JSON = JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
 
   private final PrintWriter out;
   private final boolean json;
@@ -99,8 +102,16 @@ final class ProgressLines implements WorkerListener {
     return Instant.now().truncatedTo(ChronoUnit.MILLIS).toString();
   }
 
+  private static String inAscii(ObjectNode event) {
+    try {
+      return JSON.writeValueAsString(event);
+    } catch (JsonProcessingException impossible) {
+      throw new IllegalStateException(impossible);
+    }
+  }
+
   private synchronized void say(ObjectNode event, String text) {
-    out.println(json ? event.toString() : now() + " " + text);
+    out.println(json ? inAscii(event) : now() + " " + text);
     out.flush();
   }
 }

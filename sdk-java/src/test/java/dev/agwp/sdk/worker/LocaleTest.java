@@ -7,6 +7,7 @@ import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.testing.SharedServer;
 import dev.agwp.testing.Command;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,6 +28,19 @@ final class LocaleTest {
 
       assertThat(client.getJob(jobId).getSummary()).isEqualTo("{\"path\":\"" + inJson + "\"} " + inVariable);
       assertThat(told.contains("runs without AGWP_PAYLOAD_PATH")).as(told).isEqualTo(locale.equals("C"));
+    }
+  }
+
+  @Test
+  void lines_of_json_lose_no_character() {
+    String queue = SharedServer.aName();
+    try (AgwpClient client = AgwpClient.builder(SharedServer.uri()).build()) {
+      client.enqueueJob(new EnqueueJobRequest().queue(queue).payload(Map.of("path", "b\u00fccher")));
+      ProcessBuilder worker = new ProcessBuilder(Command.java("-cp", System.getProperty("java.class.path"), "dev.agwp.sdk.worker.AgWorker",
+          "--server", SharedServer.uri().toString(), "--queue", queue, "--once", "--json", "--", "cat"));
+      worker.environment().put("LC_ALL", "C");
+
+      assertThat(Command.run(worker).output()).contains("b\\u00FCcher");
     }
   }
 }

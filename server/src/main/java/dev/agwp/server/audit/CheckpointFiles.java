@@ -11,7 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.ibatis.exceptions.PersistenceException;
 import org.slf4j.Logger;
@@ -21,6 +23,7 @@ import org.slf4j.LoggerFactory;
 public final class CheckpointFiles implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CheckpointFiles.class);
   private static final String SUFFIX = ".checkpoint";
+  private static final Pattern DIGIT = Pattern.compile("\\p{Nd}");
   private static final long LOOK_EVERY_MS = 1_000;
   private static final long EVENTS_MAX = 10_000;
   private static final long AGE_MS_MAX = 60_000;
@@ -58,12 +61,17 @@ public final class CheckpointFiles implements AutoCloseable {
     }
     Long restoredAt = database.read(tx -> AuditMapper.of(tx).restoredAt());
     for (Path file : files) {
-      boolean isLater = file.getFileName().toString().compareTo(name(head.seq())) > 0;
+      boolean isLater = withUsualDigits(file.getFileName().toString()).compareTo(name(head.seq())) > 0;
       if (isLater && (restoredAt == null || Files.getLastModifiedTime(file).toMillis() > restoredAt) && isOf(head, file)) {
         throw new CannotOpenDatabase("the database is older than the checkpoint " + file + ". Where it was restored from a backup it would give "
             + "out fencing tokens for a second time: run `agwp-server restored` first. Where a copy of it wrote there, give it another folder", null);
       }
     }
+  }
+
+  /** Servers before 1.8.0 named files with those of their locale, as Arabic ones. */
+  private static String withUsualDigits(String name) {
+    return DIGIT.matcher(name).replaceAll(digit -> String.valueOf(Character.getNumericValue(digit.group().codePointAt(0))));
   }
 
   private static boolean isOf(HeadRow head, Path file) throws IOException {
@@ -75,7 +83,7 @@ public final class CheckpointFiles implements AutoCloseable {
   }
 
   private static String name(long seq) {
-    return String.format("%019d", seq) + SUFFIX;
+    return String.format(Locale.ROOT, "%019d", seq) + SUFFIX;
   }
 
   public void start() {

@@ -31,6 +31,11 @@ public final class Agwp {
   }
 
   public static void runAndExit(CommandLine commandLine, String[] args) {
+    if (hasUnreadable(args)) {
+      // Not quoted: it may be the URL of a database.
+      commandLine.getErr().println("An argument holds characters that this locale does not have; set LC_ALL=C.UTF-8.");
+      System.exit(CommandLine.ExitCode.USAGE);
+    }
     int status = commandLine.execute(args);
     // Only println flushes by itself.
     commandLine.getOut().flush();
@@ -39,6 +44,11 @@ public final class Agwp {
       status = OUTPUT_LOST;
     }
     System.exit(status);
+  }
+
+  /** Java puts U+FFFD for bytes that are no characters in the locale's encoding, and a job would be stored so. */
+  private static boolean hasUnreadable(String[] args) {
+    return !"UTF-8".equals(System.getProperty("sun.jnu.encoding")) && String.join("", args).contains("\uFFFD");
   }
 
   /** Not to a pipe, whose reader may have had enough, as head. */

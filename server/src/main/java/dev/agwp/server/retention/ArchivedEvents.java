@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.UUID;
 
 /** Events of the audit log as lines of an archive: what listAuditEvents answers. */
@@ -25,7 +26,8 @@ final class ArchivedEvents {
 
   /** One that no other file has: a database that was restored may have other events at the same places. */
   static String fileName(HeadRow head, CutRow from, CutRow to) {
-    return String.format("%s%019d-%019d-%s", head.archivePrefix(), from.seq() + 1, to.seq(), UUID.randomUUID().toString().substring(0, 8));
+    return String.format(Locale.ROOT, "%s%019d-%019d-%s", head.archivePrefix(), from.seq() + 1, to.seq(),
+        UUID.randomUUID().toString().substring(0, 8));
   }
 
   /**

@@ -18,6 +18,7 @@ import java.sql.SQLTransientConnectionException;
 import java.sql.Statement;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.apache.ibatis.exceptions.PersistenceException;
 import org.apache.ibatis.session.SqlSession;
@@ -30,7 +31,6 @@ public final class Database implements AutoCloseable {
   private static final int TRIES_MAX = 3;
   private static final long AWAY_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final int SHRUNK_PAGES = 1_000;
-  private static final String BEHIND_A_POOLER = ". PgBouncer needs pool_mode = session, and options among its ignore_startup_parameters";
 
   private final DatabaseKind kind;
   private final Tables tables;
@@ -45,6 +45,7 @@ public final class Database implements AutoCloseable {
   private final OneWriter writer;
   private final RareWarning warning = new RareWarning(Database.class);
   private final RareWarning readOnly = new RareWarning(Database.class);
+  private final AtomicInteger renewals = new AtomicInteger();
 
   private final String url;
   /** Until when nobody waits for a connection where none is free: somebody has just waited in vain, and nobody was given one since. */
@@ -116,8 +117,8 @@ public final class Database implements AutoCloseable {
       return new HikariDataSource(config);
     } catch (HikariPool.PoolInitializationException failed) {
       SQLException cause = sqlCause(failed);
-      String why = String.valueOf((cause == null ? failed : cause).getMessage());
-      throw new CannotOpenDatabase("the database cannot be opened: " + why + (why.contains("startup parameter") ? BEHIND_A_POOLER : ""), failed);
+      throw new CannotOpenDatabase("the database cannot be opened: "
+          + (cause == null ? failed.getMessage() : DatabaseKind.whyNotOpened(cause)), failed);
     }
   }
 
@@ -248,6 +249,11 @@ public final class Database implements AutoCloseable {
     return sessions.openSession(connection(writePool, true));
   }
 
+  /** How often all connections were given up: who keeps one is to end it when this changes. */
+  int renewals() {
+    return renewals.get();
+  }
+
   /** Ends the connection of a session of {@link #openSession}: nobody else gets one that listens, or has broken while it did. */
   void endConnection(SqlSession session) {
     writePool.evictConnection(session.getConnection());
@@ -350,8 +356,9 @@ public final class Database implements AutoCloseable {
     }
     if (kind.isUnavailable(cause)) {
       warn(cause);
-      if (DatabaseKind.isReadOnly(cause) && readOnly.log("connecting anew, in case another host of the database has become the primary")) {
+      if (DatabaseKind.isReadOnly(cause) && readOnly.log("the database is read-only: connecting anew, in case that has ended or it has moved")) {
         writePool.getHikariPoolMXBean().softEvictConnections();
+        renewals.incrementAndGet();
       }
       return new ApiException(UNAVAILABLE, DatabaseKind.whyUnavailable(cause));
     }

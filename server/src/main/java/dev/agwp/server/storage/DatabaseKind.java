@@ -10,6 +10,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Properties;
 import java.util.Set;
+import org.sqlite.NativeLibraryNotFoundException;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteErrorCode;
@@ -203,15 +204,24 @@ enum DatabaseKind {
     return code(cause) == SQLiteErrorCode.SQLITE_FULL.code || "53100".equals(state(cause));
   }
 
-  /** Of PostgreSQL: a standby, or a primary that has given way to one. */
+  /** A standby, a primary that has given way to one, or a file of another user. */
   static boolean isReadOnly(SQLException cause) {
-    return "25006".equals(state(cause));
+    return "25006".equals(state(cause)) || (code(cause) & 0xff) == SQLiteErrorCode.SQLITE_READONLY.code;
+  }
+
+  /** Why no connection could be made, with what to do where the driver does not say it. */
+  static String whyNotOpened(SQLException cause) {
+    if (cause.getCause() instanceof NativeLibraryNotFoundException) {
+      return "SQLite's library cannot be run from the temporary folder. Name one that may be written and is not noexec: -Dorg.sqlite.tmpdir=DIR";
+    }
+    boolean isOfPooler = String.valueOf(cause.getMessage()).contains("startup parameter");
+    return cause.getMessage() + (isOfPooler ? ". PgBouncer needs pool_mode = session, and options among its ignore_startup_parameters" : "");
   }
 
   /** As callers are told it, where {@link #isUnavailable}. */
   static String whyUnavailable(SQLException cause) {
     if (isReadOnly(cause)) {
-      return "the database is read-only, as while another takes over; try again";
+      return "the database is read-only, as a standby or a file of another user is; try again, or tell its operator";
     }
     return isDiskFull(cause) ? "the disk of the database is full; its operator must free space"
         : "the database cannot be reached or is too busy; try again";

@@ -3,10 +3,12 @@ package dev.agwp.server.storage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URLDecoder;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
@@ -49,6 +51,8 @@ final class Migrations {
         letItShrink(pool);
       }
       migrate(kind, pool);
+    } catch (NoSuchFileException another) {
+      throw new CannotOpenDatabase("SQLite has opened another file than " + file(url) + ": take the parameters off the URL", another);
     } catch (IOException unwritable) {
       throw new CannotOpenDatabase("the folder of the database must be writable: " + lockFile + " cannot be written", unwritable);
     }
@@ -88,7 +92,8 @@ final class Migrations {
       // lock_not_available and deadlock_detected.
       case "55P03", "40P01" -> "another transaction was in the way, as a backup or a prompt in pg_stat_activity. Nothing is lost: start again";
       // insufficient_privilege.
-      case "42501" -> cause.getMessage().lines().findFirst().orElse("") + ". Start once as a role that owns the schema and its tables";
+      case "42501" -> cause.getMessage().lines().findFirst().orElse("")
+          + ". Start once as a role that owns the schema and its tables, and grant this role the new ones";
       default -> failed.getMessage();
     };
   }
@@ -128,8 +133,12 @@ final class Migrations {
 
   /** That of an SQLite URL. */
   static Path file(String url) {
-    String path = url.substring("jdbc:sqlite:".length());
-    int options = path.indexOf('?');
-    return Path.of(options < 0 ? path : path.substring(0, options));
+    String path = url.strip().substring("jdbc:sqlite:".length()).replaceFirst("\\?.*", "");
+    if (!path.startsWith("file:")) {
+      return Path.of(path);
+    }
+    // A URI, as SQLite reads it: with no host but this one, and a plus sign is one.
+    return Path.of(URLDecoder.decode(path.replaceFirst("^file:(//(localhost)?)?", "").replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"),
+        StandardCharsets.UTF_8));
   }
 }

@@ -30,7 +30,8 @@ final class PostgresSessions {
    */
   static DataSource of(String url, Properties driver, List<String> settings, String... then) {
     String ofUrl = Driver.parseURL(url, null).getProperty(PGProperty.OPTIONS.getName(), "").toLowerCase(Locale.ROOT).replace('-', '_');
-    Stream<String> sets = settings.stream().map(setting -> setting.split("=")).filter(setting -> !ofUrl.contains(setting[0] + "="))
+    Stream<String> sets = settings.stream().map(setting -> setting.split("="))
+        .filter(setting -> !ofUrl.matches("(?s).*(\\s|_c|__)" + setting[0] + "=.*"))
         .map(setting -> "set " + setting[0] + " = '" + setting[1] + "'");
     String first = Stream.concat(Stream.concat(sets, Stream.of(READ_COMMITTED)), Stream.of(then)).collect(joining("; "));
     PGProperty.APPLICATION_NAME.set(driver, "agwp-server");

@@ -96,12 +96,13 @@ public final class ReplicaSignals implements AutoCloseable {
   private void listen() {
     boolean wasListening = true;
     while (running()) {
+      int renewals = database.renewals();
       try (SqlSession session = database.openSession()) {
         channels.forEach(channel -> channel.listen().applyAsInt(session));
         try {
           begin(session.getConnection());
           wasListening = true;
-          hear(session.getConnection().unwrap(PGConnection.class));
+          hear(session.getConnection().unwrap(PGConnection.class), renewals);
         } finally {
           begin(null);
           database.endConnection(session);
@@ -122,9 +123,9 @@ public final class ReplicaSignals implements AutoCloseable {
     }
   }
 
-  private void hear(PGConnection connection) throws SQLException {
+  private void hear(PGConnection connection, int renewals) throws SQLException {
     missed.run();
-    while (running()) {
+    while (running() && renewals == database.renewals()) {
       PGNotification[] notifications = connection.getNotifications(LISTEN_MS);
       for (PGNotification notification : notifications == null ? new PGNotification[0] : notifications) {
         // Those who wait here were told when it was sent, and another try of theirs would find nothing.

@@ -2,6 +2,7 @@ package dev.agwp.server.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.testing.AuditRows;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
 import java.time.Duration;
+import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -118,6 +120,18 @@ final class CheckpointFilesTest {
 
     Files.writeString(checkpoint(4), ours);
     assertThatThrownBy(() -> new CheckpointFiles(log.database(), key, folder)).hasMessageContaining("older than the checkpoint " + checkpoint(4));
+  }
+
+  @Test
+  void a_name_in_the_digits_of_another_locale_counts_as_its_number() throws IOException {
+    assumeThat(System.getProperty("sun.jnu.encoding")).as("the encoding of file names").isEqualTo("UTF-8");
+    String ours = key.sign(log.write(1).seal().checkpoint());
+    Locale arabic = Locale.forLanguageTag("ar-EG");
+    Files.writeString(folder.resolve(String.format(arabic, "%019d.checkpoint", 1)), ours);
+    new CheckpointFiles(log.database(), key, folder).close();
+
+    Files.writeString(folder.resolve(String.format(arabic, "%019d.checkpoint", 2)), ours);
+    assertThatThrownBy(() -> new CheckpointFiles(log.database(), key, folder)).hasMessageContaining("older than the checkpoint");
   }
 
   private void startAndStop() throws IOException {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.Scope;
+import dev.agwp.server.job.search.SearchIndexes;
 import dev.agwp.server.operations.SetUp;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.TestDatabase;
@@ -26,6 +27,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 final class PostgresSetUpTest {
   private static final String PUBLISH = "create publication everything for all tables";
+  private static final String OF_SERVER =
+      "select count(*) from pg_stat_activity where datname = current_database() and application_name = 'agwp-server'";
+  private static final Duration SOON = Duration.ofSeconds(45);
 
   @Test
   void a_statement_sees_what_others_have_committed_whatever_isolation_the_database_has() throws SQLException {
@@ -39,8 +43,10 @@ final class PostgresSetUpTest {
   @Test
   void options_in_the_url_change_the_settings_that_they_name_and_no_others() throws SQLException {
     try (TestDatabase database = TestDatabase.postgresql()) {
-      assertThat(settings(database.url() + "&options=-c%20work_mem=8MB%20--lock-timeout=2s", "work_mem", "lock_timeout", "statement_timeout", "jit"))
-          .containsExactly("8MB", "2s", "15s", "off");
+      String url = database.url() + "&options=-c%20deadlock_timeout=2s%20--statement-timeout=1min%20-cjit=on%20-c%20enable_sort=on";
+
+      assertThat(settings(url, "deadlock_timeout", "statement_timeout", "jit", "enable_sort", "lock_timeout", "enable_seqscan"))
+          .containsExactly("2s", "1min", "on", "on", "5s", "off");
     }
   }
 
@@ -62,9 +68,16 @@ final class PostgresSetUpTest {
     try (TestDatabase database = TestDatabase.emptyPostgresql("locale_provider icu icu_locale 'tr-TR' encoding 'UTF8'")) {
       Api api = database.serve();
       String jobId = api.aClaimedJob("w");
-      api.call("complete", jobId, "w", "\"summary\": \"FAILED in test\"").ok();
+      api.call("complete", jobId, "w", "\"summary\": \"FAILED in IRMAK\"").ok();
+      // The second is the Turkish word in its own small letters.
+      Runnable finds = () -> List.of("failed%20IN", "%C4%B1rmak")
+          .forEach(text -> assertThat(api.get("/v1/jobs?text=" + text).ok().findValuesAsText("job_id")).as(text).containsExactly(jobId));
 
-      assertThat(api.get("/v1/jobs?text=failed%20IN").ok().findValuesAsText("job_id")).containsExactly(jobId);
+      finds.run();
+      try (Database opened = AgwpDatabase.open(database.url())) {
+        new SearchIndexes(opened, database.url()).create();
+      }
+      finds.run();
     }
   }
 
@@ -98,7 +111,8 @@ final class PostgresSetUpTest {
       assertThatThrownBy(() -> AgwpDatabase.open(database.url() + "&options=-c%20lock_timeout=100ms")).isInstanceOf(CannotOpenDatabase.class)
           .hasMessageContaining("another transaction was in the way").hasMessageEndingWith("start again");
 
-      statement.execute("commit; begin isolation level repeatable read; lock table "
+      statement.execute("commit; " + PUBLISH);
+      statement.execute("begin isolation level repeatable read; lock table "
           + String.join(", ", database.rows("select tablename from pg_tables where schemaname = 'public'")) + " in access share mode");
       AgwpDatabase.open(database.url()).close();
     }
@@ -120,7 +134,7 @@ final class PostgresSetUpTest {
       String ofReader = database.url() + "&options=-c%20role=pg_read_all_data";
 
       assertThatThrownBy(() -> AgwpDatabase.open(ofReader)).isInstanceOf(CannotOpenDatabase.class)
-          .hasMessageEndingWith("permission denied for schema public. Start once as a role that owns the schema and its tables");
+          .hasMessageContaining("permission denied for schema public. Start once as a role that owns the schema");
     }
   }
 
@@ -131,11 +145,14 @@ final class PostgresSetUpTest {
       Api api = database.serve();
       assertThat(api.post("/v1/jobs", "{\"queue\": \"q\"}").text()).contains("unavailable", "read-only");
       // Its pool is full again, of connections that keep this setting.
-      await().until(() -> database.number("select count(*) from pg_stat_activity where datname = current_database()") >= 12);
+      await().atMost(SOON).until(() -> database.number(OF_SERVER) >= 10);
+      String since = database.rows("select cast(clock_timestamp() as text)").get(0);
 
       operator.createStatement().execute("alter database " + operator.getCatalog() + " reset default_transaction_read_only");
 
-      await().atMost(Duration.ofSeconds(40)).until(() -> api.post("/v1/jobs", "{\"queue\": \"q\"}").status() < 300);
+      // The one that listens for other replicas too.
+      await().atMost(SOON).until(() -> database.number(OF_SERVER + " and backend_start < '" + since + "'") == 0);
+      await().atMost(SOON).until(() -> api.post("/v1/jobs", "{\"queue\": \"q\"}").status() < 300);
     }
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.queue.QueueMapper;
 import dev.agwp.server.testing.TestDatabase;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -13,6 +14,7 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class SqliteSettingsTest {
 
@@ -25,6 +27,14 @@ final class SqliteSettingsTest {
       assertThat(database.inTransaction(settings)).isEqualTo("wal 2 5000");
       assertThat(database.read(settings)).isEqualTo("wal 2 5000");
     }
+  }
+
+  @Test
+  void a_file_may_be_named_by_a_uri(@TempDir Path folder) {
+    AgwpDatabase.open("jdbc:sqlite:file://" + folder + "/a%20b+c.db?cache=private").close();
+
+    assertThat(folder.toFile().list()).contains("a b+c.db").allMatch(name -> name.startsWith("a b+c.db"));
+    assertThatThrownBy(() -> AgwpDatabase.open("jdbc:sqlite:" + folder + "/d.db?unknown=1")).hasMessageEndingWith("take the parameters off the URL");
   }
 
   @Test
@@ -53,7 +63,7 @@ final class SqliteSettingsTest {
         return null;
       });
 
-      assertThatThrownBy(() -> database.read(tx -> QueueMapper.of(tx).ensure(List.of("r")))).hasMessageContaining("try again");
+      assertThatThrownBy(() -> database.read(tx -> QueueMapper.of(tx).ensure(List.of("r")))).hasMessageContaining("read-only");
       assertThat(file.rows("select name from queue")).containsExactly("q");
     }
   }

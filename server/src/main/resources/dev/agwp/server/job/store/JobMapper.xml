@@ -876,7 +876,7 @@
   </sql>
   <!-- In a Turkish collation the small letter of I is not i. -->
   <sql id="has_text" databaseId="postgresql">
-    strpos(lower(replace(<include refid="told"/>, 'I', 'i')), lower(replace(#{search.text}, 'I', 'i'))) &gt; 0
+    strpos(replace(lower(<include refid="told"/>), lower('I'), 'i'), replace(lower(#{search.text}), lower('I'), 'i')) &gt; 0
   </sql>
   <sql id="has_text" databaseId="sqlite">instr(lower(<include refid="told"/>), lower(#{search.text})) &gt; 0</sql>
 

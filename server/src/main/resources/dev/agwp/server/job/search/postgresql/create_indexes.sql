@@ -3,7 +3,7 @@
 -- index of this kind knows no order within a key.
 create function job_trigrams(told text, block bigint) returns text[] language plpgsql immutable strict as $$
 declare
-  letters text[] = string_to_array(lower(replace(told, 'I', 'i')), null);
+  letters text[] = string_to_array(replace(lower(told), lower('I'), 'i'), null);
 begin
   return array(select block::text || a || b || c from unnest(letters, letters[2:], letters[3:]) as three (a, b, c) where c is not null);
 end

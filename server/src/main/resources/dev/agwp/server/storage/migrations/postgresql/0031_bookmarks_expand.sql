@@ -1,5 +1,5 @@
 -- Release 1.8.0 (ADR-0059). While a snapshot is held, claims begin at a bookmark in job_claim_order, and must hear of each job that takes a place
--- before it. An expansion: the trigger notes those of servers of every release, and nothing while no server has asked for it.
+-- before it. An expansion: the trigger notes those of servers of every release, when a server has asked for it, or may have.
 
 -- Until when a server wants that. Rows are added and never changed: under a snapshot the trigger would read each version.
 create table late_job_watch (
