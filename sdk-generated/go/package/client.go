@@ -12,7 +12,7 @@ const triesMaxMax = 100
 //
 // Every method returns an [Error] when the server refuses, and a [NoAnswerError] when no answer came or the context ended first. A call
 // is repeated by itself, with growing random pauses, only where that can do no harm: when the connection was refused, when the server
-// answered 429, and, for operations that are safe to repeat, when it answered 503 or the answer was lost. Each method says which it is.
+// answered 429, and, for operations that are safe to repeat, when it answered 502 to 504 or the answer was lost. Each method says which it is.
 type Client struct {
 	transport *transport
 	options   clientOptions

@@ -149,6 +149,8 @@ func Test_calls_are_repeated_only_where_that_can_do_no_harm(t *testing.T) {
 	}{
 		{"429", answers(429, problem), func(bool) int { return 2 }},
 		{"503", answers(503, problem), func(safely bool) int { return map[bool]int{true: 2, false: 1}[safely] }},
+		{"502", answers(502, ""), func(safely bool) int { return map[bool]int{true: 2, false: 1}[safely] }},
+		{"504", answers(504, ""), func(safely bool) int { return map[bool]int{true: 2, false: 1}[safely] }},
 		{"a lost answer", breakOff, func(safely bool) int { return map[bool]int{true: 2, false: 1}[safely] }},
 		{"500", answers(500, problem), func(bool) int { return 1 }},
 		{"409", answers(409, problem), func(bool) int { return 1 }},

@@ -147,8 +147,8 @@ func mayRepeat(ctx context.Context, op operation, got *answer, err error) bool {
 	case http.StatusTooManyRequests:
 		// The server says that it did nothing.
 		return true
-	case http.StatusServiceUnavailable:
-		// The database may have committed before its answer was lost.
+	case http.StatusBadGateway, http.StatusServiceUnavailable, http.StatusGatewayTimeout:
+		// The database may have committed before its answer was lost, on the way to the server or to a proxy.
 		return op.isSafeToRepeat()
 	}
 	return false

@@ -119,6 +119,8 @@ type Worker struct {
 	running sync.WaitGroup
 	started atomic.Bool
 	ended   chan struct{}
+	// wasAnswered is set by the first claim that was.
+	wasAnswered atomic.Bool
 }
 
 // session is what the goroutines of one run share: contexts that outlast the closing of the worker.
@@ -292,6 +294,7 @@ func (w *Worker) claim(run *session, request ClaimJobRequest, sent time.Time) ([
 			return nil, &UnfencedServerError{}
 		}
 		if err == nil {
+			w.wasAnswered.Store(true)
 			jobs := make([]received, len(answer.Jobs))
 			for i, job := range answer.Jobs {
 				jobs[i] = received{job, time.Since(sent) > lateAfter}
@@ -301,7 +304,8 @@ func (w *Worker) claim(run *session, request ClaimJobRequest, sent time.Time) ([
 		if w.claiming.Err() != nil {
 			break
 		}
-		if !mayPass(err) {
+		// A proxy has no route while its servers are replaced; before the first answer the URL is more likely wrong.
+		if !mayPass(err) && !(w.wasAnswered.Load() && isPageOfProxy(err)) {
 			return nil, err
 		}
 		if w.options.listener.Unavailable != nil {

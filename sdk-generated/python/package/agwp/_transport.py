@@ -148,8 +148,8 @@ class Transport:
         if response.status < 400:
             raise _Failed(NoAnswer(f"{self._server} answered what is not of its contract: status {response.status}{_CHECK_THE_URL}"))
         problem = with_retry_after(self._problem(response, content), _seconds_asked(response))
-        # With 429 the server says that it did nothing; before a 503 its database may have committed.
-        raise _Failed(problem, not_done=response.status == 429, maybe_done=response.status == 503)
+        # With 429 the server says that it did nothing; before a 503, or the 502 or 504 of a proxy, its database may have committed.
+        raise _Failed(problem, not_done=response.status == 429, maybe_done=response.status in (502, 503, 504))
 
     def _read(self, answer: Type[A], body: bytes) -> A:
         if answer is bytes:
@@ -162,11 +162,11 @@ class Transport:
 
     def _problem(self, response: Any, body: bytes) -> AgwpError:
         problem = _object_in(body)
-        reason = problem.get("reason")
+        code, reason = problem.get("code"), problem.get("reason")
         kind = AccessRefused if response.status in (401, 403) else AgwpError
         return kind(
             str(problem.get("detail") or f"{self._server} answered {response.status}{_CHECK_THE_URL}"),
-            code=str(problem.get("code") or "internal"),
+            code=code if code and isinstance(code, str) else "internal",
             reason=None if reason is None else str(reason),
             status=response.status,
             field_errors=field_errors_in(problem),

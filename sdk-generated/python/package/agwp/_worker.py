@@ -15,7 +15,7 @@ from typing import Any, Callable, List, Optional, Sequence, Set, Type
 from agwp._claim import Claim, ClaimedJob
 from agwp._client import BreakableCalls, Client
 from agwp._connection import Breaker
-from agwp._errors import AgwpError, UnfencedServer, may_pass, retry_after
+from agwp._errors import AgwpError, UnfencedServer, is_page_of_proxy, may_pass, retry_after
 from agwp._generated.messages import ClaimJobRequest, ClaimNext, Job
 from agwp._heartbeats import Heartbeats
 from agwp._outcome import Outcome, cut
@@ -127,6 +127,7 @@ class Worker:
         self._claimer: Optional[threading.Thread] = None
         self._running: Set[Claim] = set()
         self._closing = False
+        self._was_answered = False
         self._draining = False
         self._error: Optional[BaseException] = None
 
@@ -240,11 +241,13 @@ class Worker:
             except AgwpError as problem:
                 if self._closing:
                     break
-                if not may_pass(problem):
+                # A proxy has no route while its servers are replaced; before the first answer the URL is more likely wrong.
+                if not may_pass(problem) and not (self._was_answered and is_page_of_proxy(problem)):
                     raise
                 self._tell("unavailable", problem)
                 self._claim_call.broken.wait(retry_after(problem) + random.uniform(0.0, _UNAVAILABLE_PAUSE_SECONDS_MAX))
                 continue
+            self._was_answered = True
             late = self._is_late(first_sent, request.wait_seconds or 0)
             claims = [self._hold(job, late) for job in answer.jobs]
             if self._require_fencing and answer.fencing_enforced is not True:

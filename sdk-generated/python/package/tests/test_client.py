@@ -212,14 +212,14 @@ UNSAFE = {
 class RepeatTest(unittest.TestCase):
     def test_what_is_safe_is_repeated_after_a_lost_answer_and_503(self) -> None:
         for name, call in SAFE.items():
-            for given in (LOST, problem(503, "unavailable")):
+            for given in (LOST, problem(503, "unavailable"), answer(502, {}), answer(504, {})):
                 with self.subTest(name, given=given), Stub(given, given, TAKEN) as stub, agwp.Client(stub.url) as client:
                     self.assertEqual("j1", call(client).job_id)
                     self.assertEqual(3, len(stub.requests))
 
     def test_what_is_not_safe_is_not_repeated_then(self) -> None:
         for name, call in UNSAFE.items():
-            for given, expected in ((LOST, agwp.NoAnswer), (problem(503, "unavailable"), agwp.AgwpError)):
+            for given, expected in ((LOST, agwp.NoAnswer), (problem(503, "unavailable"), agwp.AgwpError), (answer(504, {}), agwp.AgwpError)):
                 with self.subTest(name, given=given), Stub(given, TAKEN) as stub, agwp.Client(stub.url) as client:
                     with self.assertRaises(expected):
                         call(client)

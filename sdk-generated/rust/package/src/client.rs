@@ -15,7 +15,7 @@ use crate::{BoxError, Error, trust};
 ///
 /// A method makes a [call](crate::calls), which is sent when it is awaited, within a runtime of tokio. It is repeated by itself, with growing random
 /// pauses, only where that can do no harm: when the connection was refused, when the server answered 429, and, for operations that are safe to
-/// repeat, when it answered 503 or the answer was lost. Each method says which it is.
+/// repeat, when it answered 502 to 504 or the answer was lost. Each method says which it is.
 #[derive(Clone, Debug)]
 pub struct Client {
     pub(crate) transport: Arc<Transport>,

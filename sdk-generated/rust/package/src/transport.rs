@@ -151,8 +151,8 @@ impl Transport {
         };
         let fate = match answer.status() {
             StatusCode::TOO_MANY_REQUESTS => Fate::NotDone,
-            // The database may have committed before its answer was lost.
-            StatusCode::SERVICE_UNAVAILABLE => Fate::NotKnown,
+            // The database may have committed before its answer was lost, on the way to the server or to a proxy.
+            StatusCode::BAD_GATEWAY | StatusCode::SERVICE_UNAVAILABLE | StatusCode::GATEWAY_TIMEOUT => Fate::NotKnown,
             _ => Fate::Final,
         };
         Failure { error, fate }

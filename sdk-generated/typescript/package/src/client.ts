@@ -41,7 +41,7 @@ export interface Connection {
  *
  * Every method rejects with AgwpError when the server refuses, with NoAnswer when no answer came, and with TypeError when the request has
  * a field the contract has not. A call is repeated by itself, with growing random pauses, only where that can do no harm: when the
- * connection was refused, when the server answered 429, and, for operations that are safe to repeat, when it answered 503 or the
+ * connection was refused, when the server answered 429, and, for operations that are safe to repeat, when it answered 502 to 504 or the
  * answer was lost. Each method says which it is.
  *
  * Integers beyond 2^53 are read as bigint and written as they are, in payloads and results too.

@@ -10,7 +10,8 @@ import type { Fetch } from './trust.js';
 const FIRST_PAUSE_MS = 100;
 const PAUSE_MS_MAX = 10_000;
 const TOO_MANY_REQUESTS = 429;
-const SERVICE_UNAVAILABLE = 503;
+/** Bad Gateway, Service Unavailable and Gateway Timeout. */
+const ANSWER_LOST = [502, 503, 504];
 const UNAUTHORIZED = 401;
 const FORBIDDEN = 403;
 const NOT_FOUND = 404;
@@ -145,8 +146,8 @@ export class Transport {
       ...(requestId === null ? {} : { requestId }),
     };
     const lost = plan.ofHolder && (status === NOT_FOUND || status === CONFLICT) && !isPageOfProxy(refusal) && isLoss(reason);
-    // Of a 429 the server says that it did nothing; before a 503 the database may have committed and lost its answer.
-    const repeat = status === TOO_MANY_REQUESTS ? 'always' : status === SERVICE_UNAVAILABLE ? 'if safe' : 'never';
+    // Of a 429 the server says that it did nothing; before the others the database may have committed.
+    const repeat = status === TOO_MANY_REQUESTS ? 'always' : ANSWER_LOST.includes(status) ? 'if safe' : 'never';
     const told = lost
       ? new LostClaim(refusal)
       : status === UNAUTHORIZED || status === FORBIDDEN

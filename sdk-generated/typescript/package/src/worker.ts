@@ -4,7 +4,7 @@ import { checked, integer } from './check.js';
 import type { Message } from './check.js';
 import { Claim } from './claim.js';
 import { AgwpClient } from './client.js';
-import { AgwpError, mayPass, UnfencedServer } from './errors.js';
+import { AgwpError, isPageOfProxy, mayPass, UnfencedServer } from './errors.js';
 import { Heartbeats } from './heartbeats.js';
 import type { ClaimJobRequest } from './models/ClaimJobRequest.js';
 import type { ClaimJobResponse } from './models/ClaimJobResponse.js';
@@ -184,6 +184,7 @@ export class Worker {
   readonly #heartbeats: Heartbeats;
   readonly #reports: Reports;
   readonly #closing = new AbortController();
+  #wasAnswered = false;
   readonly #ended = new AbortController();
   readonly #works = new Map<Claim, Promise<void>>();
   #claiming: Promise<void> | undefined;
@@ -329,13 +330,15 @@ export class Worker {
         if (signal.aborted) {
           break;
         }
-        if (!mayPass(problem)) {
+        // A proxy has no route while its servers are replaced; before the first answer the URL is more likely wrong.
+        if (!(problem instanceof AgwpError && ((this.#wasAnswered && isPageOfProxy(problem)) || mayPass(problem)))) {
           throw problem;
         }
         this.#hear(() => this.#listener.unavailable?.(problem));
         await pause(problem.retryAfterMs + Math.random() * UNAVAILABLE_PAUSE_MS_MAX, signal);
         continue;
       }
+      this.#wasAnswered = true;
       const late = this.#isLate(sentMs, request.waitSeconds ?? 0);
       const claims = answer.jobs.map((job) => this.#held(job, late));
       if (this.#requireFencing && answer.fencingEnforced !== true) {

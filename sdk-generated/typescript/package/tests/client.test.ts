@@ -204,12 +204,14 @@ test('a_503_is_repeated_as_a_lost_answer_is_and_a_429_always', async (t) => {
   const stub = await aStub(t, (_seen, response) => answerJson(response, calls++ === 0 ? '{}' : JOB, calls === 1 ? status : 200));
   const client = aClient(stub.url);
 
-  await client.getJob('j');
-  assert.equal(calls, 2);
-  calls = 0;
-  assert.equal((await refused(client.failJob('j', { worker: 'w1' }))).status, 503);
-  assert.equal(calls, 1);
-  calls = 0;
+  for (status of [502, 503, 504]) {
+    await client.getJob('j');
+    assert.equal(calls, 2);
+    calls = 0;
+    assert.equal((await refused(client.failJob('j', { worker: 'w1' }))).status, status);
+    assert.equal(calls, 1);
+    calls = 0;
+  }
   status = 429;
   await client.failJob('j', { worker: 'w1' });
   assert.equal(calls, 2);

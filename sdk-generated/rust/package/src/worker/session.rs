@@ -1,5 +1,6 @@
 use std::any::Any;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use futures_util::future::{FusedFuture, FutureExt, join_all};
@@ -15,7 +16,7 @@ use super::{Event, Options};
 use crate::message::request_id;
 use crate::models::{ClaimJobRequest, ClaimNext, Job};
 use crate::transport::up_to;
-use crate::{Client, Error};
+use crate::{Client, Error, Refusal};
 
 const JOBS_PER_CLAIM_MAX: usize = 100;
 const UNAVAILABLE_PAUSE_MAX: Duration = Duration::from_secs(5);
@@ -53,6 +54,7 @@ pub(super) struct Session {
     slots: Arc<Semaphore>,
     phase: watch::Sender<Phase>,
     events: mpsc::UnboundedSender<Event>,
+    was_answered: AtomicBool,
 }
 
 /// A job that the worker was given.
@@ -75,7 +77,7 @@ impl Session {
         let heartbeats = Arc::new(Heartbeats::new(client.clone(), lease));
         let reports = Reports::new(&client, &options.label, lease);
         let slots = Arc::new(Semaphore::new(options.concurrency as usize));
-        Self { client, options, lease, handler, heartbeats, reports, slots, phase, events }
+        Self { client, options, lease, handler, heartbeats, reports, slots, phase, events, was_answered: AtomicBool::new(false) }
     }
 
     pub(super) async fn run(self) -> Result<(), Error> {
@@ -137,13 +139,15 @@ impl Session {
         // A job may be given at the start of a wait as well as at its end, so no wait excuses more than half of the lease.
         let late_after = (wait + self.lease / 3).min(self.lease / 2);
         while let Some(answer) = self.until_closed(self.client.claim_job(request.clone())).await {
+            let was_answered = self.was_answered.fetch_or(answer.is_ok(), Ordering::Relaxed);
             match answer {
                 Ok(answer) if self.options.require_fencing && answer.fencing_enforced != Some(true) => {
                     self.hand_back(answer.jobs).await;
                     return Err(Error::UnfencedServer);
                 }
                 Ok(answer) => return Ok(answer.jobs.into_iter().map(|job| Received { job, late: sent.elapsed() > late_after }).collect()),
-                Err(error) if error.is_transient() => {
+                // A proxy has no route while its servers are replaced; before the first answer the URL is more likely wrong.
+                Err(error) if error.is_transient() || was_answered && error.refusal().is_some_and(Refusal::is_page_of_proxy) => {
                     let pause = error.pause() + up_to(UNAVAILABLE_PAUSE_MAX);
                     tracing::warn!(%error, "no claim got through, trying again");
                     self.tell(Event::Unavailable(error));

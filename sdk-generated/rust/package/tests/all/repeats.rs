@@ -39,6 +39,15 @@ async fn the_claim_within_a_report_among_many_gets_a_name_too() {
 }
 
 #[tokio::test]
+async fn what_is_safe_is_repeated_after_the_502_and_504_of_a_proxy() {
+    let proxy = Proxy::with(&[Answer("502 Bad Gateway"), Answer("504 Gateway Timeout")]);
+
+    proxy.client().enqueue_job(EnqueueJobRequest::new(a_name()).unique_key("once")).await.unwrap();
+
+    assert_eq!(proxy.seen().len(), 3);
+}
+
+#[tokio::test]
 async fn what_is_not_safe_is_repeated_after_429_and_not_after_503() {
     let proxy = Proxy::with(&[Answer("429 Too Many Requests"), Answer("503 Service Unavailable")]);
 

@@ -94,6 +94,15 @@ final class RuntimeConformanceTest extends DrivenWorker {
   }
 
   @Test
+  void a_worker_that_was_answered_before_outlives_the_404_of_a_proxy() {
+    faults("/claim", Fault.PASS, Fault.PAGE_404);
+    start(startAt(proxy.uri(), 60).put("wait_seconds", 0));
+    await().until(() -> proxy.count("/claim") >= 2);
+
+    claimed(enqueue(), 1);
+  }
+
+  @Test
   void a_completion_that_meets_the_404_of_a_proxy_is_sent_again_as_it_was() {
     assertPassesThough(Fault.PAGE_404);
   }

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Every method throws {@link AgwpException} when the server refuses, as {@link AccessRefusedException} when it refuses the caller
  * whatever the call, and {@link NoAnswerException} when no answer came. A call is repeated by itself, with growing random pauses, only where
  * that can do no harm: when the connection was refused, when the server answered 429, and, for operations that are safe to repeat, when it
- * answered 503 or the answer was lost. Each method says which it is.
+ * answered 502 to 504 or the answer was lost. Each method says which it is.
  *
  * <p>Where the contract lets the client make a {@code request_id} and the request has none, one is set in the request: use a new request for
  * a new call. An id or name that cannot stand in a path is an {@link IllegalArgumentException}.

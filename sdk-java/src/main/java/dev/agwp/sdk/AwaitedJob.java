@@ -7,7 +7,8 @@ import java.util.concurrent.TimeUnit;
 
 /** The end of a job, which a server tells as soon as it comes. One before 1.7.0 does not wait, and is asked about once a second. */
 final class AwaitedJob {
-  private static final int WAIT_SECONDS_MAX = 60;
+  /** Proxies give up after 30 or 60. */
+  private static final int WAIT_SECONDS_MAX = 20;
   private static final double NANOS_PER_SECOND = 1e9;
 
   private AwaitedJob() {}

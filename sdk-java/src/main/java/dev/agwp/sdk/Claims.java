@@ -26,6 +26,7 @@ final class Claims {
   private final Reports reports;
   private final Heartbeats heartbeats;
   private final BooleanSupplier claimsNoMore;
+  private volatile boolean wasAnswered;
 
   Claims(AgwpClient client, WorkerOptions options, WorkerListener listener, Reports reports, Heartbeats heartbeats,
       BooleanSupplier claimsNoMore) {
@@ -80,6 +81,7 @@ final class Claims {
     while (!claimsNoMore.getAsBoolean()) {
       try {
         ClaimJobResponse answer = client.claimJobWith(request);
+        wasAnswered = true;
         boolean late = isLate(sentNanos, request.getWaitSeconds());
         List<Claim> claims = answer.getJobs().stream().map(job -> held(job, late)).toList();
         if (options.requireFencing() && !Boolean.TRUE.equals(answer.getFencingEnforced())) {
@@ -91,7 +93,8 @@ final class Claims {
         if (claimsNoMore.getAsBoolean() || Thread.interrupted()) {
           break;
         }
-        if (!problem.mayPass()) {
+        // A proxy has no route while its servers are replaced; before the first answer the URL is more likely wrong.
+        if (!problem.mayPass() && !(wasAnswered && Transport.isPageOfProxy(problem))) {
           throw problem;
         }
         listener.unavailable(problem);

@@ -32,7 +32,8 @@ final class Transport {
   private static final long FIRST_PAUSE_MS = 100;
   private static final long PAUSE_MS_MAX = 10_000;
   private static final int TOO_MANY_REQUESTS = 429;
-  private static final int SERVICE_UNAVAILABLE = 503;
+  private static final int BAD_GATEWAY = 502;
+  private static final int GATEWAY_TIMEOUT = 504;
   private static final int NOT_FOUND = 404;
   private static final int CONFLICT = 409;
   private static final int REDIRECT = 300;
@@ -147,8 +148,8 @@ final class Transport {
       // The server says that it did nothing.
       return true;
     }
-    if (failed.getCode() == SERVICE_UNAVAILABLE) {
-      // The database may have committed before its answer was lost.
+    if (failed.getCode() >= BAD_GATEWAY && failed.getCode() <= GATEWAY_TIMEOUT) {
+      // The database may have committed before its answer was lost, on the way to the server or to a proxy.
       return call.isSafeToRepeat();
     }
     if (failed.getCode() != 0 || causedBy(failed, InterruptedException.class)) {
@@ -230,8 +231,8 @@ final class Transport {
     problem.path("errors").forEach(error -> errors.add(new FieldError(error.path("field").asText(), error.path("message").asText())));
     // A proxy on the way may answer with a page of its own.
     String detail = problem.path("detail").asText(server + " answered " + failed.getCode() + CHECK_THE_URL);
-    Refusal refusal = new Refusal(failed.getCode(), problem.path("code").asText(NO_CODE),
-        problem.path("reason").asText(null), detail, errors, requestId);
+    String code = problem.path("code").isTextual() ? problem.path("code").asText() : NO_CODE;
+    Refusal refusal = new Refusal(failed.getCode(), code, problem.path("reason").asText(null), detail, errors, requestId);
     return AccessRefusedException.isStatus(failed.getCode()) ? new AccessRefusedException(refusal, failed) : new AgwpException(refusal, failed);
   }
 

@@ -114,7 +114,7 @@ final class AgwpClientTest {
   @Test
   void calls_for_many_are_repeated_only_where_each_alone_would_be() {
     List<String> jobs = enqueueAndClaim(4);
-    for (Fault fault : List.of(Fault.DROP_ANSWER, Fault.ANSWER_503)) {
+    for (Fault fault : List.of(Fault.DROP_ANSWER, Fault.ANSWER_503, Fault.PAGE_502, Fault.PAGE_504)) {
       dropFirst("/heartbeat", fault);
       assertThat(client.heartbeatJobs(List.of(heartbeat(jobs.get(0))))).extracting(JobResult::getError).containsOnlyNulls();
     }

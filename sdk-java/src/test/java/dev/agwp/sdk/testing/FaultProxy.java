@@ -24,7 +24,8 @@ import java.util.regex.Pattern;
 public final class FaultProxy implements AutoCloseable {
   /** What becomes of a request. */
   public enum Fault {
-    PASS, DROP_REQUEST, DROP_ANSWER, ANSWER_503, ANSWER_429, ANSWER_405, ANSWER_400, UNSENT_503, PAGE_404, PAGE_408, STALLED_BODY, TWO_LENGTHS
+    PASS, DROP_REQUEST, DROP_ANSWER, ANSWER_503, ANSWER_429, ANSWER_405, ANSWER_400, UNSENT_503, PAGE_404, PAGE_408, STALLED_BODY, TWO_LENGTHS,
+    JSON_404, PAGE_502, PAGE_504
   }
 
   /**
@@ -40,6 +41,9 @@ public final class FaultProxy implements AutoCloseable {
   private static final Map<Fault, String> OUT_OF_ORDER = Map.of(
       Fault.PAGE_404, "HTTP/1.1 404 Not Found\r\nContent-Type: text/html\r\nContent-Length: 11\r\nConnection: close\r\n\r\n<p>No route",
       Fault.PAGE_408, "HTTP/1.1 408 Request Timeout\r\nContent-Type: text/html\r\nContent-Length: 11\r\nConnection: close\r\n\r\n<p>Too slow",
+      Fault.JSON_404, "HTTP/1.1 404 Not Found\r\nContent-Type: application/json\r\nContent-Length: 12\r\nConnection: close\r\n\r\n{\"code\":404}",
+      Fault.PAGE_502, "HTTP/1.1 502 Bad Gateway\r\nContent-Length: 0\r\nConnection: close\r\n\r\n",
+      Fault.PAGE_504, "HTTP/1.1 504 Gateway Timeout\r\nContent-Length: 0\r\nConnection: close\r\n\r\n",
       Fault.STALLED_BODY, "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: 100\r\n\r\n{",
       Fault.TWO_LENGTHS, "HTTP/1.1 200 OK\r\nContent-Length: 2, 3\r\nConnection: close\r\n\r\n{");
   private static final Map<String, String> CODES =

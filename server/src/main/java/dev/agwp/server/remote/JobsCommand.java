@@ -140,7 +140,7 @@ public final class JobsCommand implements Runnable {
       // The first call does not wait, so that a server which goes away in the middle of one is known to have been there.
       JsonNode job = retries.get(server, path);
       while (!job.has("finished_at") && Server.pause(1)) {
-        job = retries.get(server, path + "?wait_seconds=30");
+        job = retries.get(server, path + "?wait_seconds=20");
       }
       out().println(Table.printable((job.has("outcome") ? "" : job.path("state").asText()) + " " + Show.known(job, server)).strip());
       return job.path("outcome").asText().equals("passed") ? DONE : NOT_DONE;

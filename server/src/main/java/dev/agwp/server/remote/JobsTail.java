@@ -29,7 +29,7 @@ final class JobsTail extends RemoteCommand {
   protected int run(Server server) {
     JsonNode page = retries.get(server, "/v1/events");
     do {
-      page = retries.get(server, "/v1/events?wait_seconds=30&after=" + page.path("last_seq"));
+      page = retries.get(server, "/v1/events?wait_seconds=20&after=" + page.path("last_seq"));
       for (JsonNode event : page.path("events")) {
         String line = Table.printable(String.join("  ", AuditLog.cells(event)));
         if (event.has("job_id") && line.contains(text)) {

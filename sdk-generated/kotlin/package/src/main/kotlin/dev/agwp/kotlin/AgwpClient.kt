@@ -14,7 +14,7 @@ import kotlin.time.toJavaDuration
  * A client of one server, with a suspend function for each operation of the contract. Coroutines may share it, on any dispatcher.
  *
  * A call is repeated by itself, with growing random pauses, only where that can do no harm: when the connection was refused, when the server
- * answered 429, and, for operations that are safe to repeat, when it answered 503 or the answer was lost. Each function says which it is.
+ * answered 429, and, for operations that are safe to repeat, when it answered 502 to 504 or the answer was lost. Each function says which it is.
  * Cancelling the caller breaks the call off, and whether the server did it is then not known.
  */
 class AgwpClient private constructor(transport: Transport) : Operations(transport), AutoCloseable {
