@@ -283,9 +283,9 @@ test('an_answer_that_is_not_of_the_contract_is_no_answer', async (t) => {
     answer = each;
     assert.ok((await refused(client.getJob('j'))) instanceof NoAnswer, String(answer));
   }
-  answer = [502, '<html>'];
+  answer = [500, '<html>'];
   const page = await refused(client.getJob('j'));
-  assert.deepEqual([page.status, page.code, page.name], [502, 'internal', 'AgwpError']);
+  assert.deepEqual([page.status, page.code, page.name], [500, 'internal', 'AgwpError']);
   assert.equal(stub.seen.length, 5);
 });
 
