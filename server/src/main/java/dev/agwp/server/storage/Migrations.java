@@ -22,6 +22,9 @@ import org.apache.ibatis.io.Resources;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.CoreErrorCode;
 import org.flywaydb.core.api.FlywayException;
+import org.flywaydb.core.api.callback.Callback;
+import org.flywaydb.core.api.callback.Context;
+import org.flywaydb.core.api.callback.Event;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.flywaydb.database.postgresql.PostgreSQLConfigurationExtension;
 
@@ -121,14 +124,43 @@ final class Migrations {
     FluentConfiguration flyway = Flyway.configure();
     // Else a migration and its row of the history are committed on two connections, and who is killed between them cannot start again.
     flyway.getConfigurationExtension(PostgreSQLConfigurationExtension.class).setTransactionalLock(false);
-    List<String> folders = kind == DatabaseKind.POSTGRESQL ? List.of(kind.databaseId(), "callbacks") : List.of(kind.databaseId());
+    if (kind == DatabaseKind.POSTGRESQL) {
+      flyway.callbacks(new Script(Event.BEFORE_MIGRATE), new Script(Event.AFTER_EACH_MIGRATE));
+    }
     return flyway
         .dataSource(pool)
-        .locations(folders.stream().map(folder -> "classpath:" + FOLDER + folder).toArray(String[]::new))
+        .locations("classpath:" + FOLDER + kind.databaseId())
         .sqlMigrationPrefix("")
         .sqlMigrationSeparator("_")
         .table("schema_history")
         .load();
+  }
+
+  /** The file of an event in the folder callbacks. Flyway would find it by itself, but refuses one that is on the class path twice. */
+  private record Script(Event on) implements Callback {
+    @Override
+    public boolean supports(Event event, Context context) {
+      return event == on;
+    }
+
+    @Override
+    public boolean canHandleInTransaction(Event event, Context context) {
+      return true;
+    }
+
+    @Override
+    public void handle(Event event, Context context) {
+      try (Statement statement = context.getConnection().createStatement()) {
+        statement.execute(text("callbacks/" + on.getId() + ".sql"));
+      } catch (SQLException failed) {
+        throw new FlywayException(failed.getMessage(), failed);
+      }
+    }
+
+    @Override
+    public String getCallbackName() {
+      return on.getId();
+    }
   }
 
   /** That of an SQLite URL. */
