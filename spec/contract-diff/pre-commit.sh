@@ -1,3 +1,5 @@
 #!/bin/sh
 # As .git/hooks/pre-commit, executable, with contract-diff.jar in tools/: refuses a commit that breaks somebody. --no-verify goes past it.
-git diff --cached --quiet -- api || exec java -jar tools/contract-diff.jar HEAD:api/openapi.yaml :api/openapi.yaml
+# It runs for every commit but the one that adds the document, whose parts may be anywhere.
+added=$(git diff --cached --name-only --diff-filter=A -- api/openapi.yaml)
+[ -n "$added" ] || exec java -jar tools/contract-diff.jar HEAD:api/openapi.yaml :api/openapi.yaml

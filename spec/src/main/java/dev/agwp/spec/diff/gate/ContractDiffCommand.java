@@ -19,6 +19,7 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -150,7 +151,7 @@ public final class ContractDiffCommand implements Callable<Integer> {
           if (!(failed instanceof IllegalArgumentException || failed instanceof IOException)) {
             throw failed;
           }
-          command.getErr().println(failed.getMessage());
+          command.getErr().println(failed.getMessage() + (failed instanceof InvalidPathException ? "; try LC_ALL=C.UTF-8" : ""));
           return CommandLine.ExitCode.USAGE;
         })
         .setParameterExceptionHandler((wrong, given) -> {
@@ -165,7 +166,12 @@ public final class ContractDiffCommand implements Callable<Integer> {
       return CommandLine.ExitCode.USAGE;
     }
     try {
-      return line.execute(chosen instanceof ContractDiffCommand ? args : Arrays.copyOfRange(args, 1, args.length));
+      int status = line.execute(chosen instanceof ContractDiffCommand ? args : Arrays.copyOfRange(args, 1, args.length));
+      if (status == 0 && out.checkError()) {
+        line.getErr().println("standard output did not take all that was written: is its disk full, or its reader gone?");
+        return CommandLine.ExitCode.USAGE;
+      }
+      return status;
     } catch (OutOfMemoryError | StackOverflowError exhausted) {
       // The JVM would end with 1, which says that something breaks.
       line.getErr().println("the documents are too large or too deep for this JVM (" + exhausted + "): give java more, as -Xmx2g -Xss16m");
@@ -240,8 +246,8 @@ public final class ContractDiffCommand implements Callable<Integer> {
     print(format.write(older.comparedTo(newer, findings)));
     scope.policy().extensions().keySet().stream().filter(name -> old.document().findValue(name) == null && now.document().findValue(name) == null)
         .forEach(name -> command.commandLine().getErr().println("--extensions: neither document has " + name + "; check its spelling"));
-    older.sharedWithStandardInput(newer).forEach(file -> command.commandLine().getErr()
-        .println(file + " is a part of both documents, so no change of it is seen; in place of -, give one as REVISION:FILE, or bundle it"));
+    older.sharedWith(newer).forEach(file -> command.commandLine().getErr()
+        .println(file + " is a part of both documents, so no change of it is seen; give the older one as REVISION:FILE, or bundle it"));
     if (known != null && !known.unknown().isEmpty()) {
       command.commandLine().getErr().println("--consumers: calls in neither document: " + known.unknown().size() + ", such as "
           + known.unknown().stream().limit(UNKNOWN_CALLS_MAX).collect(Collectors.joining(", ")));

@@ -1,7 +1,9 @@
 package dev.agwp.spec.diff.gate;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -14,18 +16,67 @@ final class Git {
   /** What a short name can stand for, as in gitrevisions(7). */
   private static final List<String> LONG_NAMES = List.of("refs/%s", "refs/tags/%s", "refs/heads/%s", "refs/remotes/%s", "refs/remotes/%s/HEAD");
   private static final String NAME_AND_COMMIT = "--format=%(refname) %(if)%(*objectname)%(then)%(*objectname)%(else)%(objectname)%(end)";
+  private static final String GIT_DIR = "GIT_DIR";
 
   private Git() {}
 
+  /**
+   * A file of a revision, by way of symbolic links as in a checkout; git follows none in the index.
+   *
+   * @throws IOException with what git says, and what may help
+   */
+  static byte[] file(Path folder, String revisionAndPath) throws IOException {
+    String revision = revisionAndPath.split("[:~^]", 2)[0];
+    refuseAmbiguous(folder, revision);
+    // That tells the hash of what it has found; of all else the second call says best what is wrong.
+    String found = revision.isEmpty() ? "" : new String(
+        run(folder, revisionAndPath + "\n", "cat-file", "--batch-check=%(objectname)", "--follow-symlinks"), StandardCharsets.UTF_8).strip();
+    try {
+      return run(folder, "", "cat-file", "blob", found.matches("\\p{XDigit}{40,}") ? found : revisionAndPath);
+    } catch (IOException failed) {
+      boolean isNotFetched = !revision.isEmpty() && !has(folder, revisionAndPath.split(":")[0]) && isShallow(folder);
+      throw isNotFetched ? new IOException(failed.getMessage() + "; this clone has only a part of the history: git fetch that revision") : failed;
+    }
+  }
+
+  static boolean isShallow(Path folder) throws IOException {
+    return lines(folder, "rev-parse", "--is-shallow-repository").contains("true");
+  }
+
   /** @throws IOException with what git says, when it fails */
-  static byte[] run(Path folder, String... arguments) throws IOException {
+  private static byte[] run(Path folder, String input, String... arguments) throws IOException {
+    ProcessBuilder git = command(folder, arguments);
+    // A hook of a linked worktree has it, and with it git takes any folder for the top of the tree.
+    if (System.getenv(GIT_DIR) != null && System.getenv("GIT_WORK_TREE") == null && isInRepository(folder, System.getenv(GIT_DIR))) {
+      git.environment().remove(GIT_DIR);
+    }
+    return output(git, input);
+  }
+
+  private static boolean isInRepository(Path folder, String gitDir) {
+    ProcessBuilder find = command(folder, "rev-parse", "--absolute-git-dir");
+    find.environment().remove(GIT_DIR);
+    try {
+      return Files.isSameFile(Path.of(new String(output(find, ""), StandardCharsets.UTF_8).strip()), folder.resolve(gitDir));
+    } catch (IOException inNone) {
+      return false;
+    }
+  }
+
+  private static ProcessBuilder command(Path folder, String... arguments) {
+    return new ProcessBuilder(Stream.concat(Stream.of("git"), Stream.of(arguments)).toList()).directory(folder.toAbsolutePath().toFile());
+  }
+
+  private static byte[] output(ProcessBuilder command, String input) throws IOException {
     Process git;
     try {
-      git = new ProcessBuilder(Stream.concat(Stream.of("git"), Stream.of(arguments)).toList()).directory(folder.toAbsolutePath().toFile()).start();
+      git = command.start();
     } catch (IOException missing) {
       throw new IOException("revisions need git on the PATH", missing);
     }
-    git.getOutputStream().close();
+    try (OutputStream toGit = git.getOutputStream()) {
+      toGit.write(input.getBytes(StandardCharsets.UTF_8));
+    }
     byte[] content = git.getInputStream().readAllBytes();
     // What git says of a mistake is shorter than what its pipe holds.
     String error = new String(git.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -38,7 +89,7 @@ final class Git {
   /** False too where there is no git, or no repository. */
   static boolean has(Path folder, String revisionAndPath) {
     try {
-      run(folder, "cat-file", "-e", revisionAndPath);
+      run(folder, "", "cat-file", "-e", revisionAndPath);
       return true;
     } catch (IOException none) {
       return false;
@@ -51,7 +102,7 @@ final class Git {
    * @param name of a tag or branch, such as {@code origin/main}, or the beginning of a hash; empty for the index
    * @throws IOException when it is short for the names of different commits
    */
-  static void refuseAmbiguous(Path folder, String name) throws IOException {
+  private static void refuseAmbiguous(Path folder, String name) throws IOException {
     if (name.isEmpty()) {
       return;
     }
@@ -71,6 +122,6 @@ final class Git {
   }
 
   static List<String> lines(Path folder, String... arguments) throws IOException {
-    return new String(run(folder, arguments), StandardCharsets.UTF_8).lines().filter(line -> !line.isEmpty()).toList();
+    return new String(run(folder, "", arguments), StandardCharsets.UTF_8).lines().filter(line -> !line.isEmpty()).toList();
   }
 }

@@ -58,12 +58,9 @@ final class Input {
     return texts.computeIfAbsent(file.name(), name -> file.read(standardInput));
   }
 
-  /** The files that both have read, if one came from standard input: its parts are those of the working tree, whatever its own age. */
-  List<Origin> sharedWithStandardInput(Input other) {
-    if (other.origin.isStandardInput()) {
-      return other.sharedWithStandardInput(this);
-    }
-    return origin.isStandardInput() ? read().filter(part -> other.read().anyMatch(part::isSameFile)).toList() : List.of();
+  /** The files that two documents have both read: the parts of an old copy, or of standard input, are those of the working tree. */
+  List<Origin> sharedWith(Input other) {
+    return origin.isSameFile(other.origin) ? List.of() : read().filter(part -> other.read().anyMatch(part::isSameFile)).toList();
   }
 
   private Stream<Origin> read() {

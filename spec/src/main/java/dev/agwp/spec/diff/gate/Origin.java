@@ -57,8 +57,7 @@ record Origin(Path folder, String name) {
       throw new IOException("give - for it, and pipe it in with curl");
     }
     if (isOfGit()) {
-      Git.refuseAmbiguous(folder, name.split("[:~^]", 2)[0]);
-      return Git.run(folder, "cat-file", "blob", name);
+      return Git.file(folder, name);
     }
     if (OF_GIT.matcher(name).matches() && Git.has(folder, name)) {
       // A pull request could bring its own base.

@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.spec.Trees;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -33,7 +35,7 @@ final class Settings implements IDefaultValueProvider {
 
   /** @throws IllegalArgumentException when there is a file that cannot be read, or says what no option of the command does */
   static Settings of(Path folder, CommandSpec command) {
-    ObjectNode all = read(folder.resolve(FILE));
+    ObjectNode all = read(folder);
     ObjectNode settings = command.userObject() instanceof LintCommand ? options(all.path(LINT)) : all.without(LINT);
     List<String> known = Stream.concat(command.positionalParameters().stream(), command.options().stream())
         .map(Settings::name).filter(name -> !NO_SETTINGS.contains(name)).toList();
@@ -49,9 +51,14 @@ final class Settings implements IDefaultValueProvider {
     return new Settings(settings);
   }
 
-  private static ObjectNode read(Path file) {
+  private static ObjectNode read(Path folder) {
+    if (Files.notExists(folder.toAbsolutePath())) {
+      throw new IllegalArgumentException("java cannot find the folder that it runs in; if its name has more than ASCII, set LC_ALL=C.UTF-8");
+    }
     try {
-      return options(Files.exists(file) ? Trees.yaml(Files.readString(file)) : MissingNode.getInstance());
+      // A link that leads nowhere is not to switch the settings off.
+      boolean isThere = Files.exists(folder.resolve(FILE), LinkOption.NOFOLLOW_LINKS);
+      return options(isThere ? Trees.yaml(new Origin(folder, FILE).read(InputStream.nullInputStream())) : MissingNode.getInstance());
     } catch (IOException malformed) {
       throw new IllegalArgumentException(FILE + ": it cannot be read: " + malformed.getMessage(), malformed);
     }

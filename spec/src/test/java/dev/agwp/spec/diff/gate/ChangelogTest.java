@@ -58,6 +58,20 @@ final class ChangelogTest {
   }
 
   @Test
+  void how_somebody_has_set_up_git_changes_no_changelog() throws IOException {
+    Command.installed("git", "git");
+    Path api = Files.createDirectory(folder.resolve("api"));
+    write("api/api.yaml", "1.0.0", "a");
+    commitAnd("git tag v1");
+    write("api/api.yaml", "2.0.0", "b");
+    commitAnd("git tag v2; git config column.ui always; git config log.showRoot false; git config diff.relative true; "
+        + "git config i18n.logOutputEncoding UTF-16");
+
+    assertThat(Run.in(api, "changelog", "api.yaml").output()).containsSubsequence("## 2.0.0", "## 1.0.0");
+    assertThat(Run.in(api, "changelog", "api.yaml", "--tags", "v*").output()).containsSubsequence("## v2", "## v1");
+  }
+
+  @Test
   void a_changelog_of_given_documents_leaves_out_what_the_configuration_does() throws IOException {
     write("1.yaml", "1.0.0", "a");
     write("2.yaml", "1.1.0", "a", "b", "internal");

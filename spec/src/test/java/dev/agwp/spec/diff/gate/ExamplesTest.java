@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The examples for other people's CI do what they say, in a clone as a CI makes it. */
 final class ExamplesTest {
   private static final Path EXAMPLES = Path.of("contract-diff").toAbsolutePath();
+  private static final String COMMIT = "git -c user.name=a -c user.email=a@agwp.example commit -q -m change";
   private static final String SHOP = """
       openapi: 3.0.3
       info: {title: Shop, version: 1.0.0}
@@ -96,6 +97,33 @@ final class ExamplesTest {
     run(folder.resolve("origin"), "git -c user.name=a -c user.email=a@agwp.example commit -q -a -m 'A break' && git tag main").orThrow();
 
     assertThat(run(clone, actionAsTheWorkflowCallsIt()).status()).isEqualTo(1);
+  }
+
+  @Test
+  void the_hook_takes_a_new_document_and_sees_a_break_in_a_part_of_another_folder() throws IOException {
+    String hook = "git add api orders.yaml && " + EXAMPLES.resolve("pre-commit.sh");
+    Files.writeString(clone.resolve("api/openapi.yaml"), SHOP.replaceFirst("(?s)/orders:.*", "/orders: {\\$ref: ../orders.yaml}"));
+    Files.writeString(clone.resolve("orders.yaml"), "get: {operationId: listOrders}");
+    run(clone, "git checkout -q --orphan anew && " + hook + " && " + COMMIT).orThrow();
+    Files.writeString(clone.resolve("orders.yaml"), "put: {operationId: putOrders}");
+
+    assertThat(run(clone, hook).output()).contains("listOrders", "removed");
+  }
+
+  @Test
+  void a_hook_in_a_linked_worktree_counts_from_the_folder_that_it_goes_to() throws IOException {
+    Path hook = Files.createDirectories(clone.resolve(".git/hooks")).resolve("pre-commit");
+    Files.writeString(hook, "#!/bin/sh\ncd api && java -jar " + clone.resolve("tools/contract-diff.jar") + " HEAD:./openapi.yaml :./openapi.yaml");
+    run(clone, "cp api/openapi.yaml . && git add openapi.yaml && " + COMMIT + " && git worktree add -q ../linked && chmod +x " + hook).orThrow();
+    Files.writeString(folder.resolve("linked/api/openapi.yaml"), SHOP.replace("get:", "put:"));
+
+    assertThat(run(folder.resolve("linked"), COMMIT + " -a").output()).contains("listOrders", "removed");
+  }
+
+  @Test
+  void a_revision_that_the_clone_lacks_is_to_be_fetched() {
+    assertThat(Run.in(clone, "1234567890".repeat(4) + ":api/openapi.yaml", "api/openapi.yaml").errors()).contains("git fetch");
+    assertThat(Run.in(clone, "HEAD:api/other.yaml", "api/openapi.yaml").errors()).contains("does not exist").doesNotContain("git fetch");
   }
 
   /** What a runner makes of the step: inputs come from the workflow or their defaults, and go into the environment. */

@@ -7,6 +7,8 @@ import dev.agwp.testing.Command;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -124,6 +126,48 @@ final class GateInCiTest {
     git("add", ".");
 
     assertThat(run(folder.resolve(".api"), "", ":.api/openapi.yaml", "openapi.yaml").output()).startsWith("No difference");
+  }
+
+  @Test
+  void symbolic_links_of_a_revision_are_followed_as_those_of_a_checkout() throws IOException {
+    assumeTrue(Command.isInstalled("git") || Command.inCi(), "git is not installed");
+    git("init", "-q", "-b", "main");
+    Files.createSymbolicLink(folder.resolve("current"), Path.of("api"));
+    Files.createSymbolicLink(folder.resolve("api/shop.yaml"), Path.of("openapi.yaml"));
+    commit();
+    tighten();
+
+    assertThat(run("HEAD:current/shop.yaml", "current/shop.yaml").output()).contains("maximum 100 → maximum 50", "maxLength 30 → maxLength 20");
+  }
+
+  @Test
+  void an_old_copy_beside_the_document_is_told_to_share_its_parts() throws IOException {
+    write("api/base.yaml", SHOP);
+
+    assertThat(run("api/base.yaml", "api/openapi.yaml").errors()).hasLineCount(1).startsWith("api/parts/order.yaml is a part of both documents");
+    assertThat(run("api/openapi.yaml", "api/openapi.yaml").errors()).isEmpty();
+  }
+
+  @Test
+  void settings_that_cannot_be_reached_let_nothing_pass() throws IOException {
+    String document = folder.resolve("api/openapi.yaml").toString();
+    Files.createSymbolicLink(folder.resolve("contract-diff.yaml"), Path.of("submodule/contract-diff.yaml"));
+
+    assertThat(run(document, document)).isEqualTo(new Finished(2, "", "contract-diff.yaml: there is no such file" + System.lineSeparator()));
+    assertThat(Run.in(folder.resolve("j??rgen"), document, document)).returns(2, Run::status).extracting(Run::errors).asString().contains("LC_ALL");
+  }
+
+  @Test
+  void a_report_that_could_not_be_written_is_no_success() throws IOException {
+    OutputStream closed = OutputStream.nullOutputStream();
+    closed.close();
+    ByteArrayOutputStream errors = new ByteArrayOutputStream();
+
+    int status = ContractDiffCommand.execute(folder, InputStream.nullInputStream(), new PrintStream(closed), new PrintStream(errors),
+        "api/openapi.yaml", "api/openapi.yaml");
+
+    assertThat(status).isEqualTo(2);
+    assertThat(errors.toString(StandardCharsets.UTF_8)).contains("standard output did not take");
   }
 
   @Test
