@@ -2622,7 +2622,8 @@ components:
           pattern: '^[A-Za-z0-9._:-]+$'
           description: |
             Makes the call safe to repeat: while jobs claimed by this holder under this id are held, they are answered again. 1 to
-            128 characters of `A-Z a-z 0-9 . _ : -`; use a new one for each new claim.
+            128 characters of `A-Z a-z 0-9 . _ : -`; use a new one for each new claim. Since 1.8.0 a repeat that says `wait_seconds` 0 also ends
+            the wait of the first: send one when you give up a claim that waits, since a proxy may hide that you have hung up.
           x-made-by-client: true
           x-protobuf-index: 6
       example:

@@ -107,7 +107,7 @@ public final class AgwpServer implements RunningServer {
     this.database = database;
     this.telemetry = telemetry;
     ContainerRequestFilter authentication = only != null ? only : new Authentication(options.access(), contract, database, metrics);
-    waiters = new ClaimWaiters(database);
+    waiters = new ClaimWaiters(database, request -> tellReplicas(ClaimWaiters.CHANNEL, request));
     jobWaiters = new JobWaiters(database);
     leaseWaiters = new LeaseWaiters(database);
     eventWaiters = new EventWaiters(database);
@@ -253,7 +253,7 @@ public final class AgwpServer implements RunningServer {
 
   private ReplicaSignals replicaSignals() {
     return new ReplicaSignals(database,
-        List.of(LeaseWaiters.channel(leaseWaiters::wake), QueueSignals.channel(waiters::wake)),
+        List.of(waiters.channel(), LeaseWaiters.channel(leaseWaiters::wake), QueueSignals.channel(waiters::wake)),
         () -> {
           waiters.wakeAll();
           leaseWaiters.wakeAll();

@@ -308,8 +308,8 @@ public final class ServeCommand implements Callable<Integer> {
     if (!isLoopback() && !behindProxy && tlsCert == null) {
       throw new ParameterException(command.commandLine(),
           "--host " + host + " is not a loopback address, and without TLS everybody on the way could read and use the credentials of "
-              + "callers. Give --tls-cert and --tls-key; or listen on 127.0.0.1 and let a proxy that speaks TLS stand before "
-              + "this server, on the same machine; or say --insecure-behind-proxy when the way from the proxy to here is your own. "
+              + "callers. Give --tls-cert and --tls-key; or let a proxy that speaks TLS stand before this server, and say "
+              + "--insecure-behind-proxy when the way from the proxy to here is your own. "
               + "Make tokens for callers with `agwp-server token create`.");
     }
     if (allowAnonymous && isExposed()) {

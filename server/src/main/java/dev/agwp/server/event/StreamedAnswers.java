@@ -40,7 +40,6 @@ public final class StreamedAnswers implements ContainerRequestFilter, ContainerR
   public void filter(ContainerRequestContext request, ContainerResponseContext response) {
     if (response.getEntity() instanceof WatchEventsResponse first && request.getProperty(PROPERTY) instanceof EventStream stream) {
       response.setEntity(stream.beginWith(first), response.getEntityAnnotations(), MediaType.SERVER_SENT_EVENTS_TYPE);
-      response.getHeaders().putSingle(HttpHeaders.CACHE_CONTROL, "no-store");
       // Else nginx holds events back until its buffer is full.
       response.getHeaders().putSingle("X-Accel-Buffering", "no");
       response.getHeaders().putSingle("Connection", "close");

@@ -125,6 +125,8 @@ final class FrontHandler extends HttpHandler {
     Map<String, String> headers = new LinkedHashMap<>();
     headers.put(RequestId.HEADER, id);
     headers.put("X-Content-Type-Options", "nosniff");
+    // Else a cache may answer the next caller with it, whoever that is; and the files of the dashboard change with each release.
+    headers.put("Cache-Control", "no-store");
     headers.putAll(deprecated.headers(request));
     headers.putAll(origins.headers(request));
     return headers;

@@ -5,7 +5,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
 import java.util.Set;
@@ -45,7 +44,6 @@ public final class DashboardResource {
   }
 
   private static Response answer(byte[] file, String type) {
-    // After an upgrade no file of the release before may stand beside a new one.
-    return Response.ok(file).type(type).header(HttpHeaders.CACHE_CONTROL, "no-cache").header("Content-Security-Policy", ONLY_OURS).build();
+    return Response.ok(file).type(type).header("Content-Security-Policy", ONLY_OURS).build();
   }
 }

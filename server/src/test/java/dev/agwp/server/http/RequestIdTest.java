@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.TestDatabase;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class RequestIdTest {
@@ -24,5 +25,15 @@ final class RequestIdTest {
 
   private static String id(Api api, String given) {
     return api.send(api.request("/v1/queues").header("X-Request-Id", given).build()).header("X-Request-Id");
+  }
+
+  @Test
+  void no_cache_may_keep_an_answer() {
+    try (TestDatabase database = TestDatabase.sqlite()) {
+      Api api = database.serve();
+
+      assertThat(List.of("/v1/jobs/" + api.aQueuedJob(), "/v1/nothing", "/metrics", "/ui"))
+          .allSatisfy(path -> assertThat(api.get(path).http().headers().allValues("Cache-Control")).containsExactly("no-store"));
+    }
   }
 }

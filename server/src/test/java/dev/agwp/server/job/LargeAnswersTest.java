@@ -37,7 +37,7 @@ final class LargeAnswersTest {
   @Test
   void each_answer_with_a_large_job_holds_memory() {
     try (TestDatabase file = TestDatabase.sqlite(); Database database = AgwpDatabase.open(file.url());
-        ClaimWaiters waiters = new ClaimWaiters(database)) {
+        ClaimWaiters waiters = new ClaimWaiters(database, request -> {})) {
       JobOperations jobs = operations(database, waiters);
       EnqueueJobRequest enqueue = new EnqueueJobRequest().queue("q").uniqueKey("k").payload(Map.of("a", LARGE, "b", LARGE));
       String jobId = jobs.enqueue().one(Caller.LOCAL, enqueue).job().getJobId();

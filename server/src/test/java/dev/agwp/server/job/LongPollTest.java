@@ -115,7 +115,7 @@ final class LongPollTest {
   @EveryDatabase
   void a_repeat_that_waits_is_given_the_job_that_the_first_delivery_gets(TestDatabase database) {
     Api api = database.serve();
-    String named = WAIT.formatted("w", 60).replace("}", ", \"request_id\": \"r\"}");
+    String named = named("w", 60, "r");
     List<CompletableFuture<Api.Answer>> claims = new ArrayList<>();
     for (String claim : List.of(named, WAIT.formatted("x", 60), WAIT.formatted("y", 60), named)) {
       claims.add(api.postLater("/v1/jobs/claim", claim));
@@ -127,6 +127,27 @@ final class LongPollTest {
     for (CompletableFuture<Api.Answer> ofW : List.of(claims.get(0), claims.get(3))) {
       assertThat(ofW.orTimeout(20, TimeUnit.SECONDS).join().ok().findValuesAsText("job_id")).containsExactly(jobId);
     }
+  }
+
+  @EveryDatabase
+  void a_repeat_without_a_wait_ends_all_waits_of_its_request_and_of_no_other(TestDatabase database) {
+    Api api = database.serve();
+    List<CompletableFuture<Api.Answer>> claims = new ArrayList<>();
+    for (String claim : List.of(named("w", 60, "r"), named("w", 60, "r"), named("w", 60, "s"), named("x", 60, "r"))) {
+      claims.add(api.postLater("/v1/jobs/claim", claim));
+      awaitWaiting(api, claims.size());
+    }
+
+    api.post("/v1/jobs/claim", named("w", 0, "r")).ok();
+    awaitWaiting(api, 3);
+    api.aQueuedJob();
+    api.aQueuedJob();
+
+    assertThat(claims).map(claim -> claim.orTimeout(20, TimeUnit.SECONDS).join().ok().get("jobs").size()).containsExactly(0, 0, 1, 1);
+  }
+
+  static String named(String worker, int waitSeconds, String requestId) {
+    return WAIT.formatted(worker, waitSeconds).replace("}", ", \"request_id\": \"" + requestId + "\"}");
   }
 
   @EveryDatabase
@@ -165,7 +186,7 @@ final class LongPollTest {
   @EveryDatabase
   void a_claim_that_comes_while_its_server_stops_does_not_wait(TestDatabase file) {
     try (Database database = AgwpDatabase.open(file.url())) {
-      ClaimWaiters waiters = new ClaimWaiters(database);
+      ClaimWaiters waiters = new ClaimWaiters(database, request -> {});
       waiters.close();
 
       assertThat(claimOrWait(waiters, 60, List::of)).isCompletedWithValue(List.of());
@@ -179,7 +200,7 @@ final class LongPollTest {
     int readersMax = file.isPostgresql() ? 10 : 4;
     CountDownLatch held = new CountDownLatch(readersMax);
     CompletableFuture<Object> given = new CompletableFuture<>();
-    try (Database database = AgwpDatabase.open(file.url()); ClaimWaiters waiters = new ClaimWaiters(database)) {
+    try (Database database = AgwpDatabase.open(file.url()); ClaimWaiters waiters = new ClaimWaiters(database, request -> {})) {
       IntStream.range(0, readersMax).forEach(i -> others.submit(() -> database.read(tx -> {
         QueueMapper.of(tx).find("q");
         held.countDown();
@@ -199,7 +220,7 @@ final class LongPollTest {
 
   @EveryDatabase
   void a_signal_that_comes_while_a_claim_gets_a_job_lets_the_next_one_try(TestDatabase file) {
-    try (Database database = AgwpDatabase.open(file.url()); ClaimWaiters waiters = new ClaimWaiters(database)) {
+    try (Database database = AgwpDatabase.open(file.url()); ClaimWaiters waiters = new ClaimWaiters(database, request -> {})) {
       BlockingQueue<List<JobRow>> ofSecond = new LinkedBlockingQueue<>(List.of(List.of()));
       List<CompletionStage<List<JobRow>>> second = new ArrayList<>();
       CompletionStage<List<JobRow>> first = claimOrWait(waiters, 60, () -> {
@@ -238,7 +259,7 @@ final class LongPollTest {
 
   @EveryDatabase
   void an_answered_claim_is_kept_no_longer_than_its_answer(TestDatabase file) {
-    try (Database database = AgwpDatabase.open(file.url()); ClaimWaiters waiters = new ClaimWaiters(database)) {
+    try (Database database = AgwpDatabase.open(file.url()); ClaimWaiters waiters = new ClaimWaiters(database, request -> {})) {
       BlockingQueue<List<JobRow>> jobs = new LinkedBlockingQueue<>(List.of(List.of()));
       Supplier<List<JobRow>> claim = jobs::remove;
       CompletionStage<List<JobRow>> answer = claimOrWait(waiters, 60, claim);

@@ -144,6 +144,21 @@ final class PromptClaimTest {
     assertThat(Collections.min(waited.subList(1, waited.size()))).isLessThan(Duration.ofMillis(500));
   }
 
+  @Test
+  void a_repeat_without_a_wait_ends_the_wait_of_its_request_at_another_replica() {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      Api one = database.serve();
+      Api other = database.serve();
+      awaitListening(database);
+      CompletableFuture<Api.Answer> claim = one.postLater("/v1/jobs/claim", LongPollTest.named("w", 60, "r"));
+      awaitWaiting(one, 1);
+
+      other.post("/v1/jobs/claim", LongPollTest.named("w", 0, "r")).ok();
+
+      assertThat(claim.orTimeout(20, TimeUnit.SECONDS).join().ok().get("jobs")).isEmpty();
+    }
+  }
+
   private static void awaitListening(TestDatabase database) {
     await().until(() -> database.number("select count(*) from pg_stat_activity "
         + "where datname = current_database() and query like '%listen agwp_claimable%'") >= 2);

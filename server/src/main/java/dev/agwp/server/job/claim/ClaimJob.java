@@ -51,7 +51,9 @@ public final class ClaimJob {
         request.getMaxJobs(), request.getRequestId(), caller.requestId());
     int waitSeconds = request.getWaitSeconds() == null ? WAIT_SECONDS_DEFAULT : request.getWaitSeconds();
     if (waitSeconds == 0) {
-      return CompletableFuture.completedFuture(response(caller, tryTogether(List.of(wanted)).get(0).get()));
+      Supplier<List<JobRow>> claim = () -> tryTogether(List.of(wanted)).get(0).get();
+      boolean withdraws = request.getWaitSeconds() != null && wanted.requestId() != null;
+      return CompletableFuture.completedFuture(response(caller, withdraws ? waiters.claimInsteadOfWaiting(wanted, claim) : claim.get()));
     }
     return waiters.claimOrWait(wanted, waitSeconds, callerGone, this::tryTogether).thenApply(jobs -> response(caller, jobs));
   }

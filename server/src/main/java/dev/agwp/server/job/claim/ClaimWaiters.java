@@ -3,17 +3,22 @@ package dev.agwp.server.job.claim;
 import static dev.agwp.server.problem.ErrorCode.RESOURCE_EXHAUSTED;
 
 import dev.agwp.server.job.store.Claiming;
+import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.queue.QueueMapper;
 import dev.agwp.server.storage.Database;
+import dev.agwp.server.storage.ReplicaSignals.Channel;
 import dev.agwp.server.waiting.Waiters;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.ibatis.exceptions.PersistenceException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +28,9 @@ import org.slf4j.LoggerFactory;
  * four, so a crowd of waiting claims does not fall upon one job, and takes few transactions for many.
  */
 public final class ClaimWaiters implements AutoCloseable {
+  /** On which replicas tell each other of claims that shall wait no longer. */
+  public static final String CHANNEL = "agwp_withdrawn";
+
   private static final Logger LOG = LoggerFactory.getLogger(ClaimWaiters.class);
   private static final int WAITERS_MAX = 10_000;
   private static final int TOGETHER_MAX = 64;
@@ -31,21 +39,34 @@ public final class ClaimWaiters implements AutoCloseable {
   private static final int TIMER_THREADS = 2;
 
   private final Database database;
-  private final Map<List<String>, ClaimWaiter> latestOfRequest = new ConcurrentHashMap<>();
+  private final Consumer<String> replicas;
+  private final Map<String, Delivery> latestOfRequest = new ConcurrentHashMap<>();
   private final Waiters<ClaimWaiter> waiters =
       Waiters.onThreads(THREADS, TIMER_THREADS, "agwp-claim-waiters", this::letTry, this::look);
 
-  public ClaimWaiters(Database database) {
+  /** @param isWithdrawn one for all deliveries of a request that wait at the same time */
+  private record Delivery(ClaimWaiter waiter, AtomicBoolean isWithdrawn) {}
+
+  /** @param replicas tells them on {@link #CHANNEL} */
+  public ClaimWaiters(Database database, Consumer<String> replicas) {
     this.database = database;
+    this.replicas = replicas;
+  }
+
+  /** The channel on which replicas hear of it. */
+  public Channel channel() {
+    return new Channel(CHANNEL, session -> session.getMapper(JobMapper.class).listen(), this::withdraw);
   }
 
   /** Tries the claim now, and again when one of its queues is signalled, until it gets jobs or the wait is over. */
   public CompletionStage<List<JobRow>> claimOrWait(Claiming wanted, int waitSeconds, BooleanSupplier callerGone, Claims claims) {
-    ClaimWaiter waiter = new ClaimWaiter(wanted, callerGone, claims);
+    Delivery earlier = wanted.requestId() == null ? null : latestOfRequest.get(request(wanted));
+    AtomicBoolean isWithdrawn = earlier == null ? new AtomicBoolean() : earlier.isWithdrawn();
+    ClaimWaiter waiter = new ClaimWaiter(wanted, () -> isWithdrawn.get() || callerGone.getAsBoolean(), claims);
     // Registered before the first try, so that a job which comes in between is not missed.
     waiters.add(waiter);
     if (wanted.requestId() != null) {
-      shareWithRepeat(List.of(wanted.holder().name(), wanted.requestId()), waiter);
+      shareWithRepeat(request(wanted), new Delivery(waiter, isWithdrawn));
     }
     if (waiters.waiting() > WAITERS_MAX) {
       waiter.waitIsOver();
@@ -65,15 +86,42 @@ public final class ClaimWaiters implements AutoCloseable {
   }
 
   /** A client repeats a claim whose connection it has lost, which this server may not know: the jobs of the first are those of the repeat. */
-  private void shareWithRepeat(List<String> request, ClaimWaiter waiter) {
-    latestOfRequest.put(request, waiter);
-    waiter.answer().whenComplete((jobs, failure) -> {
-      latestOfRequest.remove(request, waiter);
-      ClaimWaiter repeat = latestOfRequest.get(request);
+  private void shareWithRepeat(String request, Delivery delivery) {
+    latestOfRequest.put(request, delivery);
+    delivery.waiter().answer().whenComplete((jobs, failure) -> {
+      latestOfRequest.remove(request, delivery);
+      Delivery repeat = latestOfRequest.get(request);
       if (repeat != null && jobs != null && !jobs.isEmpty()) {
-        repeat.tryNow();
+        repeat.waiter().tryNow();
       }
     });
+  }
+
+  /**
+   * Claims without a wait, and ends that of a claim with the same request id. A worker that stops asks so for what its last claim was given, and
+   * behind many proxies the server does not see that it has hung up.
+   */
+  List<JobRow> claimInsteadOfWaiting(Claiming wanted, Supplier<List<JobRow>> claim) {
+    withdraw(request(wanted));
+    List<JobRow> jobs = claim.get();
+    // Where there are jobs nobody waits long, and a busy queue would pay a signal for each claim.
+    if (jobs.isEmpty()) {
+      replicas.accept(request(wanted));
+    }
+    return jobs;
+  }
+
+  private void withdraw(String request) {
+    Delivery latest = latestOfRequest.get(request);
+    if (latest != null) {
+      latest.isWithdrawn().set(true);
+      latest.waiter().waitIsOver();
+    }
+  }
+
+  /** An id has no space. */
+  private static String request(Claiming wanted) {
+    return wanted.requestId() + " " + wanted.holder().name();
   }
 
   /** How many claims wait now. */

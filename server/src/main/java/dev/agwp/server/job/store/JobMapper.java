@@ -126,4 +126,6 @@ public interface JobMapper {
 
   /** The first job from this place on, null when there is none. */
   JobSearch.Enqueued firstFrom(@Param("seq") long seq);
+
+  int listen();
 }

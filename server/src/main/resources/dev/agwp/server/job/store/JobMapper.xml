@@ -903,4 +903,9 @@
      limit 1
   </select>
 
+  <!-- Hears of claims that shall wait no longer. Only PostgreSQL has replicas. -->
+  <update id="listen" databaseId="postgresql">
+    listen agwp_withdrawn
+  </update>
+
 </mapper>

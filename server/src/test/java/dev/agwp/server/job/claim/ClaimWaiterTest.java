@@ -94,7 +94,7 @@ final class ClaimWaiterTest {
   @Test
   void who_got_a_job_lets_those_try_that_wait_for_its_other_queues() {
     try (TestDatabase file = TestDatabase.sqlite(); Database database = AgwpDatabase.open(file.url());
-        ClaimWaiters waiters = new ClaimWaiters(database)) {
+        ClaimWaiters waiters = new ClaimWaiters(database, request -> {})) {
       waiters.claimOrWait(wanted(1, "q", "other"), 60, () -> false, claims);
       Queue<List<JobRow>> ofLast = new ConcurrentLinkedQueue<>(List.of(NONE, A_JOB));
       var last = waiters.claimOrWait(wanted(1, "other"), 60, () -> false, wanted -> List.of(ofLast::remove));
@@ -109,7 +109,7 @@ final class ClaimWaiterTest {
   @Test
   void ten_thousand_may_wait_and_twice_as_many_try_each_time_when_signals_may_have_been_missed() {
     try (TestDatabase file = TestDatabase.sqlite(); Database database = AgwpDatabase.open(file.url());
-        ClaimWaiters waiters = new ClaimWaiters(database)) {
+        ClaimWaiters waiters = new ClaimWaiters(database, request -> {})) {
       IntStream.range(0, 10_000).forEach(i -> waiters.claimOrWait(wanted(1, "q"), 60, () -> false, claims));
 
       assertThatThrownBy(() -> waiters.claimOrWait(wanted(1, "q"), 60, () -> false, claims)).hasMessageContaining("10000 claims wait already");
