@@ -173,6 +173,7 @@ public final class FileLease implements AutoCloseable {
   public void close() {
     synchronized (closing) {
       renewals.shutdownNow();
+      watch.end();
       // What interrupted the work is not meant for giving back what it held.
       boolean wasInterrupted = Thread.interrupted();
       try {
@@ -226,10 +227,10 @@ public final class FileLease implements AutoCloseable {
       } else {
         unanswered(failed.getMessage());
       }
+      // The watch goes on: a log that nobody reads may hold up this thread.
       return;
-    } finally {
-      watch.end();
     }
+    watch.end();
     synchronized (this) {
       // From before the call: the server's time began later, so this one ends first.
       endsNanos = sentNanos + ttlNanos();

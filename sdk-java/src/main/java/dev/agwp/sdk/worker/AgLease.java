@@ -9,6 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -85,6 +86,7 @@ final class AgLease implements Callable<Integer> {
   @Spec
   private CommandSpec command;
 
+  private final CompletableFuture<String> whyLost = new CompletableFuture<>();
   private ProcessTree process;
   private boolean stopping;
 
@@ -143,7 +145,8 @@ final class AgLease implements Callable<Integer> {
         .ttlSeconds(ttlSeconds)
         .maxWait(nonblock ? Duration.ZERO : waitSeconds == null ? FOR_EVER : Duration.ofSeconds(waitSeconds))
         .onLost(why -> {
-          command.commandLine().getErr().println("Lost the lease: " + why);
+          // Told afterwards: to write may block, and the command must not go on meanwhile.
+          whyLost.complete(why);
           stopCommand();
         })
         .acquire();
@@ -152,7 +155,12 @@ final class AgLease implements Callable<Integer> {
   private int run(FileLease lease) throws InterruptedException {
     try (ProcessTree running = startCommand(lease)) {
       int status = running == null ? LOST : running.waitFor();
-      return lease.isLost() ? LOST : status;
+      if (!lease.isLost()) {
+        return status;
+      }
+      stopCommand();
+      command.commandLine().getErr().println("Lost the lease: " + whyLost.join());
+      return LOST;
     } catch (NoSuchFileException notFound) {
       command.commandLine().getErr().println("Cannot run " + commandLine.get(0) + ": " + notFound.getReason());
       return NOT_FOUND;

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -209,7 +210,8 @@ final class AgWorker implements Callable<Integer> {
       String name = InetAddress.getLocalHost().getHostName().replaceAll("[^A-Za-z0-9.-]", "-");
       return name.substring(0, Math.min(name.length(), 100));
     } catch (UnknownHostException nameless) {
-      return "worker";
+      // In containers all have the same process id.
+      return "worker-" + UUID.randomUUID().toString().substring(0, 8);
     }
   }
 }

@@ -35,7 +35,8 @@ final class TokenFile implements Supplier<String> {
 
   private String read() {
     try {
-      return Files.readString(file).strip();
+      // Editors and shells of Windows begin a file with a byte order mark.
+      return Files.readString(file).replace("\uFEFF", "").strip();
     } catch (IOException unreadable) {
       return "";
     }

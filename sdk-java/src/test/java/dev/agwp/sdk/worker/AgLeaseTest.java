@@ -192,6 +192,20 @@ final class AgLeaseTest {
   }
 
   @Test
+  void so_it_does_while_nobody_reads_what_it_has_to_say() throws IOException, InterruptedException {
+    onAServerOfItsOwn();
+    Path pids = folder.resolve("pids");
+    Process process = start("--ttl", "6", "--path", "a", "--", "sh", "-c", "yes >&2 & " + familyOf(pids));
+    patiently().until(() -> Files.exists(pids) && Files.readString(pids).contains("up"));
+
+    own.close();
+
+    assertNobodyLives(pids);
+    assertThat(new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8)).contains("Lost the lease: it expired");
+    assertThat(process.waitFor()).isEqualTo(76);
+  }
+
+  @Test
   void sigterm_kills_the_command_and_gives_the_lease_back() throws IOException, InterruptedException {
     Path pids = folder.resolve("pids");
     Process process = start("--path", "a", "--", "sh", "-c", familyOf(pids));
