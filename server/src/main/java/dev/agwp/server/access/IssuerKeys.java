@@ -132,7 +132,8 @@ final class IssuerKeys {
 
   /** Those that can have made this signature: of its algorithm, and of its {@code kid} where it has one. */
   List<JWK> of(JWSHeader header) throws KeySourceException {
-    JWKSelector wanted = new JWKSelector(JWKMatcher.forJWSHeader(header));
+    // Not by the thumbprint of a certificate, which issuers name in tokens and leave out of their keys.
+    JWKSelector wanted = new JWKSelector(JWKMatcher.forJWSHeader(new JWSHeader.Builder(header).x509CertSHA256Thumbprint(null).build()));
     List<JWK> fresh = last.select(wanted, everyMs);
     if (!fresh.isEmpty()) {
       return fresh;
@@ -184,8 +185,14 @@ final class IssuerKeys {
   static JWKSet parsed(String jwks) throws ParseException {
     try {
       Map<String, Object> set = JSONObjectUtils.parse(jwks);
+      if (!set.containsKey("keys") && set.containsKey("jwks_uri")) {
+        throw new ParseException("this is the issuer's discovery document; give the jwks_uri that stands in it", 0);
+      }
       if (set.get("keys") instanceof List<?> keys) {
         keys.removeIf(key -> key instanceof Map<?, ?> members && isOfAnotherCurve(members));
+        // So SPIFFE calls the keys that sign tokens.
+        keys.stream().filter(key -> key instanceof Map<?, ?> members && "jwt-svid".equals(members.get("use")))
+            .forEach(key -> ((Map<?, ?>) key).remove("use"));
       }
       return JWKSet.parse(set);
     } catch (NullPointerException | IllegalArgumentException | ClassCastException malformed) {

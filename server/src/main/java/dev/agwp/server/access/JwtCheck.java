@@ -19,7 +19,7 @@ import java.text.ParseException;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -143,15 +143,26 @@ final class JwtCheck {
 
   /** A list, or one text with a space between the words. */
   private static List<String> words(JWTClaimsSet said, String claim) throws ParseException {
-    Object value = said.getClaim(claim);
+    Object value = claim(said, claim);
     if (value instanceof String text) {
       return Arrays.stream(text.split(" ")).filter(word -> !word.isEmpty()).toList();
     }
-    List<String> words = value == null ? List.of() : said.getStringListClaim(claim);
-    if (words.stream().anyMatch(Objects::isNull)) {
-      throw new ParseException("its " + claim + " holds null", 0);
+    if (value instanceof List<?> words && words.stream().allMatch(String.class::isInstance)) {
+      return words.stream().map(String.class::cast).toList();
     }
-    return words;
+    if (value == null) {
+      return List.of();
+    }
+    throw new ParseException("its " + claim + " is no list of words", 0);
+  }
+
+  /** That of this name, else the member to which its parts lead, as {@code realm_access.roles}; null for none. */
+  private static Object claim(JWTClaimsSet said, String name) {
+    Object value = said.getClaims();
+    for (String part : said.getClaims().containsKey(name) ? new String[] {name} : name.split("\\.", -1)) {
+      value = value instanceof Map<?, ?> members ? members.get(part) : null;
+    }
+    return value;
   }
 
   /** Adds to the library's checks that a token must not be good for too long: one that was lost could not be taken back. */

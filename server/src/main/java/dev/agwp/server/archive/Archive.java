@@ -10,13 +10,14 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** A folder for what a database no longer holds (ADR-0035): in it one for each day, with compressed files of JSON lines and their digests. */
 public final class Archive {
   static final String SUFFIX = ".jsonl.gz";
-  /** What a file system keeps at its root, for root alone. */
-  private static final Path NO_DAY = Path.of("lost+found");
+  /** What a file system keeps at its root, and often for root alone. */
+  private static final Set<String> NO_DAYS = Set.of("lost+found", ".snapshot", ".snapshots", ".zfs");
 
   /** It is written to the first. */
   private final List<Path> folders;
@@ -64,7 +65,7 @@ public final class Archive {
     List<Path> files = new ArrayList<>();
     for (Path folder : folders) {
       for (Path entry : entries(folder)) {
-        files.addAll(Files.isDirectory(entry) && !entry.endsWith(NO_DAY) ? entries(entry) : List.of(entry));
+        files.addAll(Files.isDirectory(entry) && !NO_DAYS.contains(entry.getFileName().toString()) ? entries(entry) : List.of(entry));
       }
     }
     return files.stream().filter(file -> file.getFileName().toString().startsWith(prefix) && isFile(file))

@@ -64,7 +64,8 @@ public final class CheckpointFiles implements AutoCloseable {
       boolean isLater = withUsualDigits(file.getFileName().toString()).compareTo(name(head.seq())) > 0;
       if (isLater && (restoredAt == null || Files.getLastModifiedTime(file).toMillis() > restoredAt) && isOf(head, file)) {
         throw new CannotOpenDatabase("the database is older than the checkpoint " + file + ". Where it was restored from a backup it would give "
-            + "out fencing tokens for a second time: run `agwp-server restored` first. Where a copy of it wrote there, give it another folder", null);
+            + "out fencing tokens for a second time: run `agwp-server restored` first. Where you did, and copied this folder since, move that "
+            + "file away. Where a copy of the database wrote there, give it another folder", null);
       }
     }
   }
@@ -97,7 +98,12 @@ public final class CheckpointFiles implements AutoCloseable {
       if (head.seq() > writtenSeq && (last || isDue(head))) {
         write(head);
       }
-    } catch (ApiException | PersistenceException | IllegalStateException | IOException failed) {
+    } catch (IOException unwritable) {
+      // The JDK's message is often the file alone.
+      LOG.warn("could not write a checkpoint of the audit log, trying again: {}. Has {} room, and may the user {} write there?", unwritable, folder,
+          System.getProperty("user.name"));
+      writtenNanos = System.nanoTime();
+    } catch (ApiException | PersistenceException | IllegalStateException failed) {
       LOG.warn("could not write a checkpoint of the audit log, trying again: {}", failed.getMessage());
     }
   }

@@ -39,7 +39,7 @@ final class JwtOptions {
   private List<Scope> scopes;
 
   @Option(names = "--jwt-scope-claim", paramLabel = "CLAIM",
-      description = "The claim that names further scopes, each with or without agwp: before it (default: scope).")
+      description = "The claim that names further scopes, each with or without agwp: before it; a.b is also the member b of a (default: scope).")
   private String scopeClaim = "scope";
 
   @Option(names = "--jwt-queues-claim", paramLabel = "CLAIM",

@@ -21,8 +21,8 @@ import picocli.CommandLine.ParameterException;
 final class TelemetryOptions {
   private static final int PORT_MAX = 65_535;
   /** Without the value, which may hold a password. */
-  private static final String NO_ENDPOINT = "--otlp-endpoint must be an address such as http://collector:4318, without /v1/traces, a query or a "
-      + "user; credentials go into the variable OTEL_EXPORTER_OTLP_HEADERS";
+  private static final String NO_ENDPOINT = "--otlp-endpoint must be an address such as http://collector:4318, without /v1/traces, a query, a "
+      + "user or a _ in its host; credentials go into the variable OTEL_EXPORTER_OTLP_HEADERS";
 
   enum LogLevel { error, warn, info, debug }
 

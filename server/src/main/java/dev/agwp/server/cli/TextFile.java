@@ -19,7 +19,7 @@ public final class TextFile {
    */
   public static <T> T read(CommandSpec command, String option, Path file, Function<String, T> parse) {
     try {
-      return parse.apply(Files.readString(file));
+      return parse.apply(Files.readString(file).replaceFirst("\\A\\uFEFF", ""));
     } catch (IOException unreadable) {
       throw new ParameterException(command.commandLine(), option + " " + file + " cannot be read", unreadable);
     } catch (IllegalArgumentException unusable) {

@@ -2,6 +2,9 @@ package dev.agwp.server.operations;
 
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.Database;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.ibatis.exceptions.PersistenceException;
@@ -9,12 +12,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How a PostgreSQL is set up, where that keeps a server from what it promises.
+ * How a database is set up, where that keeps a server from what it promises.
  *
  * @param countsArePublished whether logical replication has a table of ours that it cannot delete from
  */
 public record SetUp(boolean readOnly, String encoding, boolean commitsWait, boolean vacuums, boolean countsArePublished) {
   private static final Logger LOG = LoggerFactory.getLogger(SetUp.class);
+  private static final Path MOUNTS = Path.of("/proc/self/mounts");
 
   /** Logs {@link #warnings}; a server starts all the same, as released ones did. */
   public static void warn(Database database) {
@@ -25,9 +29,21 @@ public record SetUp(boolean readOnly, String encoding, boolean commitsWait, bool
     }
   }
 
-  /** Each with what to do; none on SQLite. */
+  /** Each with what to do. */
   public static List<String> warnings(Database database) {
-    return database.hasReplicas() ? database.read(tx -> tx.mapper(SizeMapper.class).setUp()).warnings() : List.of();
+    return database.hasReplicas() ? database.read(tx -> tx.mapper(SizeMapper.class).setUp()).warnings() : ofFile(database.file(), MOUNTS);
+  }
+
+  /** @param mounts as Linux lists them, with the place second */
+  static List<String> ofFile(Path file, Path mounts) {
+    try {
+      String place = file.toRealPath().toString().replace(" ", "\\040");
+      return Files.readAllLines(mounts).stream().map(mount -> mount.split(" ")[1]).noneMatch(place::equals) ? List.of()
+          : List
+              .of(file + " is mounted by itself, so the last writes, which are in a file beside it, are lost with this container. Mount its folder.");
+    } catch (IOException cannotTell) {
+      return List.of();
+    }
   }
 
   private List<String> warnings() {

@@ -12,6 +12,7 @@ import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.sqlite.DiskReserve;
 import dev.agwp.server.storage.sqlite.FileMapper;
 import dev.agwp.server.storage.sqlite.OneWriter;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
@@ -130,6 +131,11 @@ public final class Database implements AutoCloseable {
   /** How many connections its pool takes. */
   public int connectionsMax() {
     return writePool.getMaximumPoolSize();
+  }
+
+  /** That of SQLite; null on PostgreSQL. */
+  public Path file() {
+    return hasReplicas() ? null : Migrations.file(url);
   }
 
   /** Whether other servers may work on the same database. */

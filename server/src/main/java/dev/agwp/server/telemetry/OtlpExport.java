@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +26,7 @@ import org.slf4j.LoggerFactory;
 final class OtlpExport {
   private static final Logger LOG = LoggerFactory.getLogger(OtlpExport.class);
   private static final String SCOPE = "dev.agwp.server";
+  private static final int GRPC_PORT = 4317;
   /** A collector that does not answer holds up the end of a server no longer. */
   private static final long STOP_SECONDS_MAX = 5;
 
@@ -37,13 +39,40 @@ final class OtlpExport {
     Resource server = Resource.builder().put(ServiceAttributes.SERVICE_VERSION, contract.version())
         .put("service.instance.id", UUID.randomUUID().toString()).build();
     sdk = AutoConfiguredOpenTelemetrySdk.builder()
-        .addPropertiesSupplier(() -> Map.of("otel.service.name", "agwp-server", "otel.logs.exporter", "none"))
-        .addPropertiesCustomizer(given -> Map.of("otel.exporter.otlp.endpoint", endpoint.toString(), "otel.exporter.otlp.protocol", "http/protobuf"))
+        .addPropertiesCustomizer(OtlpExport::withoutEmpty)
+        .addPropertiesCustomizer(OtlpExport::defaults)
+        .addPropertiesCustomizer(given -> fixed(given, endpoint))
         .addPropertiesCustomizer(OtlpExport::withoutBadHeaders)
         .addResourceCustomizer((given, settings) -> server.merge(given))
         .disableShutdownHook()
         .build()
         .getOpenTelemetrySdk();
+  }
+
+  /** An empty variable is none, says the specification; the SDK takes it for a value. */
+  private static Map<String, String> withoutEmpty(ConfigProperties given) {
+    Map<String, String> unset = new HashMap<>();
+    System.getenv().keySet().stream().filter(name -> name.startsWith("OTEL_")).map(name -> name.toLowerCase(Locale.ROOT).replace('_', '.'))
+        .filter(name -> given.getString(name, "").isBlank()).forEach(name -> unset.put(name, null));
+    return unset;
+  }
+
+  private static Map<String, String> defaults(ConfigProperties given) {
+    String name = given.getMap("otel.resource.attributes").containsKey(ServiceAttributes.SERVICE_NAME.getKey()) ? null : "agwp-server";
+    Map<String, String> defaults = new HashMap<>(Map.of("otel.logs.exporter", given.getString("otel.logs.exporter", "none")));
+    defaults.put("otel.service.name", given.getString("otel.service.name", name));
+    return defaults;
+  }
+
+  /** Whatever a platform sets for all its programs: this one speaks HTTP, and reads and writes {@code traceparent} by itself. */
+  private static Map<String, String> fixed(ConfigProperties given, URI endpoint) {
+    Map<String, String> fixed = new HashMap<>(Map.of("otel.exporter.otlp.endpoint", endpoint.toString(), "otel.propagators", "none"));
+    List<String> protocols = Stream.of("", "traces.", "metrics.", "logs.").map(signal -> "otel.exporter.otlp." + signal + "protocol").toList();
+    protocols.forEach(name -> fixed.put(name, "http/protobuf"));
+    if (endpoint.getPort() == GRPC_PORT || protocols.stream().map(given::getString).anyMatch("grpc"::equals)) {
+      LOG.warn("this server sends OTLP over HTTP and not gRPC: --otlp-endpoint must be the collector's port for that, as a rule 4318");
+    }
+    return fixed;
   }
 
   /** Turns off what cannot be sent with its headers. Else each export would fail with the header in the log, and that is a credential. */

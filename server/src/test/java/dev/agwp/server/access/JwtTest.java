@@ -1,6 +1,7 @@
 package dev.agwp.server.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.jwk.Curve;
@@ -8,6 +9,7 @@ import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.OctetKeyPair;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jose.util.Base64URL;
+import com.nimbusds.jose.util.JSONObjectUtils;
 import com.nimbusds.jwt.SignedJWT;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.Scope;
@@ -32,6 +34,8 @@ import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** JWTs of a trusted issuer, good and bad. */
 final class JwtTest {
@@ -264,6 +268,39 @@ final class JwtTest {
       api.as(ISSUER.token(Map.of("sub", "other:a"))).get("/v1/queues").refused(401, "unauthenticated");
       api.as(ISSUER.token(Map.of("iss", "https://other.example", "sub", "other:a"))).get("/v1/queues").refused(401, "unauthenticated");
     }
+  }
+
+  @Test
+  void scopes_may_be_a_member_of_a_claim_but_one_of_the_whole_name_goes_first() {
+    JwtIssuer keycloak = new JwtIssuer(TestIssuer.NAME, TestIssuer.AUDIENCE, jwks, NamePatterns.ALL, "sub", Set.of(), "realm_access.roles", null,
+        Duration.ofHours(24));
+    Map<String, Object> mayRead = Map.of("roles", List.of("offline_access", "read"));
+    try (TestDatabase database = TestDatabase.sqlite()) {
+      Api api = serve(database, keycloak);
+
+      api.as(ISSUER.token(Map.of("realm_access", mayRead))).get("/v1/queues").ok();
+      api.as(ISSUER.token(Map.of("realm_access", mayRead, "realm_access.roles", "work"))).get("/v1/queues").refused(403, "permission_denied");
+      api.as(ISSUER.token(Map.of("realm_access", "read"))).get("/v1/queues").refused(403, "permission_denied");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"sig, 200", "jwt-svid, 200", "x509-svid, 401", "enc, 401"})
+  void a_key_that_is_for_signing_tokens_is_found_whatever_thumbprint_a_token_names(String use, int status) throws IOException, ParseException {
+    Map<String, Object> key = JWKSet.parse(ISSUER.jwks()).getKeyByKeyId("ec").toJSONObject();
+    key.put("use", use);
+    Files.writeString(Path.of(jwks), JSONObjectUtils.toJSONString(Map.of("keys", List.of(key))));
+    Map<String, Object> header = Map.of("alg", "ES256", "kid", "ec", "x5t#S256", Base64URL.encode(new byte[32]).toString());
+    try (TestDatabase database = TestDatabase.sqlite()) {
+      Api api = serve(database, TestIssuer.trusted(jwks));
+
+      assertThat(api.as(ISSUER.signedBy("ES256", header, TestIssuer.claims(AS_EVER))).get("/v1/queues").status()).isEqualTo(status);
+    }
+  }
+
+  @Test
+  void a_discovery_document_is_told_from_the_keys_that_it_names() {
+    assertThatThrownBy(() -> IssuerKeys.parsed("{\"jwks_uri\": \"https://login.example/keys\"}")).hasMessageContaining("give the jwks_uri");
   }
 
   @Test

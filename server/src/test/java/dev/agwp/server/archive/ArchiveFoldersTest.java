@@ -2,13 +2,18 @@ package dev.agwp.server.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where archives lie: on another volume, behind a symbolic link, or in a folder that others have written to. */
 final class ArchiveFoldersTest {
@@ -24,8 +29,16 @@ final class ArchiveFoldersTest {
   }
 
   @Test
-  void what_a_file_system_keeps_for_root_is_not_looked_into() throws IOException {
-    Files.createFile(Files.createDirectory(folder.resolve("lost+found")).resolve("jobs-1" + Archive.SUFFIX));
+  @EnabledOnOs(OS.LINUX)
+  void a_file_system_that_cannot_force_a_folder_is_no_fault_but_a_folder_that_is_gone_is() {
+    assertThatNoException().isThrownBy(() -> ArchiveFile.forceNames(Path.of("/proc")));
+    assertThatIOException().isThrownBy(() -> ArchiveFile.forceNames(folder.resolve("gone"))).withMessageContaining("cannot be written to its disk");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"lost+found", ".snapshot"})
+  void what_a_file_system_keeps_for_root_is_not_looked_into(String name) throws IOException {
+    Files.createFile(Files.createDirectory(folder.resolve(name)).resolve("jobs-1" + Archive.SUFFIX));
 
     assertThat(Archive.toRead(folder).files("jobs-")).isEmpty();
   }

@@ -200,6 +200,22 @@ final class TelemetryTest {
   }
 
   @Test
+  void what_a_platform_sets_for_all_its_programs_is_taken() throws IOException, InterruptedException {
+    Map<String, String> environment = Map.of("OTEL_PROPAGATORS", "tracecontext,baggage,b3", "OTEL_EXPORTER_OTLP_TRACES_PROTOCOL", "grpc",
+        "OTEL_RESOURCE_ATTRIBUTES", "service.name=jobs", "OTEL_SERVICE_NAME", "", "OTEL_TRACES_SAMPLER", "", "OTEL_LOGS_EXPORTER", "",
+        "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", "");
+    try (Collector own = new Collector(); Running server = serve(folder, environment, "--otlp-endpoint", own.endpoint())) {
+      Api.at(server.address()).aQueuedJob();
+
+      stop(server);
+
+      assertThat(own.spans).extracting(Span::getName).contains("POST /v1/jobs");
+      assertThat(text(own.metrics.get(0).getResource().getAttributesList())).containsEntry("service.name", "jobs");
+      assertThat(server.log()).content().contains("over HTTP and not gRPC");
+    }
+  }
+
+  @Test
   void a_variable_of_opentelemetry_that_cannot_be_used_is_named_at_the_start() {
     Finished refused = Command.run(command(folder, Map.of("OTEL_TRACES_SAMPLER", "sometimes"), "--otlp-endpoint", collector.endpoint()));
 

@@ -2,6 +2,7 @@ package dev.agwp.server.http.tls;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -10,12 +11,17 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
 /** Certificates in PEM files, for servers and their clients. */
 public final class PemFiles {
+  /** What tools write into a file beside certificates, and the JDK stumbles over: a byte order mark, and the key. */
+  private static final Pattern OTHERS =
+      Pattern.compile("\\A\u00ef\u00bb\u00bf|-----BEGIN ([A-Z ]*(?:PRIVATE KEY|PARAMETERS))-----.*?-----END \\1-----", Pattern.DOTALL);
+
   private PemFiles() {}
 
   /**
@@ -52,7 +58,7 @@ public final class PemFiles {
   static Certificate[] certificates(Path file, byte[] pem) throws IOException {
     try {
       Certificate[] all = CertificateFactory.getInstance("X.509")
-          .generateCertificates(new ByteArrayInputStream(pem)).toArray(Certificate[]::new);
+          .generateCertificates(new ByteArrayInputStream(withoutOthers(pem))).toArray(Certificate[]::new);
       if (all.length == 0) {
         throw new IOException(file + " holds no certificate; it must hold PEM, BEGIN CERTIFICATE");
       }
@@ -60,6 +66,10 @@ public final class PemFiles {
     } catch (GeneralSecurityException malformed) {
       throw new IOException(file + " does not hold certificates as PEM: " + malformed.getMessage(), malformed);
     }
+  }
+
+  private static byte[] withoutOthers(byte[] pem) {
+    return OTHERS.matcher(new String(pem, StandardCharsets.ISO_8859_1)).replaceAll("").getBytes(StandardCharsets.ISO_8859_1);
   }
 
   static byte[] read(Path file) throws IOException {

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyStore;
+import java.security.KeyStoreException;
 import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.Certificate;
@@ -140,6 +141,9 @@ public final class TlsFiles extends SSLEngineConfigurator implements AutoCloseab
         context.getServerSessionContext().setSessionTimeout(RESUMED_WITHIN_SECONDS);
       }
       return context;
+    } catch (KeyStoreException noChain) {
+      throw new IOException(options.certificate() + " must hold the server's certificate, then that of its authority, and so on, each once: "
+          + noChain.getMessage(), noChain);
     } catch (GeneralSecurityException unusable) {
       throw new IOException("TLS with " + options.certificate() + ": " + unusable.getMessage(), unusable);
     }

@@ -4,6 +4,7 @@ import dev.agwp.server.http.tls.PemFiles;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,13 +47,14 @@ final class ServerOption {
     }
     HttpClient.Builder http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_MAX);
     try {
-      String token = tokenFile == null ? System.getenv("AGWP_TOKEN") : Files.readString(tokenFile);
+      String token = tokenFile == null ? System.getenv("AGWP_TOKEN") : Files.readString(tokenFile).replace("\uFEFF", "");
       if (caFile != null) {
         http.sslContext(PemFiles.trusting(caFile));
       }
       return new Server(server, token == null || token.isBlank() ? null : checked(token.strip()), http.build(), command.root().name());
     } catch (IOException unreadable) {
-      throw wrong("--token-file or --ca-file cannot be used: " + unreadable.getMessage());
+      throw wrong("--token-file or --ca-file cannot be used: " + unreadable.getMessage()
+          + (unreadable instanceof FileSystemException ? "; is it there, and may you read it?" : ""));
     }
   }
 

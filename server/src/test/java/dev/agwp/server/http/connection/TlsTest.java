@@ -228,6 +228,8 @@ final class TlsTest {
     assertRefused("cert.pem", "another", "another cannot be read");
     assertRefused("empty.pem", "key.pem", "holds no certificate");
     assertRefused("key.pem", "key.pem", "does not hold certificates");
+    Files.writeString(files.resolve("twice.pem"), Files.readString(files.resolve("cert.pem")).repeat(2));
+    assertRefused("twice.pem", "key.pem", "then that of its authority, and so on, each once");
   }
 
   @ParameterizedTest
