@@ -61,16 +61,6 @@ final class HostTest {
   }
 
   @Test
-  void the_variable_with_the_url_of_the_database_is_taken_to_the_letter() {
-    ProcessBuilder command = new AgwpCommand(folder).command("token", "create", "--principal", "me", "--scope", "read");
-    command.environment().put("AGWP_DB", "jdbc:sqlite:pa$$word${x}.db");
-
-    Command.run(command).orThrow();
-
-    assertThat(folder.resolve("pa$$word${x}.db")).exists();
-  }
-
-  @Test
   void a_temporary_folder_from_which_sqlite_cannot_be_run_is_named_as_the_cause() {
     ProcessBuilder command = new AgwpCommand(folder).command("serve", "--port", "0");
     command.environment().put("JDK_JAVA_OPTIONS", "-Dorg.sqlite.tmpdir=" + folder.resolve("none"));

@@ -19,14 +19,11 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
-import java.util.Set;
 import java.util.zip.GZIPOutputStream;
 
 /** A file of an archive while it is written. It counts once its digest stands in SHA256SUMS, and the disk has both. */
 public final class ArchiveFile implements Closeable {
   private static final String SUMS = "SHA256SUMS";
-  /** EINVAL and ENOTSUP, of which Java tells nothing but the words. */
-  private static final Set<String> NO_SUCH_CALL = Set.of("Invalid argument", "Operation not supported", "Not supported");
 
   private final Path day;
   private final Path draft;
@@ -69,25 +66,31 @@ public final class ArchiveFile implements Closeable {
     digested.flush();
     file.force(true);
     Path kept = day.resolve(name + Archive.SUFFIX);
-    // First: where a folder cannot be forced, or the digest may not be written, each try would leave one more copy.
-    forceNames(day.getParent());
+    boolean forcesNames = forceNames(day.getParent());
+    // First: where the digest may not be written, each try would leave one more copy.
     try (FileChannel sums = openSums()) {
       Files.move(draft, kept, StandardCopyOption.ATOMIC_MOVE);
       addSum(sums, HexFormat.of().formatHex(digested.getMessageDigest().digest()) + "  " + kept.getFileName() + "\n");
     }
-    forceNames(day);
+    if (!forceNames(day) && forcesNames) {
+      throw new IOException("the folder " + day + " could not be written to its disk");
+    }
   }
 
-  /** Windows writes them by itself and opens no folder; shares of a network may know no such call, and PostgreSQL goes on there too. */
-  static void forceNames(Path folder) throws IOException {
-    if (File.separatorChar == '/') {
-      try (FileChannel names = FileChannel.open(folder)) {
-        names.force(true);
-      } catch (IOException failed) {
-        if (!NO_SUCH_CALL.contains(String.valueOf(failed.getMessage()))) {
-          throw new IOException("the folder " + folder + " cannot be written to its disk: " + failed.getMessage(), failed);
-        }
-      }
+  /**
+   * False where that cannot be asked for: Windows writes them by itself and opens no folder, and shares of a network may know no such call.
+   * Java does not tell that refusal from a fault.
+   */
+  static boolean forceNames(Path folder) throws IOException {
+    if (File.separatorChar != '/') {
+      return false;
+    }
+    FileChannel names = FileChannel.open(folder);
+    try (names) {
+      names.force(true);
+      return true;
+    } catch (IOException refused) {
+      return false;
     }
   }
 

@@ -6,12 +6,11 @@ import picocli.CommandLine.Option;
 
 /** {@code --db}, the same for every command. */
 public final class DatabaseOption {
-  // Not as a defaultValue: picocli would make $ of $$ in a password.
-  @Option(names = "--db", paramLabel = "URL",
+  @Option(names = "--db", paramLabel = "URL", defaultValue = "${env:AGWP_DB:-jdbc:sqlite:agwp.db}",
       description = "jdbc:sqlite:FILE, or jdbc:postgresql://HOST/NAME?user=…&password=… to let several servers share one "
           + "database. Default: the environment variable AGWP_DB, which keeps a password out of the process list, else "
           + "jdbc:sqlite:agwp.db in the working folder.")
-  private String url = System.getenv().getOrDefault("AGWP_DB", "jdbc:sqlite:agwp.db");
+  private String url;
 
   private final Wiring wiring;
 

@@ -2,7 +2,6 @@ package dev.agwp.server.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
-import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,9 +29,10 @@ final class ArchiveFoldersTest {
 
   @Test
   @EnabledOnOs(OS.LINUX)
-  void a_file_system_that_cannot_force_a_folder_is_no_fault_but_a_folder_that_is_gone_is() {
-    assertThatNoException().isThrownBy(() -> ArchiveFile.forceNames(Path.of("/proc")));
-    assertThatIOException().isThrownBy(() -> ArchiveFile.forceNames(folder.resolve("gone"))).withMessageContaining("cannot be written to its disk");
+  void a_file_system_that_cannot_force_a_folder_is_no_fault_but_a_folder_that_is_gone_is() throws IOException {
+    assertThat(ArchiveFile.forceNames(folder)).isTrue();
+    assertThat(ArchiveFile.forceNames(Path.of("/proc"))).isFalse();
+    assertThatIOException().isThrownBy(() -> ArchiveFile.forceNames(folder.resolve("gone")));
   }
 
   @ParameterizedTest

@@ -139,7 +139,7 @@ final class LongPollTest {
     }
 
     api.post("/v1/jobs/claim", named("w", 0, "r")).ok();
-    awaitWaiting(api, 3);
+    awaitWaiting(api, 2);
     api.aQueuedJob();
     api.aQueuedJob();
 

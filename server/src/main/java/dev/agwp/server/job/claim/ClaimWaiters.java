@@ -10,12 +10,13 @@ import dev.agwp.server.queue.QueueMapper;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.ReplicaSignals.Channel;
 import dev.agwp.server.waiting.Waiters;
+import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -40,12 +41,10 @@ public final class ClaimWaiters implements AutoCloseable {
 
   private final Database database;
   private final Consumer<String> replicas;
-  private final Map<String, Delivery> latestOfRequest = new ConcurrentHashMap<>();
+  /** Those that have an id, each in the order in which they came. Guarded by itself. */
+  private final Map<String, Deque<ClaimWaiter>> ofRequest = new HashMap<>();
   private final Waiters<ClaimWaiter> waiters =
       Waiters.onThreads(THREADS, TIMER_THREADS, "agwp-claim-waiters", this::letTry, this::look);
-
-  /** @param isWithdrawn one for all deliveries of a request that wait at the same time */
-  private record Delivery(ClaimWaiter waiter, AtomicBoolean isWithdrawn) {}
 
   /** @param replicas tells them on {@link #CHANNEL} */
   public ClaimWaiters(Database database, Consumer<String> replicas) {
@@ -60,13 +59,11 @@ public final class ClaimWaiters implements AutoCloseable {
 
   /** Tries the claim now, and again when one of its queues is signalled, until it gets jobs or the wait is over. */
   public CompletionStage<List<JobRow>> claimOrWait(Claiming wanted, int waitSeconds, BooleanSupplier callerGone, Claims claims) {
-    Delivery earlier = wanted.requestId() == null ? null : latestOfRequest.get(request(wanted));
-    AtomicBoolean isWithdrawn = earlier == null ? new AtomicBoolean() : earlier.isWithdrawn();
-    ClaimWaiter waiter = new ClaimWaiter(wanted, () -> isWithdrawn.get() || callerGone.getAsBoolean(), claims);
+    ClaimWaiter waiter = new ClaimWaiter(wanted, callerGone, claims);
     // Registered before the first try, so that a job which comes in between is not missed.
     waiters.add(waiter);
     if (wanted.requestId() != null) {
-      shareWithRepeat(request(wanted), new Delivery(waiter, isWithdrawn));
+      shareWithRepeat(request(wanted), waiter);
     }
     if (waiters.waiting() > WAITERS_MAX) {
       waiter.waitIsOver();
@@ -86,15 +83,25 @@ public final class ClaimWaiters implements AutoCloseable {
   }
 
   /** A client repeats a claim whose connection it has lost, which this server may not know: the jobs of the first are those of the repeat. */
-  private void shareWithRepeat(String request, Delivery delivery) {
-    latestOfRequest.put(request, delivery);
-    delivery.waiter().answer().whenComplete((jobs, failure) -> {
-      latestOfRequest.remove(request, delivery);
-      Delivery repeat = latestOfRequest.get(request);
-      if (repeat != null && jobs != null && !jobs.isEmpty()) {
-        repeat.waiter().tryNow();
+  private void shareWithRepeat(String request, ClaimWaiter waiter) {
+    synchronized (ofRequest) {
+      ofRequest.computeIfAbsent(request, first -> new ArrayDeque<>(1)).add(waiter);
+    }
+    waiter.answer().whenComplete((jobs, failure) -> {
+      ClaimWaiter latest = forget(request, waiter);
+      if (latest != waiter && jobs != null && !jobs.isEmpty()) {
+        latest.tryNow();
       }
     });
+  }
+
+  /** @return the one of its request that came last, which may be this one */
+  private ClaimWaiter forget(String request, ClaimWaiter waiter) {
+    synchronized (ofRequest) {
+      ClaimWaiter latest = ofRequest.get(request).getLast();
+      ofRequest.compute(request, (same, all) -> all.remove(waiter) && all.isEmpty() ? null : all);
+      return latest;
+    }
   }
 
   /**
@@ -104,7 +111,7 @@ public final class ClaimWaiters implements AutoCloseable {
   List<JobRow> claimInsteadOfWaiting(Claiming wanted, Supplier<List<JobRow>> claim) {
     withdraw(request(wanted));
     List<JobRow> jobs = claim.get();
-    // Where there are jobs nobody waits long, and a busy queue would pay a signal for each claim.
+    // Else a busy queue would pay a signal for each claim; and where there are jobs, the first has as a rule been given one.
     if (jobs.isEmpty()) {
       replicas.accept(request(wanted));
     }
@@ -112,11 +119,11 @@ public final class ClaimWaiters implements AutoCloseable {
   }
 
   private void withdraw(String request) {
-    Delivery latest = latestOfRequest.get(request);
-    if (latest != null) {
-      latest.isWithdrawn().set(true);
-      latest.waiter().waitIsOver();
+    List<ClaimWaiter> all;
+    synchronized (ofRequest) {
+      all = ofRequest.containsKey(request) ? List.copyOf(ofRequest.get(request)) : List.of();
     }
+    all.forEach(ClaimWaiter::waitIsOver);
   }
 
   /** An id has no space. */

@@ -37,6 +37,7 @@ final class LookoutTest {
       assertThat(finds(next - 200)).isFalse();
     }
 
+    assertThat(lookout.isSnapshotHeld()).isFalse();
     assertThat(database.number("select count(*) from late_job_watch")).isZero();
   }
 

@@ -124,6 +124,25 @@ final class WatchTest {
   }
 
   @Test
+  void the_one_priority_below_the_lowest_bookmark_is_not_left_out() {
+    Found found = look(new Watch(opened, now()), List.of(Integer.MIN_VALUE + 1));
+    database.change(enqueue("last", "q", Integer.MIN_VALUE, NOW));
+
+    assertThat(claim(found, List.of("q"), 1)).containsExactly("last");
+  }
+
+  @Test
+  void a_job_is_found_that_was_noted_after_the_look_by_a_clock_that_was_set_back_a_little() {
+    Watch watch = new Watch(opened, now());
+    long lookedMs = now();
+    Found found = watch.look(lookedMs, wanted(List.of(0))).orElseThrow();
+    database.change(enqueue("old", "q", 0, "1") + "; update late_job set noted_at = " + (lookedMs - Watch.SET_BACK_MS_MAX + 1));
+    await().until(() -> now() > lookedMs + Watch.SET_BACK_MS_MAX);
+
+    assertThat(claim(found, List.of("q"), 1)).containsExactly("old");
+  }
+
+  @Test
   void a_bookmark_moves_on_among_jobs_of_one_time() {
     List.of("a", "b", "c").forEach(jobId -> database.change(enqueue(jobId, "q", 0, "1")));
     Watch watch = new Watch(opened, now());

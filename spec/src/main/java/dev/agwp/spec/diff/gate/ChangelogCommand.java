@@ -1,6 +1,7 @@
 package dev.agwp.spec.diff.gate;
 
 import dev.agwp.spec.diff.report.MarkdownReport;
+import dev.agwp.spec.diff.source.Git;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;

@@ -12,12 +12,15 @@ import dev.agwp.spec.diff.source.ChangeLines.Lines;
 import dev.agwp.spec.diff.source.Location;
 import dev.agwp.spec.diff.source.SourceFiles;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A document as a command has read it. Each of its files is read once. */
@@ -60,7 +63,8 @@ final class Input {
 
   /** The files that two documents have both read: the parts of an old copy, or of standard input, are those of the working tree. */
   List<Origin> sharedWith(Input other) {
-    return origin.isSameFile(other.origin) ? List.of() : read().filter(part -> other.read().anyMatch(part::isSameFile)).toList();
+    Set<Path> ofOther = other.read().flatMap(Origin::realPath).collect(Collectors.toSet());
+    return origin.isSameFile(other.origin) ? List.of() : read().filter(part -> part.realPath().anyMatch(ofOther::contains)).toList();
   }
 
   private Stream<Origin> read() {

@@ -1,5 +1,6 @@
 package dev.agwp.spec.diff.gate;
 
+import dev.agwp.spec.diff.source.Git;
 import dev.agwp.spec.diff.source.Location;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Where a document is read from: a file, standard input, or a file of a git revision.
@@ -79,6 +81,15 @@ record Origin(Path folder, String name) {
       return isFile() && other.isFile() && Files.isSameFile(file(), other.file());
     } catch (IOException unreadable) {
       throw new IllegalArgumentException(name + ": it cannot be read: " + unreadable.getMessage(), unreadable);
+    }
+  }
+
+  /** None of what is no file, as a pipe. */
+  Stream<Path> realPath() {
+    try {
+      return isFile() ? Stream.of(file().toRealPath()) : Stream.empty();
+    } catch (IOException hasNone) {
+      return Stream.empty();
     }
   }
 

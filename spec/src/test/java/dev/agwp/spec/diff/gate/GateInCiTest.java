@@ -3,6 +3,7 @@ package dev.agwp.spec.diff.gate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.agwp.spec.diff.source.Git;
 import dev.agwp.testing.Command;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

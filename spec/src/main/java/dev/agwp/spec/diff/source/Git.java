@@ -1,4 +1,4 @@
-package dev.agwp.spec.diff.gate;
+package dev.agwp.spec.diff.source;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Asks the git of the machine. */
-final class Git {
+public final class Git {
   /** What a short name can stand for, as in gitrevisions(7). */
   private static final List<String> LONG_NAMES = List.of("refs/%s", "refs/tags/%s", "refs/heads/%s", "refs/remotes/%s", "refs/remotes/%s/HEAD");
   private static final String NAME_AND_COMMIT = "--format=%(refname) %(if)%(*objectname)%(then)%(*objectname)%(else)%(objectname)%(end)";
@@ -25,7 +25,7 @@ final class Git {
    *
    * @throws IOException with what git says, and what may help
    */
-  static byte[] file(Path folder, String revisionAndPath) throws IOException {
+  public static byte[] file(Path folder, String revisionAndPath) throws IOException {
     String revision = revisionAndPath.split("[:~^]", 2)[0];
     refuseAmbiguous(folder, revision);
     // That tells the hash of what it has found; of all else the second call says best what is wrong.
@@ -39,7 +39,7 @@ final class Git {
     }
   }
 
-  static boolean isShallow(Path folder) throws IOException {
+  public static boolean isShallow(Path folder) throws IOException {
     return lines(folder, "rev-parse", "--is-shallow-repository").contains("true");
   }
 
@@ -87,7 +87,7 @@ final class Git {
   }
 
   /** False too where there is no git, or no repository. */
-  static boolean has(Path folder, String revisionAndPath) {
+  public static boolean has(Path folder, String revisionAndPath) {
     try {
       run(folder, "", "cat-file", "-e", revisionAndPath);
       return true;
@@ -121,7 +121,7 @@ final class Git {
     }
   }
 
-  static List<String> lines(Path folder, String... arguments) throws IOException {
+  public static List<String> lines(Path folder, String... arguments) throws IOException {
     return new String(run(folder, "", arguments), StandardCharsets.UTF_8).lines().filter(line -> !line.isEmpty()).toList();
   }
 }
