@@ -100,3 +100,8 @@ func (c *Client) once(timeout time.Duration) *Client {
 	hasty.requestTimeout, hasty.triesMax = timeout, 1
 	return &Client{&hasty, c.options}
 }
+
+// CloseIdleConnections closes the connections that wait for the next call, and so ends their goroutines. The client can still be used.
+func (c *Client) CloseIdleConnections() {
+	c.transport.http.CloseIdleConnections()
+}

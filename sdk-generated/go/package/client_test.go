@@ -308,6 +308,49 @@ func Test_a_client_is_made_where_the_default_transport_is_wrapped(t *testing.T) 
 	aJob(t, aClient(t, server(t)), aQueue())
 }
 
+func Test_the_limits_of_the_default_transport_do_not_hold_for_a_client(t *testing.T) {
+	usual := http.DefaultTransport
+	http.DefaultTransport = &http.Transport{MaxConnsPerHost: 1, ResponseHeaderTimeout: time.Nanosecond}
+	defer func() { http.DefaultTransport = usual }()
+	other := make(chan struct{})
+	meeting := aStub(t, func(writer http.ResponseWriter, got call) {
+		select {
+		case other <- struct{}{}:
+		case <-other:
+		case <-time.After(20 * time.Second):
+			t.Error("the other call did not come meanwhile")
+		}
+		answers(200, minimalJob)(writer, got)
+	})
+	client := aClient(t, meeting.address, agwp.WithTriesMax(1))
+	defer client.CloseIdleConnections()
+	ended := make(chan error)
+
+	for range 2 {
+		go func() {
+			_, err := client.GetJob(context.Background(), "j1")
+			ended <- err
+		}()
+	}
+
+	if err := errors.Join(<-ended, <-ended); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func Test_a_call_tells_that_its_context_ended_between_tries_or_with_a_cause(t *testing.T) {
+	between, stop := context.WithTimeout(context.Background(), 300*time.Millisecond)
+	defer stop()
+	withCause, cancel := context.WithCancelCause(context.Background())
+	cancel(errors.New("the claim is lost"))
+
+	for _, ctx := range []context.Context{between, withCause} {
+		if _, err := aClient(t, "http://127.0.0.1:1", agwp.WithTriesMax(100)).GetJob(ctx, "j1"); ctx.Err() == nil || !errors.Is(err, ctx.Err()) {
+			t.Errorf("got %v", err)
+		}
+	}
+}
+
 func Test_a_page_of_a_proxy_is_a_refusal_of_its_status(t *testing.T) {
 	_, err := aClient(t, aStub(t, answers(502, "<html>bad gateway")).address).GetJob(context.Background(), "j1")
 	var refused *agwp.Error

@@ -2,6 +2,7 @@ package agwp
 
 import (
 	"math"
+	"strings"
 	"time"
 	"unicode/utf16"
 )
@@ -119,6 +120,7 @@ func orEmpty(text *string) string {
 // cut shortens a text of ours, such as the message of an error, to what the contract takes. It counts UTF-16 units, the largest count
 // that any server makes of the characters.
 func cut(text string) string {
+	text = strings.ReplaceAll(text, "\x00", "\uFFFD")
 	units := 0
 	for at, character := range text {
 		if units += utf16.RuneLen(character); units > textCharsMax {

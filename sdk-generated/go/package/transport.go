@@ -54,8 +54,10 @@ func newTransport(server string, options clientOptions, trust *tls.Config) *tran
 	}
 	carrier.DialContext = (&net.Dialer{Timeout: options.connectTimeout, KeepAlive: 30 * time.Second}).DialContext
 	if trust != nil {
-		carrier.TLSClientConfig = trust
+		carrier.TLSClientConfig, carrier.DialTLSContext, carrier.DialTLS = trust, nil, nil
 	}
+	// Not the limits that a program has set for its other calls: claims wait long, and heartbeats must not wait behind them.
+	carrier.MaxConnsPerHost, carrier.ResponseHeaderTimeout = 0, 0
 	// HTTP/1.1, though a proxy offers more: with HTTP/2 a call that times out leaves its connection in use, and each heartbeat would take the dead one.
 	carrier.ForceAttemptHTTP2 = false
 	carrier.TLSNextProto = map[string]func(string, *tls.Conn) http.RoundTripper{}
@@ -99,6 +101,11 @@ func (t *transport) tries(ctx context.Context, op operation, accept string) ([]b
 			problem = lostClaimTold(problem)
 		}
 		if tries == t.triesMax || !mayRepeat(ctx, op, got, err) || !pause(ctx, tries, retryAfter(problem)) {
+			var last *Error
+			if ctx.Err() != nil && errors.As(problem, &last) && mayPass(problem) && !errors.Is(problem, ctx.Err()) {
+				// It ended between two tries, or with a cause of its own, which is what net/http then tells.
+				last.cause = errors.Join(last.cause, ctx.Err())
+			}
 			return nil, problem
 		}
 	}

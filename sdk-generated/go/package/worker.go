@@ -442,7 +442,18 @@ func (w *Worker) given(run *session, requestID string, answer *Job, sent time.Ti
 	return &jobs[0]
 }
 
-func (w *Worker) outcome(handling context.Context, c *claim) (outcome Outcome) {
+// outcome runs the handler in a goroutine of its own, which runtime.Goexit may end.
+func (w *Worker) outcome(handling context.Context, c *claim) Outcome {
+	ended := make(chan Outcome)
+	go func() {
+		outcome := Retry("handler_failed", "the handler ended its goroutine, as t.Fatal does")
+		defer func() { ended <- outcome }()
+		outcome = w.handle(handling, c)
+	}()
+	return <-ended
+}
+
+func (w *Worker) handle(handling context.Context, c *claim) (outcome Outcome) {
 	// The worker's boundary: whatever a handler does ends its attempt, never this program, and never in silence.
 	defer func() {
 		if thrown := recover(); thrown != nil {

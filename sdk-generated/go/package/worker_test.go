@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"runtime"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -124,8 +125,12 @@ func Test_what_a_handler_does_wrong_fails_the_attempt(t *testing.T) {
 			return nil, errors.New("no " + strings.Repeat("\U0001F600", 3000))
 		}, "handler_failed", "no " + strings.Repeat("\U0001F600", 2046)},
 		"a panic": {func(context.Context, *agwp.ClaimedJob) (agwp.Outcome, error) {
-			panic("oh")
-		}, "handler_failed", "panic: oh"},
+			panic("oh\x00")
+		}, "handler_failed", "panic: oh\uFFFD"},
+		"the end of its goroutine": {func(context.Context, *agwp.ClaimedJob) (agwp.Outcome, error) {
+			runtime.Goexit()
+			return nil, nil
+		}, "handler_failed", "the handler ended its goroutine, as t.Fatal does"},
 		"no outcome": {func(context.Context, *agwp.ClaimedJob) (agwp.Outcome, error) {
 			return nil, nil
 		}, "no_outcome", "the handler returned no outcome"},

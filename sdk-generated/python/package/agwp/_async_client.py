@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import contextvars
 import os
 from concurrent.futures import ThreadPoolExecutor
 from types import TracebackType
@@ -73,7 +74,9 @@ class AsyncClient(AsyncOperations):
             self._threads = ThreadPoolExecutor(self._concurrency, "agwp-call")
         breaker = breaker or Breaker()
         try:
-            return await asyncio.get_running_loop().run_in_executor(self._threads, work, BreakableCalls(self._client, breaker))
+            # As asyncio.to_thread: the source of the token, and what traces the call, see the context of who calls.
+            context, calls = contextvars.copy_context(), BreakableCalls(self._client, breaker)
+            return await asyncio.get_running_loop().run_in_executor(self._threads, lambda: context.run(work, calls))
         except asyncio.CancelledError:
             breaker.break_off()
             raise

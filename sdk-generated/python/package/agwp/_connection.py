@@ -43,7 +43,11 @@ class Call:
             return
         try:
             # Not the method of a TLS socket: that drops the state the reading thread is in the middle of.
-            socket.socket.shutdown(self._socket, socket.SHUT_RDWR)
+            # The plain socket of eventlet has none in its class.
+            if hasattr(socket.socket, "shutdown"):
+                socket.socket.shutdown(self._socket, socket.SHUT_RDWR)
+            else:
+                self._socket.shutdown(socket.SHUT_RDWR)
         except OSError:
             pass
 

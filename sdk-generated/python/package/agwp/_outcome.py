@@ -20,7 +20,7 @@ def text_chars(text: str) -> int:
 
 def cut(text: str) -> str:
     """The beginning of a text that nobody measured, as much of it as the contract takes."""
-    return text.encode("utf-16-le", "replace")[: 2 * TEXT_CHARS_MAX].decode("utf-16-le", "ignore")
+    return text.replace("\0", "\ufffd").encode("utf-16-le", "replace")[: 2 * TEXT_CHARS_MAX].decode("utf-16-le", "ignore")
 
 
 class Outcome:

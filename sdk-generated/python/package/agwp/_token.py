@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import ipaddress
 import re
+import traceback
 from typing import Callable, Dict, Optional, Union
 from urllib.parse import SplitResult
 
@@ -36,6 +37,17 @@ class Bearer:
         if not _is_token(token):
             raise NoToken(f"the source of the token gave none: {_RULE}")
         return {"Authorization": f"Bearer {token}"}
+
+
+def forget_variables(error: Optional[BaseException], of_caller: Optional[BaseException]) -> None:
+    """Reporters of errors, as Sentry, send the variables of each frame of a traceback, and of those before it. Several hold the token.
+
+    ``of_caller`` is what was being handled as the call began: it is left as it is. So is what the source of the token raised, whose
+    frames may be those of a coroutine that goes on.
+    """
+    while error is not None and error is not of_caller and not isinstance(error, NoToken):
+        traceback.clear_frames(error.__traceback__)
+        error = error.__context__
 
 
 def _is_token(given: object) -> bool:

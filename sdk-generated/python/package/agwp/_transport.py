@@ -6,6 +6,7 @@ import json
 import os
 import random
 import ssl
+import sys
 import threading
 from typing import Any, Callable, Dict, NamedTuple, Optional, Protocol, Type, TypeVar, cast
 from urllib.parse import quote, urlencode
@@ -17,7 +18,7 @@ from agwp._call import Call, positive
 from agwp._connection import Alarms, Breaker, call_within
 from agwp._errors import AccessRefused, AgwpError, LostClaim, NoAnswer, field_errors_in, is_loss, is_page_of_proxy, retry_after, with_retry_after
 from agwp._pools import pools_for
-from agwp._token import Bearer, NoToken
+from agwp._token import Bearer, NoToken, forget_variables
 
 _NOT_TRUSTED = "its certificate is not trusted, or is for another host; check the URL, or give the client the CA file of its authority"
 _BROKE = "the connection broke; if it always does, check whether the URL needs http or https, and any proxy before the server"
@@ -104,6 +105,7 @@ class Transport:
             within += (sent or parameters).get(call.waits, 0)
         tries_max = self._tries_max if call.tries_max is None else call.tries_max
         tries = 0
+        of_caller = sys.exc_info()[1]
         while True:
             tries += 1
             try:
@@ -115,6 +117,7 @@ class Transport:
                 may_repeat = failed.not_done or (failed.maybe_done and repeat)
                 if tries < tries_max and may_repeat and self._pause(tries, retry_after(failed.error), breaker):
                     continue
+                forget_variables(failed, of_caller)
                 raise (_lost_claim(failed.error) if call.of_holder else failed.error) from failed.__cause__
 
     def _try(self, call: Call[Any], target: str, body: Optional[bytes], within: float, breaker: Optional[Breaker]) -> bytes:

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import inspect
 import logging
+import os
 import random
 import re
 import threading
 import time
 import uuid
 from types import TracebackType
-from typing import Any, Callable, List, Optional, Sequence, Set, Type
+from typing import Any, Callable, List, NoReturn, Optional, Sequence, Set, Type
 
 from agwp._claim import Claim, ClaimedJob
 from agwp._client import BreakableCalls, Client
@@ -108,6 +109,7 @@ class Worker:
         _in_range("wait_seconds", wait_seconds, 0, _WAIT_SECONDS_MAX)
         _in_range("concurrency", concurrency, 1, _CONCURRENCY_MAX)
         _require(not inspect.iscoroutinefunction(handler), "the handler is an async function: make an AsyncWorker of it")
+        _require(not inspect.iscoroutinefunction(client.close), "the client is an AsyncClient: a worker of either kind takes a Client")
         _require(grace >= 0, f"grace must not be negative, got {grace}")
         self._client = client
         self._label = label
@@ -335,9 +337,15 @@ class Worker:
         return given[0] if given else None
 
     def _outcome(self, claim: Claim) -> Outcome:
+        process = os.getpid()
         try:
-            return _as_outcome(self._handler(ClaimedJob(claim)))
+            returned = self._handler(ClaimedJob(claim))
+            if os.getpid() != process:
+                _end_child(SystemExit())
+            return _as_outcome(returned)
         except BaseException as raised:  # The worker's boundary: it ends the attempt, never this thread, and never in silence.
+            if os.getpid() != process:
+                _end_child(raised)
             if claim.stopped.is_set():
                 _log.debug("job %s: the handler stopped with %r", claim.job.job_id, raised)
             else:
@@ -361,6 +369,14 @@ class Worker:
             getattr(self._listener, what)(*about)
         except Exception:  # A listener is no reason to leave a job unreported.
             _log.exception("the listener raised on %s", what)
+
+
+def _end_child(raised: BaseException) -> NoReturn:
+    """One that a handler has forked has the token of the claim too, and must not report with it."""
+    status = raised.code or 0 if isinstance(raised, SystemExit) else raised
+    if not isinstance(status, int):
+        _log.warning("a process that a handler has forked failed", exc_info=raised)
+    os._exit(status if isinstance(status, int) else 1)
 
 
 def _words_of(raised: BaseException) -> str:

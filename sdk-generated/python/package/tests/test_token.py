@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import asyncio
+import contextvars
 import logging
 import traceback
 import unittest
-from typing import Any, Callable, List
+from typing import Any, Callable, List, Optional
 
 import agwp
 from support import JOB, Heard, Stub, answer, problem
@@ -34,6 +36,30 @@ class TokenTest(unittest.TestCase):
             client.get_job("j1")
             client.get_attestation("j1")
             self.assertEqual([f"Bearer {SECRET}"] * 3, authorizations(stub))
+
+    def test_no_variable_of_a_traceback_holds_the_token(self) -> None:
+        with Stub(problem(404, "not_found")) as stub:
+            for server in (stub.url, "http://127.0.0.1:1"):
+                with agwp.Client(server, token=SECRET, tries_max=1) as client:
+                    try:
+                        client.get_job("j1")
+                    except agwp.AgwpError as error:  # Not assertRaises, which forgets variables itself.
+                        before: Optional[BaseException] = error
+                    while before is not None:
+                        self.assertNotIn(SECRET, repr([list(frame.f_locals.values()) for frame, _ in traceback.walk_tb(before.__traceback__)]))
+                        before = before.__context__
+
+    def test_the_source_of_the_token_sees_the_context_of_the_task_that_calls(self) -> None:
+        user = contextvars.ContextVar("user", default="nobody")
+
+        async def as_alice(server: str) -> None:
+            user.set("alice")
+            async with agwp.AsyncClient(server, token=user.get) as client:
+                await client.get_job("j1")
+
+        with Stub(TAKEN) as stub:
+            asyncio.run(as_alice(stub.url))
+            self.assertEqual(["Bearer alice"], authorizations(stub))
 
     def test_without_a_token_none_is_sent(self) -> None:
         with Stub(TAKEN) as stub, agwp.Client(stub.url) as client:

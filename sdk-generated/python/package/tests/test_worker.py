@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import asyncio
+import os
 import threading
 import time
 import unittest
+import warnings
 from typing import Any, Callable, Dict, List, Optional
 
 import agwp
@@ -97,13 +99,29 @@ class WorkerTest(unittest.TestCase):
         self.assertEqual(b"evidence", self.client.get_attestation(job_id))
         self.assertEqual(1, self.proxy.calls("/complete")[0]["fencing_token"])
 
+    @unittest.skipUnless(hasattr(os, "fork"), "this system has no fork")
+    def test_the_exit_of_a_child_that_a_handler_has_forked_is_no_outcome(self) -> None:
+        def forks(job: agwp.ClaimedJob) -> agwp.Outcome:
+            with warnings.catch_warnings():
+                warnings.simplefilter("ignore", DeprecationWarning)
+                child = os.fork()
+            if child == 0:
+                raise SystemExit(7)
+            return agwp.Outcome.passed(str(os.waitstatus_to_exitcode(os.waitpid(child, 0)[1])))
+
+        queue = a_queue()
+        job_id = a_job(self.client, queue)
+        with Running(self.client, queue, forks) as running:
+            running.heard.await_word("reported")
+        self.assertEqual("7", self.job(job_id).summary)
+
     def test_what_has_no_verdict_fails_the_attempt(self) -> None:
         def raises(job: agwp.ClaimedJob) -> agwp.Outcome:
             raise RuntimeError("\U0001f600" * 5000)
 
         for handler, state, reason in (
             (raises, "queued", "handler_failed"),
-            (lambda job: _raise(OSError("no \udcff")), "queued", "handler_failed"),
+            (lambda job: _raise(OSError("no \udcff \0")), "queued", "handler_failed"),
             (lambda job: _raise(Wordless()), "queued", "handler_failed"),
             (lambda job: None, "queued", "no_outcome"),
             (lambda job: agwp.Outcome.passed("x" * 4097), "queued", "handler_failed"),

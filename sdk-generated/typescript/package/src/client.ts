@@ -14,14 +14,14 @@ export interface ClientOptions {
   /** How often a call is tried in all, where it may be repeated. 1..100; 1 never repeats. Defaults to 5. */
   triesMax?: number;
   /** The bearer token that says who calls, or a function that gives it, asked before each request. Defaults to none. */
-  token?: Token;
+  token?: Token | undefined;
   /**
    * Sends the token over plain http to another machine too, where whoever stands between can read it. Defaults to false, and TypeError for
    * such a server.
    */
   allowInsecureToken?: boolean;
   /** A PEM file with the certificates of the authorities to trust for https, and no others. Defaults to those that Node.js trusts. */
-  caFile?: string;
+  caFile?: string | undefined;
 }
 
 const CLIENT_OPTIONS: Message<ClientOptions> = {

@@ -29,7 +29,7 @@ export function parseJson(text: string): unknown {
  * Writes JSON as `JSON.stringify` does, except that a bigint is written as the number it is.
  *
  * @throws RangeError for a number that is not finite, which would be written as null: a fencing token of NaN would switch fencing off
- * @throws TypeError for what JSON has no form for and would be dropped (functions, symbols, maps and sets), or that holds itself
+ * @throws TypeError for what JSON has no form for and would be dropped (functions, symbols, maps, sets and promises), or that holds itself
  */
 export function writeJson(value: unknown): string {
   const mark = crypto.randomUUID();
@@ -43,7 +43,7 @@ export function writeJson(value: unknown): string {
     if (typeof original === 'function' || typeof original === 'symbol') {
       throw new TypeError(`${key} must be a value that JSON has, got a ${typeof original}`);
     }
-    if (original instanceof Map || original instanceof Set) {
+    if (original instanceof Map || original instanceof Set || original instanceof Promise) {
       throw new TypeError(`${key} must be a value that JSON has, got a ${original.constructor.name}, which would be written as {}`);
     }
     if (typeof original !== 'bigint') {

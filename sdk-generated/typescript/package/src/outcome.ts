@@ -1,4 +1,5 @@
 import { Buffer } from 'node:buffer';
+import { types } from 'node:util';
 import type { CompleteJobRequest } from './models/CompleteJobRequest.js';
 import type { FailJobRequest } from './models/FailJobRequest.js';
 
@@ -55,7 +56,7 @@ export class Outcome {
    * @throws TypeError when there is no verdict to attest, or the body is not bytes
    */
   withAttestation(mediaType: string, body: Uint8Array): Outcome {
-    if (!(body instanceof Uint8Array)) {
+    if (!types.isUint8Array(body)) {
       throw new TypeError('the body of an attestation must be a Uint8Array');
     }
     return this.#with({ attestation: { mediaType, body: Buffer.from(body).toString('base64') } });
@@ -102,5 +103,10 @@ export class Outcome {
 /** At most as many characters as the contract takes, and no half of one. */
 export function clipped(text: string): string {
   const cut = text.slice(0, TEXT_CHARS_MAX);
-  return /[\uD800-\uDBFF]$/.test(cut) ? cut.slice(0, -1) : cut;
+  return inCharacters(/[\uD800-\uDBFF]$/.test(cut) ? cut.slice(0, -1) : cut);
+}
+
+/** The server refuses U+0000 and half a surrogate pair. */
+export function inCharacters(text: string): string {
+  return text.replace(/[\0\p{Surrogate}]/gu, '\ufffd');
 }

@@ -110,6 +110,8 @@ export class Transport {
         body: sent,
         // The contract knows no redirects, and a followed one would change the method of a call.
         redirect: 'manual',
+        // Else the fetch of Next.js keeps what a GET was answered, whatever the server says.
+        cache: 'no-store',
         signal: stop.signal,
       });
       const body = new Uint8Array(await response.arrayBuffer());
@@ -169,8 +171,9 @@ function rejectedBy(signal: AbortSignal): Promise<never> {
 }
 
 function fetchOfRuntime(): Fetch {
-  // A browser refuses a fetch that is called as the method of something else.
-  const send = fetch.bind(globalThis);
+  // Looked up for each call, since mocks and tracers put their own in its place.
+  // A browser refuses one that is called as the method of something else.
+  const send = (url: string, sent: RequestInit) => fetch(url, sent);
   if (!('Deno' in globalThis)) {
     return send;
   }
@@ -215,8 +218,9 @@ interface Cause {
 
 // fetch says only "fetch failed"; what happened is the cause, or among the errors of a cause that tried several addresses.
 function causesOf(failure: unknown): Cause[] {
-  const cause = failure instanceof Error && failure.cause !== undefined ? failure.cause : failure;
-  return cause instanceof AggregateError ? cause.errors : [cause as object];
+  // Not by instanceof: under Jest these errors are of another realm.
+  const cause = ((failure as Error | undefined)?.cause ?? failure) as Cause & { errors?: Cause[] };
+  return Array.isArray(cause?.errors) ? cause.errors : [cause];
 }
 
 // Node.js and Bun have codes for it; Deno has words alone.

@@ -10,6 +10,7 @@ export interface Sent {
   readonly headers: Record<string, string>;
   readonly body: string | null;
   readonly redirect: 'manual';
+  readonly cache: 'no-store';
   readonly signal: AbortSignal;
 }
 

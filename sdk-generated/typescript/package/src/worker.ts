@@ -9,7 +9,7 @@ import { Heartbeats } from './heartbeats.js';
 import type { ClaimJobRequest } from './models/ClaimJobRequest.js';
 import type { ClaimJobResponse } from './models/ClaimJobResponse.js';
 import type { Job } from './models/Job.js';
-import { clipped, Outcome, TEXT_CHARS_MAX } from './outcome.js';
+import { clipped, inCharacters, Outcome, TEXT_CHARS_MAX } from './outcome.js';
 import { pause, settlesWithin } from './pause.js';
 import { Reports } from './reports.js';
 import type { Report } from './reports.js';
@@ -159,7 +159,7 @@ export class ClaimedJob {
       throw new RangeError(`message must be a text of at most ${TEXT_CHARS_MAX} characters`);
     }
     // The server would refuse each heartbeat, and the claim would be lost by it.
-    this.#claim.progress(percent, message?.replace(/[\0\p{Surrogate}]/gu, '\ufffd'));
+    this.#claim.progress(percent, message && inCharacters(message));
   }
 }
 
@@ -458,7 +458,9 @@ export class Worker {
 
 function wordsOf(thrown: unknown): string {
   try {
-    return String(thrown);
+    const words = String(thrown);
+    // No more than that of a plain object, which may hold credentials.
+    return words === '[object Object]' ? String((thrown as Partial<Error>).message ?? words) : words;
   } catch {
     return 'what was thrown has no words';
   }

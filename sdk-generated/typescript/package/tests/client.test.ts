@@ -310,3 +310,17 @@ test('a_server_that_is_no_url_is_refused', () => {
     assert.throws(() => new AgwpClient('http://host', options), RangeError);
   }
 });
+
+test('a_call_goes_through_the_fetch_of_its_moment_and_asks_it_to_keep_nothing', async () => {
+  const client = new AgwpClient('http://127.0.0.1:1', { triesMax: 1 });
+  const usual = globalThis.fetch;
+  let cache: unknown;
+  globalThis.fetch = (async (_url: unknown, sent?: { cache?: string }) => {
+    cache = sent?.cache;
+    return new Response(JOB);
+  }) as unknown as typeof fetch;
+
+  await client.getJob('j1').finally(() => (globalThis.fetch = usual));
+
+  assert.equal(cache, 'no-store');
+});

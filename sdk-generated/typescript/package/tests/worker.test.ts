@@ -26,6 +26,9 @@ test('each_outcome_ends_the_job_as_the_contract_says', async (t) => {
     throws: () => {
       throw new TypeError('no such thing');
     },
+    throwsAnObject: () => {
+      throw { code: 5, message: 'no \0 \ud83d thing' };
+    },
   };
   const ids: Record<string, string> = {};
   for (const name of Object.keys(outcomes)) {
@@ -43,12 +46,13 @@ test('each_outcome_ends_the_job_as_the_contract_says', async (t) => {
     ['retry', 'later', 'm'],
     ['nothing', 'no_outcome', 'the handler returned no Outcome'],
     ['throws', 'handler_failed', 'TypeError: no such thing'],
+    ['throwsAnObject', 'handler_failed', 'no \ufffd \ufffd thing'],
   ] as const) {
     const error = (await eventually(name, async () => (await aClient().getJob(ids[name]!)).lastError))!;
     assert.deepEqual([error.reason, error.message], [reason, message]);
   }
-  await eventually('all is heard', () => heard.reported.length >= 6);
-  assert.ok(heard.handlerFailed[0] instanceof TypeError);
+  await eventually('all is heard', () => heard.reported.length >= 7);
+  assert.ok(heard.handlerFailed.some((thrown) => thrown instanceof TypeError));
 });
 
 test('no_more_jobs_are_held_than_run_at_once', async (t) => {

@@ -288,7 +288,7 @@ impl Session {
 
 fn failed(claim: &Claim, error: &str) -> Outcome {
     tracing::warn!(job_id = claim.job.job_id, error, "the handler failed");
-    Outcome::retry("handler_failed", cut(error))
+    Outcome::retry("handler_failed", cut(&error.replace('\0', "\u{fffd}")))
 }
 
 fn text_of(panic: &(dyn Any + Send)) -> &str {

@@ -46,7 +46,7 @@ async fn a_handler_that_blocks_its_runtime_for_longer_than_the_lease_keeps_the_c
 #[tokio::test]
 async fn a_panic_fails_the_attempt_and_says_what_it_was() {
     async fn handler(job: ClaimedJob) -> Handled {
-        panic!("attempt {} {}", job.attempts(), "é".repeat(5_000))
+        panic!("attempt {} \0{}", job.attempts(), "é".repeat(5_000))
     }
     let job = a_job().await;
     let (worker, mut events) = a_worker(&client(), &job);
@@ -55,7 +55,7 @@ async fn a_panic_fails_the_attempt_and_says_what_it_was() {
 
     let error = client().get_job(&job.job_id).await.unwrap().last_error.unwrap();
     assert_eq!(error.reason, "handler_failed");
-    assert!(error.message.unwrap().starts_with("panic: attempt 1 é"));
+    assert!(error.message.unwrap().starts_with("panic: attempt 1 \u{fffd}é"));
 }
 
 #[tokio::test]

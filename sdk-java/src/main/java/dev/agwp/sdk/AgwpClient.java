@@ -63,6 +63,7 @@ public final class AgwpClient extends Operations implements AutoCloseable {
     private int triesMax = TRIES_MAX_DEFAULT;
     private @Nullable Supplier<String> token;
     private boolean insecureToken;
+    private boolean exactDecimals;
     private @Nullable SSLContext sslContext;
 
     private Builder(URI server) {
@@ -120,14 +121,24 @@ public final class AgwpClient extends Operations implements AutoCloseable {
       return sslContext(Trust.in(pem));
     }
 
+    /**
+     * A number of a payload or result that a {@code Double} would round, as 12345678901234567.89, is then read as a {@code BigDecimal}. By default
+     * each with a fraction or an exponent is a {@code Double}.
+     */
+    public Builder exactDecimals() {
+      exactDecimals = true;
+      return this;
+    }
+
     /** @throws IllegalArgumentException when there is a token and the server's URL is plain http to another machine */
     public AgwpClient build() {
       if (token != null && !insecureToken && !Bearer.isSafeAt(server)) {
         throw new IllegalArgumentException("a token would be sent readable to " + server
             + "; use https, or allow it (allowInsecureToken, --allow-insecure-token)");
       }
-      return new AgwpClient(
-          new Transport(server, ClientOptions.connection(connectTimeout, sslContext), new Bearer(token), requestTimeout, triesMax));
+      boolean staysHere = token != null && !insecureToken && server.getScheme().equals("http");
+      return new AgwpClient(new Transport(server, ClientOptions.connection(connectTimeout, sslContext, staysHere), new Bearer(token),
+          exactDecimals ? ExactDecimals.JSON : Transport.JSON, requestTimeout, triesMax));
     }
   }
 

@@ -28,7 +28,8 @@ public final class Call<T> {
   private final String method;
   private final String path;
   private ObjectNode query = Transport.JSON.createObjectNode();
-  private ObjectMapper reader = Transport.JSON;
+  /** Null for that of the client. */
+  private ObjectMapper reader;
   private @Nullable Object body;
   private boolean repeatAlways;
   private @Nullable String repeatWith;
@@ -124,8 +125,8 @@ public final class Call<T> {
         : request.header("Content-Type", "application/json").method(method, BodyPublishers.ofByteArray(Transport.JSON.writeValueAsBytes(body)));
   }
 
-  T read(byte[] answered) throws IOException {
-    T message = answer == byte[].class ? answer.cast(answered) : Answers.read(reader, answered, answer);
+  T read(ObjectMapper ofClient, byte[] answered) throws IOException {
+    T message = answer == byte[].class ? answer.cast(answered) : Answers.read(reader == null ? ofClient : reader, answered, answer);
     if (message == null) {
       throw new JsonMappingException(null, "null in place of a message");
     }

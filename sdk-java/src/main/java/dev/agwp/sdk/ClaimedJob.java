@@ -58,7 +58,7 @@ public final class ClaimedJob {
       throw new IllegalArgumentException("message must be at most " + Outcome.TEXT_CHARS_MAX + " characters");
     }
     // The server would refuse each heartbeat, and the claim would be lost by it.
-    claim.progress(percent, message == null ? null : message.replaceAll("[\\x00\\p{Cs}]", "\ufffd"));
+    claim.progress(percent, message == null ? null : Outcome.inCharacters(message));
   }
 
   /** True once somebody else may work on the job: stop, and touch nothing outside any more. */

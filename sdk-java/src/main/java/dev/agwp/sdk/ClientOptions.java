@@ -16,7 +16,8 @@ final class ClientOptions {
     // A user and a password were never sent, and errors would show them.
     if (server.getHost() == null || !List.of("http", "https").contains(String.valueOf(server.getScheme()))) {
       throw new IllegalArgumentException(
-          "the server must be an http or https URL such as http://127.0.0.1:8080, got " + server.toString().replaceFirst("[^/]*@", ""));
+          "the server must be an http or https URL such as http://127.0.0.1:8080, got " + server.toString().replaceFirst("[^/]*@", "")
+              + (String.valueOf(server.getRawAuthority()).contains("_") ? "; Java takes no _ in the name of a host, so give it another" : ""));
     }
     return server.getRawUserInfo() == null ? server : URI.create(server.toString().replace(server.getRawUserInfo() + "@", ""));
   }
@@ -35,12 +36,18 @@ final class ClientOptions {
     return timeout;
   }
 
-  /** @param sslContext null for what the Java runtime trusts */
-  static HttpClient connection(Duration connectTimeout, SSLContext sslContext) {
+  /**
+   * @param sslContext null for what the Java runtime trusts
+   * @param staysHere whether no proxy of the Java runtime may see what is sent
+   */
+  static HttpClient connection(Duration connectTimeout, SSLContext sslContext, boolean staysHere) {
     // The server speaks HTTP/1.1 only; offering more costs a header on every request.
     HttpClient.Builder http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(connectTimeout);
     if (sslContext != null) {
       http.sslContext(sslContext);
+    }
+    if (staysHere) {
+      http.proxy(HttpClient.Builder.NO_PROXY);
     }
     return http.build();
   }

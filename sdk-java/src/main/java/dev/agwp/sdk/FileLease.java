@@ -38,7 +38,7 @@ public final class FileLease implements AutoCloseable {
   private final int ttlSeconds;
   private final Consumer<String> onLost;
   private final Lease lease;
-  private final ScheduledThreadPoolExecutor renewals = new ScheduledThreadPoolExecutor(1, Worker.named("agwp-file-lease"));
+  private final ScheduledThreadPoolExecutor renewals = new ScheduledThreadPoolExecutor(1, Threads.named("agwp-file-lease"));
   private final LeaseWatch watch = new LeaseWatch(() -> lose("it expired and could not be renewed: the call did not end"));
   private final Object closing = new Object();
   private State state = State.HELD;

@@ -30,8 +30,8 @@ final class Heartbeats implements AutoCloseable {
   private final long aheadNanos;
   private final Set<Claim> waiting = ConcurrentHashMap.newKeySet();
   // One thread, which never sends, so that claims which are due at the same moment find each other.
-  private final ScheduledThreadPoolExecutor clock = new ScheduledThreadPoolExecutor(1, Worker.named("agwp-heartbeat-clock"));
-  private final ExecutorService senders = Executors.newCachedThreadPool(Worker.named("agwp-heartbeat"));
+  private final ScheduledThreadPoolExecutor clock = new ScheduledThreadPoolExecutor(1, Threads.named("agwp-heartbeat-clock"));
+  private final ExecutorService senders = Executors.newCachedThreadPool(Threads.named("agwp-heartbeat"));
   private final CallsForMany callsForMany;
 
   Heartbeats(AgwpClient client, int leaseSeconds) {

@@ -109,11 +109,15 @@ public final class Outcome {
   /** The beginning of a text that is not longer than the contract takes. */
   static String cut(String text) {
     if (text.length() <= TEXT_CHARS_MAX) {
-      return text;
+      return inCharacters(text);
     }
-    // Half a surrogate pair is no character, and refused.
     boolean pair = Character.isHighSurrogate(text.charAt(TEXT_CHARS_MAX - 1));
-    return text.substring(0, pair ? TEXT_CHARS_MAX - 1 : TEXT_CHARS_MAX);
+    return inCharacters(text.substring(0, pair ? TEXT_CHARS_MAX - 1 : TEXT_CHARS_MAX));
+  }
+
+  /** The server refuses U+0000 and half a surrogate pair. */
+  static String inCharacters(String text) {
+    return text.replaceAll("[\\x00\\p{Cs}]", "\ufffd");
   }
 
   /** A request for one claim, since a handler may give one outcome for many jobs; null without a verdict. */

@@ -29,7 +29,7 @@ final class SharedCalls<R> {
   private final Function<List<R>, List<JobResult>> many;
   private final CallsForMany callsForMany;
   // Threads of their own, so that a handler which is interrupted breaks no call off. Not shut down: a handler may outlive its worker.
-  private final ExecutorService senders = Executors.newCachedThreadPool(Worker.named("agwp-report"));
+  private final ExecutorService senders = Executors.newCachedThreadPool(Threads.named("agwp-report"));
   private final List<Waiting<R>> waiting = new ArrayList<>();
   private int sending;
 

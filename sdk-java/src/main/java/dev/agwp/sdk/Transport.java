@@ -52,16 +52,18 @@ final class Transport {
   private final URI server;
   private final HttpClient http;
   private final Bearer bearer;
+  private final ObjectMapper reader;
   private final CountDownLatch closed;
   private final Duration requestTimeout;
   private final int triesMax;
   /** The time for all tries of a call together, in place of the request timeout; null for no such limit. */
   private final Duration inAll;
 
-  Transport(URI server, HttpClient http, Bearer bearer, Duration requestTimeout, int triesMax) {
+  Transport(URI server, HttpClient http, Bearer bearer, ObjectMapper reader, Duration requestTimeout, int triesMax) {
     this.server = server;
     this.http = http;
     this.bearer = bearer;
+    this.reader = reader;
     this.closed = new CountDownLatch(1);
     this.requestTimeout = requestTimeout;
     this.triesMax = triesMax;
@@ -72,6 +74,7 @@ final class Transport {
     this.server = shared.server;
     this.http = shared.http;
     this.bearer = shared.bearer;
+    this.reader = shared.reader;
     this.closed = shared.closed;
     this.requestTimeout = requestTimeout;
     this.triesMax = triesMax;
@@ -125,7 +128,7 @@ final class Transport {
       if (status >= REDIRECT) {
         throw new ApiException(status, "status " + status, answer.headers(), new String(answer.body(), StandardCharsets.UTF_8));
       }
-      return call.read(answer.body());
+      return call.read(reader, answer.body());
     } catch (IOException noAnswer) {
       throw new ApiException(noAnswer);
     } catch (InterruptedException interrupted) {

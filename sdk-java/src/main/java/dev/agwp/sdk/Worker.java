@@ -11,9 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,7 +30,7 @@ public final class Worker implements AutoCloseable {
   private static final long RELEASE_WITHIN_SECONDS = 30;
 
   private final WorkerOptions options;
-  private final JobHandler handler;
+  private final GuardedHandler handler;
   private final WorkerListener listener;
   private final Heartbeats heartbeats;
   private final Reports reports;
@@ -40,6 +38,8 @@ public final class Worker implements AutoCloseable {
   private final Semaphore slots;
   private final ExecutorService handlers;
   private final CountDownLatch ended = new CountDownLatch(1);
+  private final CountDownLatch hasClosed = new CountDownLatch(1);
+  private final ThreadLocal<Boolean> isOfAHandler = ThreadLocal.withInitial(() -> false);
   /** Outcomes of which the listener has not heard yet what became of them. */
   private final Map<Claim, Outcome> underWay = new ConcurrentHashMap<>();
   private Thread claimer;
@@ -48,13 +48,13 @@ public final class Worker implements AutoCloseable {
 
   Worker(AgwpClient client, WorkerOptions options, JobHandler handler, WorkerListener listener) {
     this.options = options;
-    this.handler = handler;
+    this.handler = new GuardedHandler(handler);
     this.listener = new GuardedListener(listener);
     heartbeats = new Heartbeats(client, options.leaseSeconds());
     reports = new Reports(client, options.leaseSeconds());
     claims = new Claims(client, options, this.listener, reports, heartbeats, this::claimsNoMore);
     slots = new Semaphore(options.concurrency());
-    handlers = Executors.newCachedThreadPool(named("agwp-handler"));
+    handlers = Executors.newCachedThreadPool(Threads.named("agwp-handler"));
   }
 
   /**
@@ -272,9 +272,10 @@ public final class Worker implements AutoCloseable {
 
   /** How the handler ended; null when there is nothing to report, since the claim was lost or handed back. */
   private Outcome work(Claim claim) {
+    isOfAHandler.set(true);
     claim.runsOn(Thread.currentThread());
     listener.claimed(claim.job());
-    Outcome outcome = outcome(claim);
+    Outcome outcome = handler.outcome(claim);
     claim.runsOn(null);
     // What interrupted the handler is not meant for the report.
     Thread.interrupted();
@@ -304,31 +305,20 @@ public final class Worker implements AutoCloseable {
     return report;
   }
 
-  private Outcome outcome(Claim claim) {
-    try {
-      Outcome outcome = handler.run(new ClaimedJob(claim.job(), claim));
-      return outcome != null ? outcome : Outcome.retry("no_outcome", "the handler returned null", null);
-    } catch (Throwable thrown) {
-      // The worker's boundary: whatever a handler throws ends its attempt, never this thread, and never in silence.
-      return Outcome.retry("handler_failed", Outcome.cut(told(claim, thrown)), null);
-    }
-  }
-
-  private static String told(Claim claim, Throwable thrown) {
-    try {
-      LOG.warn("job {}: the handler failed", claim.job().getJobId(), thrown);
-      return String.valueOf(thrown.toString());
-    } catch (RuntimeException wordless) {
-      // Its getMessage() is the handler's code too.
-      return thrown.getClass().getName();
-    }
-  }
-
-  /** Claims no more; waits for running handlers for the grace time, then interrupts them and hands their claims back. */
+  /**
+   * Claims no more; waits for running handlers for the grace time, then interrupts them and hands their claims back. Whoever calls it meanwhile
+   * waits too, but a handler or a listener of this worker does not: that would be for itself.
+   */
   @Override
   public void close() {
     if (!closing) {
       close(options.grace());
+    } else if (!isOwnThread()) {
+      try {
+        hasClosed.await();
+      } catch (InterruptedException impatient) {
+        Thread.currentThread().interrupt();
+      }
     }
   }
 
@@ -338,23 +328,42 @@ public final class Worker implements AutoCloseable {
    */
   public void close(Duration grace) {
     stopClaiming();
+    if (isOwnThread()) {
+      closeLater(grace);
+      return;
+    }
     handlers.shutdown();
     try {
       if (!handlers.awaitTermination(TimeUnit.MILLISECONDS.convert(grace), TimeUnit.MILLISECONDS)) {
         drain();
         handlers.awaitTermination(RELEASE_WITHIN_SECONDS, TimeUnit.SECONDS);
-        underWay.forEach((claim, outcome) -> {
-          if (underWay.remove(claim, outcome)) {
-            listener.unknown(claim.job(), outcome);
-          }
-        });
       }
       ended.await(RELEASE_WITHIN_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException impatient) {
-      handlers.shutdownNow();
+      drain();
+      closeLater(Duration.ZERO);
       Thread.currentThread().interrupt();
+      return;
     }
     heartbeats.close();
+    // Before the listener is told, which may close too.
+    hasClosed.countDown();
+    underWay.forEach((claim, outcome) -> {
+      if (underWay.remove(claim, outcome)) {
+        listener.unknown(claim.job(), outcome);
+      }
+    });
+  }
+
+  /** On a thread that keeps the program until outcomes are reported and claims handed back. */
+  private void closeLater(Duration grace) {
+    Thread closer = new Thread(() -> close(grace), "agwp-close");
+    closer.setDaemon(false);
+    closer.start();
+  }
+
+  private synchronized boolean isOwnThread() {
+    return isOfAHandler.get() || Thread.currentThread() == claimer && ended.getCount() > 0;
   }
 
   private synchronized void stopClaiming() {
@@ -375,14 +384,5 @@ public final class Worker implements AutoCloseable {
       draining = true;
       handlers.shutdownNow();
     }
-  }
-
-  static ThreadFactory named(String name) {
-    AtomicInteger number = new AtomicInteger();
-    return task -> {
-      Thread thread = new Thread(task, name + "-" + number.incrementAndGet());
-      thread.setDaemon(true);
-      return thread;
-    };
   }
 }

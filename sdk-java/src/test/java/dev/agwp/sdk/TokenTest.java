@@ -16,6 +16,10 @@ import dev.agwp.sdk.testing.ServerProcess;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.ProxySelector;
+import java.net.SocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,6 +62,33 @@ final class TokenTest {
       client.getJob("j");
 
       assertThat(server.seen()).containsExactly(new Seen("GET", "/v1/jobs/j", null));
+    }
+  }
+
+  @Test
+  void a_token_for_plain_http_on_this_machine_goes_to_no_proxy_unless_that_is_allowed() {
+    ProxySelector usual = ProxySelector.getDefault();
+    try (RecordingServer server = new RecordingServer(request -> JOB); RecordingServer proxy = new RecordingServer(request -> JOB)) {
+      ProxySelector.setDefault(new ProxySelector() {
+        @Override
+        public List<Proxy> select(URI uri) {
+          // Other tests run meanwhile.
+          return uri.getPort() != server.uri().getPort() ? usual.select(uri)
+              : List.of(new Proxy(Proxy.Type.HTTP, new InetSocketAddress(proxy.uri().getHost(), proxy.uri().getPort())));
+        }
+
+        @Override
+        public void connectFailed(URI uri, SocketAddress address, IOException failure) {}
+      });
+      try (AgwpClient careful = AgwpClient.builder(server.uri()).token(SECRET).build();
+          AgwpClient allowed = AgwpClient.builder(server.uri()).token("allowed").allowInsecureToken().build()) {
+        careful.getJob("j");
+        allowed.getJob("j");
+      }
+
+      assertThat(proxy.seen()).extracting(Seen::authorization).containsExactly("Bearer allowed");
+    } finally {
+      ProxySelector.setDefault(usual);
     }
   }
 

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A worker that is closed twice. */
+/** A worker that is closed twice, by itself, or by somebody who cannot wait. */
 final class WorkerGraceTest extends WorkerOnServer {
   @Test
   void a_second_close_cuts_the_grace_time_short() {
@@ -23,5 +24,52 @@ final class WorkerGraceTest extends WorkerOnServer {
     assertThat(heard).containsExactly("released " + jobId);
     assertThat(producer.getJob(jobId).getState()).isEqualTo(JobState.QUEUED);
     await().until(() -> !patient.isAlive());
+  }
+
+  @Test
+  void whoever_closes_it_too_waits_for_its_handlers() throws InterruptedException {
+    String jobId = enqueue(1).get(0);
+    run(builder(60).grace(Duration.ofHours(1)).handler(this::workUntilFinish));
+    await().until(() -> handled.contains(jobId));
+    List<Thread> closers = List.of(new Thread(worker::close), new Thread(worker::close));
+    try {
+      for (Thread closer : closers) {
+        closer.start();
+        await().until(() -> !running.isAlive() && closer.getState().name().endsWith("WAITING"));
+      }
+    } finally {
+      finish.countDown();
+    }
+
+    closers.get(1).join();
+
+    assertThat(producer.getJob(jobId).getState()).isEqualTo(JobState.SUCCEEDED);
+  }
+
+  @Test
+  void a_handler_that_closes_its_worker_has_its_outcome_reported() {
+    List<String> jobIds = enqueue(2);
+    run(builder(60).grace(Duration.ofSeconds(15)).handler(job -> {
+      worker.close();
+      return Outcome.passed(null);
+    }));
+    await().until(() -> !running.isAlive());
+
+    worker.close();
+
+    assertThat(jobIds).map(jobId -> producer.getJob(jobId).getState()).containsExactly(JobState.SUCCEEDED, JobState.QUEUED);
+  }
+
+  @Test
+  void closed_by_an_interrupted_thread_it_hands_its_claims_back_and_fails_none() {
+    String jobId = enqueue(1).get(0);
+    run(builder(60).grace(Duration.ofHours(1)).handler(this::workUntilFinish));
+    await().until(() -> handled.contains(jobId));
+
+    Thread.currentThread().interrupt();
+    worker.close();
+
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(awaitState(jobId, JobState.QUEUED).getLastError()).isNull();
   }
 }

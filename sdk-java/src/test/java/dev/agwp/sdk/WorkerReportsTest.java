@@ -85,12 +85,12 @@ final class WorkerReportsTest {
     String jobId = client.enqueueJob(new EnqueueJobRequest().queue(queue)).getJobId();
 
     work(job -> {
-      throw new IOException("\ud83d\ude00".repeat(4096));
+      throw new IOException("\0\ud83d" + "\ud83d\ude00".repeat(4096));
     });
 
     JobError error = client.getJob(jobId).getLastError();
     assertThat(error.getReason()).isEqualTo("handler_failed");
-    assertThat(error.getMessage()).startsWith("java.io.IOException: ").endsWith("\ud83d\ude00").hasSize(4095);
+    assertThat(error.getMessage()).startsWith("java.io.IOException: \ufffd\ufffd").endsWith("\ud83d\ude00").hasSize(4095);
   }
 
   @Test

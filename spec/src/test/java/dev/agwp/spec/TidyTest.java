@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 final class TidyTest {
   /** The places that may catch everything: the worker's loop, where a handler or a listener of somebody else runs. */
   private static final Set<String> MAY_CATCH_EVERYTHING = Set.of(
-      "sdk-java/src/main/java/dev/agwp/sdk/Worker.java",
+      "sdk-java/src/main/java/dev/agwp/sdk/GuardedHandler.java",
       "sdk-java/src/main/java/dev/agwp/sdk/GuardedListener.java",
       // The source of a token is somebody else's too, and a heartbeat must outlive its failure.
       "sdk-java/src/main/java/dev/agwp/sdk/Bearer.java",

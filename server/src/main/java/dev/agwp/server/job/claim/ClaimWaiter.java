@@ -116,7 +116,7 @@ final class ClaimWaiter extends Waiter<List<JobRow>> {
   }
 
   private synchronized boolean begin() {
-    if (trying || answer().isDone()) {
+    if (trying || over || answer().isDone()) {
       tryAgain = true;
       return false;
     }

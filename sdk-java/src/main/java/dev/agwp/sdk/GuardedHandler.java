@@ -1,0 +1,34 @@
+package dev.agwp.sdk;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The worker's boundary: whatever a handler throws ends its attempt, never its thread, and never in silence. */
+final class GuardedHandler {
+  private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
+
+  private final JobHandler handler;
+
+  GuardedHandler(JobHandler handler) {
+    this.handler = handler;
+  }
+
+  Outcome outcome(Claim claim) {
+    try {
+      Outcome outcome = handler.run(new ClaimedJob(claim.job(), claim));
+      return outcome != null ? outcome : Outcome.retry("no_outcome", "the handler returned null", null);
+    } catch (Throwable thrown) {
+      return Outcome.retry("handler_failed", Outcome.cut(told(claim, thrown)), null);
+    }
+  }
+
+  private static String told(Claim claim, Throwable thrown) {
+    try {
+      LOG.warn("job {}: the handler failed", claim.job().getJobId(), thrown);
+      return String.valueOf(thrown.toString());
+    } catch (RuntimeException wordless) {
+      // Its getMessage() is the handler's code too.
+      return thrown.getClass().getName();
+    }
+  }
+}
