@@ -52,11 +52,12 @@ func (j *ClaimedJob) Progress(percent int, message string) error {
 	if percent < 0 || percent > 100 {
 		return fmt.Errorf("agwp: percent must be 0..100, got %d", percent)
 	}
+	// The server would refuse each heartbeat, and the claim would be lost by it.
+	message = strings.ReplaceAll(message, "\x00", "\uFFFD")
 	if cut(message) != message {
 		return fmt.Errorf("agwp: the message must be at most %d characters", textCharsMax)
 	}
-	// The server would refuse each heartbeat, and the claim would be lost by it.
-	j.claim.progress(int32(percent), strings.ReplaceAll(message, "\x00", "\uFFFD"))
+	j.claim.progress(int32(percent), message)
 	return nil
 }
 

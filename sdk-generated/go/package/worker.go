@@ -221,7 +221,8 @@ func (w *Worker) Run(ctx context.Context) error {
 	return errors.Join(err, w.drain(run))
 }
 
-// Close is as the end of Run's context, and waits until Run has returned. Not to be called by a handler, for which it would wait.
+// Close is as the end of Run's context, and waits until Run has returned. A handler or a listener would wait for itself: it says
+// go worker.Close(), or cancels that context.
 func (w *Worker) Close() {
 	w.stopClaiming()
 	if w.started.Load() {

@@ -179,7 +179,7 @@ func Test_every_call_of_a_claim_carries_its_token(t *testing.T) {
 		if job.Progress(101, "") == nil || job.Progress(1, strings.Repeat("x", 4097)) == nil {
 			return nil, errors.New("progress out of range was taken")
 		}
-		err := job.Progress(40, "half way")
+		err := job.Progress(40, "half\x00way")
 		<-progress
 		return agwp.Passed(""), err
 	}, agwp.WithLeaseSeconds(1))
@@ -191,7 +191,7 @@ func Test_every_call_of_a_claim_carries_its_token(t *testing.T) {
 	for _, each := range append(p.of("heartbeat"), p.of("complete")...) {
 		equal(t, "token of "+each.operation(), each.field("fencing_token"), any(2.0))
 	}
-	equal(t, "message", p.of("heartbeat")[0].field("status_message"), any("half way"))
+	equal(t, "message", p.of("heartbeat")[0].field("status_message"), any("half\uFFFDway"))
 }
 
 func Test_a_refused_heartbeat_stops_the_handler_and_nothing_is_reported(t *testing.T) {

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import contextvars
 import threading
 from types import TracebackType
 from typing import Awaitable, Callable, Optional, Sequence, Type, Union
@@ -10,7 +11,7 @@ from typing import Awaitable, Callable, Optional, Sequence, Type, Union
 from agwp._claim import ClaimedJob, claim_of
 from agwp._client import Client
 from agwp._outcome import Outcome
-from agwp._worker import Worker, WorkerListener
+from agwp._worker import Worker, WorkerListener, end_grace
 
 
 class AsyncWorker:
@@ -65,8 +66,16 @@ class AsyncWorker:
         self._worker.stop()
 
     async def close(self) -> None:
-        """Claims no more; waits for running handlers for the grace time, then cancels them and hands their claims back."""
-        await _on_a_thread(self._worker.close)
+        """Claims no more; waits for running handlers for the grace time, then cancels them and hands their claims back.
+
+        To cancel it ends the grace time. Awaited by a handler it does not wait.
+        """
+        context = contextvars.copy_context()
+        try:
+            await _on_a_thread(lambda: context.run(self._worker.close))
+        except asyncio.CancelledError:
+            end_grace(self._worker)
+            raise
 
     async def __aenter__(self) -> "AsyncWorker":
         return self

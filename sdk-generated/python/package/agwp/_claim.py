@@ -139,7 +139,6 @@ class Claim:
 
     def told(self, sent: float, error: Optional[AgwpError]) -> None:
         """What came of a heartbeat; ``error`` is None when the claim was kept."""
-        self._watch.cancel()
         if error is None:
             # From before the call: the server's lease began later, so this one ends first.
             self._lease_ends = sent + self._lease
@@ -157,6 +156,8 @@ class Claim:
 
     def _schedule(self, seconds: float) -> None:
         with self._lock:
+            # No sooner: a log that nobody reads may hold up the thread that is to come here.
+            self._watch.cancel()
             if self._state in (_State.HELD, _State.ENDING):
                 self.due = time.monotonic() + seconds
                 # It may have gone with the heartbeat of another claim, before its own time came.

@@ -10,6 +10,7 @@ import re
 import threading
 import time
 import uuid
+from contextvars import Context, ContextVar
 from types import TracebackType
 from typing import Any, Callable, List, NoReturn, Optional, Sequence, Set, Type
 
@@ -23,6 +24,8 @@ from agwp._outcome import Outcome, cut
 from agwp._reports import Reports, Result
 
 _log = logging.getLogger("agwp")
+# Whose thread this is. The task of an AsyncWorker's handler has it from the thread that begins it.
+_working_for: ContextVar[Optional[Worker]] = ContextVar("agwp_worker", default=None)
 _LABEL = re.compile(r"[A-Za-z0-9._:/@-]{1,128}")
 _QUEUE = re.compile(r"[A-Za-z0-9._:-]{1,128}")
 _QUEUES_MAX = 32
@@ -158,15 +161,20 @@ class Worker:
         """Claims no more; waits for running handlers for the grace time, then tells them to stop and hands their claims back.
 
         A handler that does not return within 30 seconds after that keeps its claim until the lease runs out: handing it back would let
-        another worker begin beside it.
+        another worker begin beside it. Called by a handler or a listener of this worker it does not wait, which would be for itself.
         """
         self._stop()
-        with self._changed:
-            claimer = self._claimer
-            if not self._changed.wait_for(lambda: not self._running, self._grace):
-                self._draining = True
-        for claim in self._held() if self._draining else ():
-            claim.stop_handler()
+        if _working_for.get() is self:
+            threading.Thread(target=Context().run, args=(self.close,), name="agwp-close", daemon=False).start()
+            return
+        in_time = False
+        try:
+            with self._changed:
+                claimer = self._claimer
+                in_time = self._changed.wait_for(lambda: not self._running, self._grace)
+        finally:
+            if not in_time:
+                end_grace(self)
         give_up = time.monotonic() + _RELEASE_WITHIN_SECONDS
         with self._changed:
             self._changed.wait_for(lambda: not self._running, _RELEASE_WITHIN_SECONDS)
@@ -193,6 +201,7 @@ class Worker:
             return list(self._running)
 
     def _claim_until_closed(self) -> None:
+        _working_for.set(self)
         try:
             while True:
                 with self._changed:
@@ -281,6 +290,7 @@ class Worker:
         return claim
 
     def _work_on(self, first: Claim) -> None:
+        _working_for.set(self)
         claim: Optional[Claim] = first
         while claim is not None:
             following: Optional[Claim] = None
@@ -369,6 +379,13 @@ class Worker:
             getattr(self._listener, what)(*about)
         except Exception:  # A listener is no reason to leave a job unreported.
             _log.exception("the listener raised on %s", what)
+
+
+def end_grace(worker: Worker) -> None:
+    """Tells its handlers to stop; their claims are handed back, whatever they end with."""
+    worker._draining = True  # pyright: ignore[reportPrivateUsage]  # Hidden from users, not from its own module.
+    for claim in worker._held():  # pyright: ignore[reportPrivateUsage]
+        claim.stop_handler()
 
 
 def _end_child(raised: BaseException) -> NoReturn:

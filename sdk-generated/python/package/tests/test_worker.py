@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import logging
 import os
 import threading
 import time
@@ -114,6 +115,21 @@ class WorkerTest(unittest.TestCase):
         with Running(self.client, queue, forks) as running:
             running.heard.await_word("reported")
         self.assertEqual("7", self.job(job_id).summary)
+
+    def test_a_log_that_blocks_does_not_hide_the_loss_of_a_claim(self) -> None:
+        queue, slow = a_queue(), Slow()
+        job_id = a_job(self.client, queue)
+
+        def blocks(record: logging.LogRecord) -> bool:
+            return job_id not in record.getMessage() or slow.go.wait(60)
+
+        logging.getLogger("agwp").addFilter(blocks)
+        self.addCleanup(logging.getLogger("agwp").removeFilter, blocks)
+        self.proxy.refuse("/heartbeat", 100)
+        with Running(self.through, queue, slow):
+            was_stopped = slow.was_stopped.wait(20)
+            slow.go.set()
+        self.assertTrue(was_stopped)
 
     def test_what_has_no_verdict_fails_the_attempt(self) -> None:
         def raises(job: agwp.ClaimedJob) -> agwp.Outcome:
@@ -488,6 +504,30 @@ class AsyncWorkerTest(unittest.IsolatedAsyncioTestCase):
             worker.stop()
             await asyncio.wait_for(running, 5)
         self.assertEqual({"succeeded"}, {self.client.get_job(each).state for each in ids})
+
+    async def test_a_handler_that_closes_its_worker_has_its_outcome_reported(self) -> None:
+        ids = [a_job(self.client, self.queue) for _ in range(2)]
+
+        async def handler(job: agwp.ClaimedJob) -> agwp.Outcome:
+            await worker.close()
+            return PASSED
+
+        async with self.worker(handler, grace=10) as worker:
+            await worker.run()
+        self.assertEqual(["succeeded", "queued"], [self.client.get_job(each).state for each in ids])
+
+    async def test_to_cancel_close_ends_the_grace_time_and_fails_no_job(self) -> None:
+        job_id = a_job(self.client, self.queue)
+        worker = self.worker(lambda job: asyncio.sleep(60), grace=60)
+        running = asyncio.ensure_future(worker.run())
+        await self.hear("claimed")
+        closing = asyncio.ensure_future(worker.close())
+        await running
+
+        closing.cancel()
+
+        await self.hear("released")
+        self.assertIsNone(self.client.get_job(job_id).last_error)
 
     async def test_a_lost_claim_cancels_the_handler(self) -> None:
         job_id = a_job(self.client, self.queue)

@@ -33,7 +33,7 @@ impl Token {
                 let file = path.display();
                 let text = tokio::fs::read_to_string(path).await;
                 let text = text.map_err(|why| NoToken(format!("the token file {file} cannot be read: {why}"), None))?;
-                bearer(text.trim()).map_err(|form| NoToken(format!("the token file {file} holds none: {form}"), None))
+                bearer(text.trim_start_matches('\u{feff}').trim()).map_err(|form| NoToken(format!("the token file {file} holds none: {form}"), None))
             }
             Self::Source(source) => {
                 let mut asked = pin!(async { source().await });

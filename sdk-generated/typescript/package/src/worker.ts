@@ -255,6 +255,7 @@ export class Worker {
   /**
    * Claims no more; waits for running handlers for the grace time, then aborts their signals and hands their claims back. Resolves when
    * that is done. A handler that ignores its signal is waited for 30 seconds more; then its lease is left to run out.
+   * A handler may call it but not await it, which would be to wait for itself.
    */
   close(): Promise<void> {
     this.#closed ??= this.#close();
@@ -264,6 +265,8 @@ export class Worker {
   async #close(): Promise<void> {
     this.#closing.abort();
     this.#wake();
+    // A job whose handler or listener has called this may not be among the works yet.
+    await Promise.resolve();
     const done = Promise.allSettled([this.#claiming, ...this.#works.values()]);
     if (!(await settlesWithin(this.#graceSeconds * 1000, done))) {
       this.#draining = true;

@@ -55,6 +55,21 @@ test('each_outcome_ends_the_job_as_the_contract_says', async (t) => {
   assert.ok(heard.handlerFailed.some((thrown) => thrown instanceof TypeError));
 });
 
+test('a_handler_that_closes_its_worker_at_once_has_its_outcome_reported', async (t) => {
+  const queue = aQueue();
+  const jobId = await aJob(queue);
+  const handler = async () => {
+    void worker.close();
+    await aClient().getJob(jobId);
+    return Outcome.passed();
+  };
+
+  const { worker, ran }: ReturnType<typeof aWorker> = aWorker(t, aClient(), { queues: [queue], graceSeconds: 30, handler });
+  await ran;
+
+  assert.equal((await aClient().getJob(jobId)).state, 'succeeded');
+});
+
 test('no_more_jobs_are_held_than_run_at_once', async (t) => {
   const queue = aQueue();
   for (let each = 0; each < 6; each++) {

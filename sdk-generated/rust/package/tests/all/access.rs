@@ -32,7 +32,7 @@ async fn a_changed_token_file_is_used_from_the_next_request_on() {
     let (proxy, file) = (Proxy::with(&[]), env::temp_dir().join(a_name()));
     let client = Client::builder(&proxy.url).token_file(&file).build().unwrap();
 
-    for token in ["first\n", "second"] {
+    for token in ["first\n", "\u{feff}second\r\n"] {
         fs::write(&file, token).unwrap();
         client.list_queues().await.ok();
     }

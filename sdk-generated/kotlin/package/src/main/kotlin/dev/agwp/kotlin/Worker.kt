@@ -5,6 +5,8 @@ import java.util.WeakHashMap
 import java.util.concurrent.CompletableFuture
 import java.util.concurrent.CountDownLatch
 import java.util.concurrent.atomic.AtomicReference
+import kotlin.coroutines.AbstractCoroutineContextElement
+import kotlin.coroutines.CoroutineContext
 import kotlin.time.Duration
 import kotlin.time.Duration.Companion.seconds
 import kotlinx.coroutines.CoroutineName
@@ -13,6 +15,7 @@ import kotlinx.coroutines.ExperimentalCoroutinesApi
 import kotlinx.coroutines.Job
 import kotlinx.coroutines.async
 import kotlinx.coroutines.cancel
+import kotlinx.coroutines.currentCoroutineContext
 import kotlinx.coroutines.isActive
 import kotlinx.coroutines.job
 import kotlinx.coroutines.launch
@@ -56,6 +59,8 @@ class Worker(
     .handler(::handle)
   private val handlers = AtomicReference<CoroutineScope>()
   private val stopAsked = Job()
+  private val ofAHandler: CoroutineContext.Element =
+    object : AbstractCoroutineContextElement(object : CoroutineContext.Key<CoroutineContext.Element> {}) {}
   private val outcomes = Collections.synchronizedMap(WeakHashMap<dev.agwp.sdk.Outcome, Outcome>())
 
   /**
@@ -73,11 +78,11 @@ class Worker(
 
   /**
    * Claims no more, lets handlers run for the grace time, then cancels them and hands their claims back; returns when [run] has ended. To cut
-   * the grace time short, cancel [run].
+   * the grace time short, cancel [run]. Called by a handler it does not wait, which would be for itself.
    */
   suspend fun shutdown() {
     stopAsked.complete()
-    handlers.get()?.coroutineContext?.job?.join()
+    if (currentCoroutineContext()[ofAHandler.key] == null) handlers.get()?.coroutineContext?.job?.join()
   }
 
   private suspend fun <T> working(claiming: () -> T): T = supervisorScope {
@@ -101,7 +106,7 @@ class Worker(
   @OptIn(ExperimentalCoroutinesApi::class)
   private fun handle(claim: dev.agwp.sdk.ClaimedJob): dev.agwp.sdk.Outcome {
     val scope = handlers.get()
-    val work = scope.async(CoroutineName("agwp-job-${claim.id()}")) { handler(ClaimedJob(claim)) }
+    val work = scope.async(CoroutineName("agwp-job-${claim.id()}") + ofAHandler) { handler(ClaimedJob(claim)) }
     val ended = CompletableFuture<Unit>()
     work.invokeOnCompletion { ended.complete(Unit) }
     try {

@@ -113,6 +113,20 @@ class WorkerTest {
   }
 
   @Test
+  fun a_handler_that_shuts_its_worker_down_has_its_outcome_reported() = inTime {
+    val jobId = aJob()
+    lateinit var worker: Worker
+    worker = aWorker {
+      worker.shutdown()
+      Outcome.Passed()
+    }
+
+    worker.run()
+
+    assertEquals("succeeded", client.getJob(jobId).state)
+  }
+
+  @Test
   fun cancelling_run_cuts_the_grace_time_of_a_shutdown_short() = inTime {
     val jobId = aJob()
     val worker = aWorker { untilCancelled {} }
