@@ -38,9 +38,8 @@ public record SetUp(boolean readOnly, String encoding, boolean commitsWait, bool
   static List<String> ofFile(Path file, Path mounts) {
     try {
       String place = file.toRealPath().toString().replace(" ", "\\040");
-      return Files.readAllLines(mounts).stream().map(mount -> mount.split(" ")[1]).noneMatch(place::equals) ? List.of()
-          : List
-              .of(file + " is mounted by itself, so the last writes, which are in a file beside it, are lost with this container. Mount its folder.");
+      String warning = " is mounted by itself, so the last writes, which are in a file beside it, are lost with this container. Mount its folder.";
+      return Files.readAllLines(mounts).stream().anyMatch(mount -> mount.split(" ")[1].equals(place)) ? List.of(file + warning) : List.of();
     } catch (IOException cannotTell) {
       return List.of();
     }
