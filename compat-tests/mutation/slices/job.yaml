@@ -46,6 +46,20 @@ survivors:
     - line: wake(jobId);
       change: JobWaiters::wake
       why: For a job that ended in the moment in which the call began to wait. The look of each second does the same, so it comes that much later.
+  job.bookmark.Bookmarks:
+    - line: wanted.size() < PRIORITIES_MAX
+      change: boundary
+      why: One priority more has a bookmark.
+    - line: Math.abs(nowMs - forgottenMs)
+      change: boundary
+      why: It differs in one millisecond.
+    - line: Math.abs(nowMs - forgottenMs)
+      change: addition
+      why: It then removes old notes at each look, which costs a statement and changes no answer.
+  job.bookmark.Watch:
+    - line: nowMs > beganMs + LASTS_MS / 2
+      change: boundary
+      why: It differs in one millisecond.
   job.bulk.JobChanges:
     - line: return false;
       change: goOn
@@ -71,6 +85,13 @@ survivors:
     - line: return answer().complete(List.of());
       change: with true
       why: False only where it was answered before, and then it no longer waits either.
+  job.claim.ClaimWaiters:
+    - line: session.getMapper(JobMapper.class).listen()
+      change: with 0
+      why: Nobody reads that number.
+    - line: all.remove(waiter) && all.isEmpty()
+      change: negated
+      why: The id of a claim that has waited then stays in memory, which changes no answer. No test looks for it there.
   job.graph.BlockedJobs:
     - line: anyUnsettled()
       change: 'True'
@@ -147,7 +168,6 @@ survivors:
       why: It differs in one nanosecond.
     - line: Long dueInMs =
       change: ''
-      times: 2
       why: It then looks more often than it need, which costs processor time and changes no answer.
     - line: wakeIn(
       change: wakeIn

@@ -299,6 +299,15 @@ final class JwtTest {
   }
 
   @Test
+  void a_key_that_java_cannot_use_verifies_nothing() throws IOException {
+    Files.writeString(Path.of(jwks), "{\"keys\": [{\"kty\": \"RSA\", \"kid\": \"rsa\", \"n\": \"AQAB\", \"e\": \"Aw\"}]}");
+    String token = ISSUER.signedBy("RS256", Map.of("alg", "RS256", "kid", "rsa"), TestIssuer.claims(AS_EVER));
+    try (TestDatabase database = TestDatabase.sqlite()) {
+      serve(database, TestIssuer.trusted(jwks)).as(token).get("/v1/queues").refused(401, "unauthenticated");
+    }
+  }
+
+  @Test
   void a_discovery_document_is_told_from_the_keys_that_it_names() {
     assertThatThrownBy(() -> IssuerKeys.parsed("{\"jwks_uri\": \"https://login.example/keys\"}")).hasMessageContaining("give the jwks_uri");
   }

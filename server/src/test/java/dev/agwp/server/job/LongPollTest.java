@@ -137,6 +137,8 @@ final class LongPollTest {
       claims.add(api.postLater("/v1/jobs/claim", claim));
       awaitWaiting(api, claims.size());
     }
+    // One more that comes and goes meanwhile.
+    api.post("/v1/jobs/claim", named("w", 1, "r")).ok();
 
     api.post("/v1/jobs/claim", named("w", 0, "r")).ok();
     awaitWaiting(api, 2);
@@ -144,6 +146,8 @@ final class LongPollTest {
     api.aQueuedJob();
 
     assertThat(claims).map(claim -> claim.orTimeout(20, TimeUnit.SECONDS).join().ok().get("jobs").size()).containsExactly(0, 0, 1, 1);
+    String later = api.aQueuedJob();
+    assertThat(api.post("/v1/jobs/claim", named("w", 0, "r")).ok().findValuesAsText("job_id")).as("it is a claim as any").containsExactly(later);
   }
 
   static String named(String worker, int waitSeconds, String requestId) {
