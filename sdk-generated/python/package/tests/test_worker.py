@@ -119,17 +119,23 @@ class WorkerTest(unittest.TestCase):
     def test_a_log_that_blocks_does_not_hide_the_loss_of_a_claim(self) -> None:
         queue, slow = a_queue(), Slow()
         job_id = a_job(self.client, queue)
+        log, blocked = logging.getLogger("agwp"), threading.Event()
 
         def blocks(record: logging.LogRecord) -> bool:
-            return job_id not in record.getMessage() or slow.go.wait(60)
+            if job_id in record.getMessage():
+                blocked.set()
+                slow.go.wait(60)
+            return False
 
-        logging.getLogger("agwp").addFilter(blocks)
-        self.addCleanup(logging.getLogger("agwp").removeFilter, blocks)
-        self.proxy.refuse("/heartbeat", 100)
+        self.addCleanup(log.removeFilter, blocks)
+        self.addCleanup(log.setLevel, log.level)
+        log.addFilter(blocks)
+        log.setLevel(logging.WARNING)
+        self.proxy.lose_call("/heartbeat", 100)
         with Running(self.through, queue, slow):
             was_stopped = slow.was_stopped.wait(20)
             slow.go.set()
-        self.assertTrue(was_stopped)
+        self.assertEqual((True, True), (blocked.is_set(), was_stopped))
 
     def test_what_has_no_verdict_fails_the_attempt(self) -> None:
         def raises(job: agwp.ClaimedJob) -> agwp.Outcome:

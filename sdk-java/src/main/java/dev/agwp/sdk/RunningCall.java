@@ -8,11 +8,7 @@ import java.util.concurrent.FutureTask;
 
 /** A call on a thread, broken off when its future is ended from outside: {@code supplyAsync} would let a long poll go on and claim a job. */
 final class RunningCall<T> extends FutureTask<T> {
-  static final Executor THREADS = Executors.newCachedThreadPool(call -> {
-    Thread thread = new Thread(call, "agwp-call");
-    thread.setDaemon(true);
-    return thread;
-  });
+  static final Executor THREADS = Executors.newCachedThreadPool(Threads.named("agwp-call"));
 
   private final CompletableFuture<T> future = new CompletableFuture<>();
 
