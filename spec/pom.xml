@@ -14,6 +14,8 @@
   <properties>
     <!-- Of contract-diff, as its option of this name. -->
     <format>table</format>
+    <!-- The module descriptor is added to the jar, and a second build would find it there. -->
+    <maven.jar.forceCreation>true</maven.jar.forceCreation>
     <skipTests>false</skipTests>
     <!-- -Dtest names tests of the module a developer works on; this one is built on the way there. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
@@ -91,17 +93,6 @@
         <!-- What the tests of every module run programs with. -->
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
-          <execution>
-            <!-- The name that the jar's file gave it, now for every build tool: the module of the SDK for Java requires it. -->
-            <id>default-jar</id>
-            <configuration>
-              <archive>
-                <manifestEntries>
-                  <Automatic-Module-Name>agwp.spec</Automatic-Module-Name>
-                </manifestEntries>
-              </archive>
-            </configuration>
-          </execution>
           <execution>
             <id>testing</id>
             <goals>
@@ -202,6 +193,10 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.moditect</groupId>
+        <artifactId>moditect-maven-plugin</artifactId>
       </plugin>
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>

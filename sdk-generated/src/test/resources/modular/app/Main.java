@@ -13,7 +13,7 @@ import dev.agwp.sdk.model.EnqueueJobRequest;
 import java.net.URI;
 import java.util.List;
 
-/** What ModuleTest compiles and runs as a module. */
+/** What JavaModuleTest compiles and runs as a module. */
 public final class Main {
   public static void main(String[] args) throws ApiException {
     try (AgwpClient client = AgwpClient.builder(URI.create(args[0])).build();
@@ -23,7 +23,7 @@ public final class Main {
       ApiClient raw = new ApiClient();
       raw.updateBaseUri(args[0]);
 
-      System.out.println("automatic: " + AgwpClient.class.getModule().getDescriptor().isAutomatic());
+      System.out.println("automatic, which jlink refuses: " + ModuleLayer.boot().modules().stream().filter(one -> one.getDescriptor().isAutomatic()).toList());
       client.listJobsAll(new ListJobsQuery().queue(args[1])).forEach(job -> System.out.println("listed: " + job.getSummary()));
       System.out.println("raw: " + new JobsApi(raw).getJob(jobId).getState());
       System.out.println("guard: " + FencingGuard.createTable().contains("create table"));

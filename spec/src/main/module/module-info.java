@@ -1,0 +1,11 @@
+/** The contract, and attestations. The SDK for Java takes it with Jackson alone; contract-diff is a jar of its own, and no part of what this offers. */
+module agwp.spec {
+  requires transitive com.fasterxml.jackson.databind;
+  requires static com.fasterxml.jackson.dataformat.yaml;
+  requires static com.google.protobuf;
+  requires static org.yaml.snakeyaml;
+
+  exports dev.agwp.attestation;
+  exports dev.agwp.spec;
+  exports dev.agwp.spec.audit;
+}
