@@ -19,6 +19,9 @@ import org.apache.maven.plugins.annotations.Parameter;
 /** Fails the build on a breaking change. Options come from contract-diff.yaml beside the pom, unless they are given here. */
 @Mojo(name = "check", defaultPhase = LifecyclePhase.VERIFY, threadSafe = true)
 public final class CheckMojo extends AbstractMojo {
+  private static final String HOW_TO_SET = "In Maven, before and after are each a file or REVISION:./FILE, set in the pom or in contract-diff.yaml "
+      + "beside it; for a module with nothing to compare set contract-diff.skip.";
+
   /** The older document: a file, or a file of a git revision such as origin/main:./api/openapi.yaml, where ./ is the folder of the module. */
   @Parameter(property = "contract-diff.before")
   private String before;
@@ -47,12 +50,19 @@ public final class CheckMojo extends AbstractMojo {
     if (before == null && after != null) {
       throw new MojoExecutionException("after is set without before: set both here, or both in contract-diff.yaml");
     }
+    if (before != null && before.startsWith(":")) {
+      throw new MojoExecutionException(
+          "before is " + before + ", so this branch would be compared with itself: is the property of its revision empty?");
+    }
+    if (before != null && after != null) {
+      getLog().info("Comparing " + before + " with " + after);
+    }
     ByteArrayOutputStream report = new ByteArrayOutputStream();
     ByteArrayOutputStream problems = new ByteArrayOutputStream();
     int status = ContractDiffCommand.execute(folder.toPath(), InputStream.nullInputStream(), new PrintStream(report), new PrintStream(problems),
         Stream.concat(Stream.of(before, after), arguments.stream()).filter(Objects::nonNull).toArray(String[]::new));
     if (status > 1) {
-      throw new MojoExecutionException(problems.toString(StandardCharsets.UTF_8).strip());
+      throw new MojoExecutionException(problems.toString(StandardCharsets.UTF_8).strip() + System.lineSeparator() + HOW_TO_SET);
     }
     report.toString(StandardCharsets.UTF_8).lines().forEach(status == 0 ? getLog()::info : getLog()::error);
     problems.toString(StandardCharsets.UTF_8).lines().forEach(getLog()::warn);

@@ -209,6 +209,9 @@ public final class ContractDiffCommand implements Callable<Integer> {
     if (command.commandLine().getParseResult().matchedPositionals().size() == 1 && older.isSameFile(newer)) {
       throw new IllegalArgumentException(before + " would be compared with itself, as it is AFTER in " + Settings.FILE + "; name both or none");
     }
+    if (older.isStaged()) {
+      command.commandLine().getErr().println(before + " names no revision, so it is what is staged and no commit is checked; is a variable empty?");
+    }
     if (output != null) {
       checkOutput(older, newer);
     }
@@ -257,6 +260,9 @@ public final class ContractDiffCommand implements Callable<Integer> {
     List<Finding> breaking = findings.stream().filter(finding -> finding.change().rule().isBreaking()).toList();
     if (!fails && accepted != null && !breaking.isEmpty() && breaking.stream().allMatch(finding -> finding.accepted() != null)) {
       command.commandLine().getErr().println("All that breaks is accepted by " + accepted + ".");
+    }
+    if (fails && output != null) {
+      command.commandLine().getErr().println("What does not pass is in " + output + ".");
     }
     return fails ? BREAKS : 0;
   }

@@ -72,6 +72,10 @@ record Origin(Path folder, String name) {
     return name.equals(STANDARD_INPUT);
   }
 
+  boolean isStaged() {
+    return name.startsWith(":") && isOfGit();
+  }
+
   private boolean isOfGit() {
     return OF_GIT.matcher(name).matches() && !Files.exists(file());
   }

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Asks the git of the machine. */
@@ -16,6 +18,7 @@ public final class Git {
   /** What a short name can stand for, as in gitrevisions(7). */
   private static final List<String> LONG_NAMES = List.of("refs/%s", "refs/tags/%s", "refs/heads/%s", "refs/remotes/%s", "refs/remotes/%s/HEAD");
   private static final String NAME_AND_COMMIT = "--format=%(refname) %(if)%(*objectname)%(then)%(*objectname)%(else)%(objectname)%(end)";
+  private static final Pattern OF_REMOTE = Pattern.compile("(?:refs/remotes/)?([^/]+)/([\\w./-]+)");
   private static final String GIT_DIR = "GIT_DIR";
 
   private Git() {}
@@ -34,9 +37,21 @@ public final class Git {
     try {
       return run(folder, "", "cat-file", "blob", found.matches("\\p{XDigit}{40,}") ? found : revisionAndPath);
     } catch (IOException failed) {
-      boolean isNotFetched = !revision.isEmpty() && !has(folder, revisionAndPath.split(":")[0]) && isShallow(folder);
-      throw isNotFetched ? new IOException(failed.getMessage() + "; this clone has only a part of the history: git fetch that revision") : failed;
+      throw revision.isEmpty() ? failed : new IOException(failed.getMessage() + advice(folder, revision, revisionAndPath.split(":")[0]));
     }
+  }
+
+  /** @param name with which {@code revision} begins, as {@code origin/main} in {@code origin/main~1} */
+  private static String advice(Path folder, String name, String revision) throws IOException {
+    if (has(folder, revision)) {
+      return "; check the path, and compare a document that is new from its next change on";
+    }
+    Matcher remote = OF_REMOTE.matcher(name);
+    if (remote.matches() && !has(folder, name) && lines(folder, "remote").contains(remote.group(1))) {
+      // A clone of one branch keeps no other that it fetches, unless it is told where.
+      return "; fetch it: git fetch %1$s %2$s:refs/remotes/%1$s/%2$s".formatted(remote.group(1), remote.group(2));
+    }
+    return isShallow(folder) ? "; this clone has only a part of the history: git fetch that revision" : "";
   }
 
   public static boolean isShallow(Path folder) throws IOException {

@@ -126,6 +126,36 @@ final class ExamplesTest {
     assertThat(Run.in(clone, "HEAD:api/other.yaml", "api/openapi.yaml").errors()).contains("does not exist").doesNotContain("git fetch");
   }
 
+  @Test
+  void the_advice_for_a_branch_that_the_clone_lacks_is_a_command_that_brings_it() {
+    String advice = Run.in(clone, "origin/main:api/openapi.yaml", "api/openapi.yaml").errors();
+
+    run(clone, advice.substring(advice.indexOf("git fetch"))).orThrow();
+
+    assertThat(run(clone, "java -jar tools/contract-diff.jar origin/main:api/openapi.yaml api/openapi.yaml").orThrow()).contains("No difference");
+  }
+
+  @Test
+  void a_base_whose_revision_is_empty_is_warned_of() {
+    assertThat(Run.in(clone, ":api/openapi.yaml", "api/openapi.yaml").errors()).contains("names no revision", "is a variable empty");
+    assertThat(Run.in(clone, "HEAD:api/openapi.yaml", ":api/openapi.yaml").errors()).isEmpty();
+  }
+
+  @Test
+  void the_hook_lets_no_break_pass_for_a_document_that_it_reaches_through_a_link() throws IOException {
+    run(clone, "git mv api specs && ln -s specs api && git add api && " + COMMIT).orThrow();
+    Files.writeString(clone.resolve("specs/openapi.yaml"), SHOP.replace("get:", "put:"));
+
+    assertThat(run(clone, "git add specs && " + EXAMPLES.resolve("pre-commit.sh")).status()).isNotZero();
+  }
+
+  @Test
+  void a_run_that_fails_says_in_which_file_its_report_is() throws IOException {
+    Files.writeString(clone.resolve("api/openapi.yaml"), SHOP.replace("get:", "put:"));
+
+    assertThat(Run.in(clone, "HEAD:api/openapi.yaml", "api/openapi.yaml", "--output", "report.txt").errors()).contains("report.txt");
+  }
+
   /** What a runner makes of the step: inputs come from the workflow or their defaults, and go into the environment. */
   private static String actionAsTheWorkflowCallsIt() throws IOException {
     JsonNode given = example("github-workflow.yaml").at("/jobs/contract-diff/steps/2/with");
