@@ -14,6 +14,7 @@ import org.apache.hc.client5.http.classic.methods.HttpGet;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.HttpHeaders;
+import org.apache.hc.core5.io.CloseMode;
 
 /** An issuer's JWK set behind a URL that the operator named. What answers there is not trusted to be short or quick. */
 final class KeysBehindUrl implements JWKSetSource<SecurityContext> {
@@ -29,6 +30,8 @@ final class KeysBehindUrl implements JWKSetSource<SecurityContext> {
     // Releases before 1.8.0 took what a URI cannot have, and a user, which they did not send. Nor is its password for the log.
     this.url = NOT_OF_A_URI.matcher(url.strip().replaceFirst("^(https?://)[^/?#]*@", "$1"))
         .replaceAll(odd -> "%%%02X".formatted((int) odd.group().charAt(0)));
+    // Java reads its policy of cryptography from a file at the first use, and never again: that must not be in a moment without file descriptors.
+    Outbound.client(1, SILENT_SECONDS_MAX, true).close(CloseMode.IMMEDIATE);
   }
 
   static boolean isUrl(String jwks) {

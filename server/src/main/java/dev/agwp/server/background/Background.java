@@ -1,6 +1,7 @@
 package dev.agwp.server.background;
 
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -30,6 +31,13 @@ public final class Background {
       thread.setDaemon(true);
       return thread;
     };
+  }
+
+  /** So many threads, all started now: when one is first needed, the system may have none to give. */
+  public static ScheduledThreadPoolExecutor started(int count, String name) {
+    ScheduledThreadPoolExecutor threads = new ScheduledThreadPoolExecutor(count, threads(name));
+    threads.prestartAllCoreThreads();
+    return threads;
   }
 
   /** A thread, not yet started, that begins its loop anew a second after each failure, until the loop returns. */

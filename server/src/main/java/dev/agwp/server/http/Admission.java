@@ -40,7 +40,7 @@ final class Admission implements RequestExecutorProvider, Workers {
   private static final int SCRAPES_FIRST_MAX = 4;
   private static final Runnable NOTHING = () -> {};
 
-  private final ExecutorService health = Executors.newFixedThreadPool(HEALTH_THREADS, Background.threads("agwp-health"));
+  private final ExecutorService health = Background.started(HEALTH_THREADS, "agwp-health");
   private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(Background.threads("agwp-admission"));
   private final Semaphore scrapes = new Semaphore(SCRAPES_FIRST_MAX);
   private final Counter refused;

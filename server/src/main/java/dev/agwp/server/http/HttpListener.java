@@ -27,6 +27,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.channels.UnsupportedAddressTypeException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.ExecutionException;
@@ -132,7 +133,8 @@ public final class HttpListener {
       started.endThreads();
       // Grizzly names the address; what is wrong with it stands in the cause.
       Throwable why = cannotBind.getCause() == null ? cannotBind : cannotBind.getCause();
-      throw new IOException("cannot listen on " + host + ":" + port + ": " + why.getMessage(), cannotBind);
+      String said = why instanceof UnsupportedAddressTypeException ? "Java has no IPv6 here; give --host an address of IPv4" : why.getMessage();
+      throw new IOException("cannot listen on " + host + ":" + port + ": " + said, cannotBind);
     }
     return started;
   }

@@ -73,6 +73,8 @@ public final class Outbound {
    * @param asSystemSays whether it heeds Java's properties for a proxy and for a certificate of its own
    */
   public static CloseableHttpClient client(int atOnce, int silentSecondsMax, boolean asSystemSays) {
+    // Starts the thread of Java that ends a call in time: later the system may have none to give.
+    new CompletableFuture<>().orTimeout(0, TimeUnit.SECONDS);
     Http1Config heads = Http1Config.custom().setMaxLineLength(HEADER_BYTES_MAX).setMaxHeaderCount(HEADERS_MAX).build();
     PoolingHttpClientConnectionManagerBuilder connections = new WithCountedSockets()
         .setConnectionFactory(ManagedHttpClientConnectionFactory.builder().http1Config(heads).build())

@@ -5,7 +5,6 @@ import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -20,7 +19,7 @@ public final class Probe implements AutoCloseable {
   private static final long WITHIN_MS = 700;
   private static final long KNOWN_FOR_MS = 1_000;
 
-  private final ExecutorService thread = Executors.newSingleThreadExecutor(Background.threads("agwp-probe"));
+  private final ExecutorService thread = Background.started(1, "agwp-probe");
   private final Database database;
   private final Function<Transaction, ?> question;
   private CompletableFuture<String> asked;

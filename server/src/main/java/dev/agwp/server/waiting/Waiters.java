@@ -69,7 +69,9 @@ public final class Waiters<W extends Waiter<?>> {
   }
 
   private static ScheduledThreadPoolExecutor threads(int count, String name) {
-    return new ScheduledThreadPoolExecutor(count, Background.threads(name), TOO_LATE);
+    ScheduledThreadPoolExecutor threads = Background.started(count, name);
+    threads.setRejectedExecutionHandler(TOO_LATE);
+    return threads;
   }
 
   /** Lets it wait until it is answered. */

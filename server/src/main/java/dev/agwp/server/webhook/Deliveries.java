@@ -68,10 +68,19 @@ public final class Deliveries implements AutoCloseable {
           return;
         }
         free.acquireUninterruptibly();
-        threads.execute(() -> turn(webhook));
+        begin(() -> turn(webhook));
       }
     } catch (ApiException | PersistenceException databaseFailed) {
       LOG.atLevel(Database.loudness(databaseFailed)).log("could not look for webhooks, trying again: {}", databaseFailed.getMessage());
+    }
+  }
+
+  private void begin(Runnable turn) {
+    try {
+      threads.execute(turn);
+    } catch (OutOfMemoryError noThread) {
+      // Only its end frees its place.
+      turn.run();
     }
   }
 

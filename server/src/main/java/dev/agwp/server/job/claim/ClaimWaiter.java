@@ -63,7 +63,7 @@ final class ClaimWaiter extends Waiter<List<JobRow>> {
   private List<Supplier<List<JobRow>>> tryWith(List<ClaimWaiter> together) {
     try {
       return claims.tryTogether(together.stream().map(each -> each.wanted).toList());
-    } catch (RuntimeException failed) {
+    } catch (RuntimeException | Error failed) {
       return Collections.nCopies(together.size(), () -> {
         throw failed;
       });
@@ -93,7 +93,7 @@ final class ClaimWaiter extends Waiter<List<JobRow>> {
       if (!jobs.isEmpty()) {
         answer().complete(jobs);
       }
-    } catch (RuntimeException failed) {
+    } catch (RuntimeException | Error failed) {
       answer().completeExceptionally(failed);
     }
     return answer().isDone();
