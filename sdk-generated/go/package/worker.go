@@ -381,6 +381,8 @@ func (w *Worker) work(run *session, got received) *received {
 	c := w.hold(run, got, stop)
 	// Also where the handler ends this goroutine: the lease must run out then.
 	defer c.end()
+	// The heartbeats end when Run returns, and nothing would tell a handler that goes on.
+	defer context.AfterFunc(run.reporting, func() { c.lose("its handler did not stop when the worker closed") })()
 	if w.claiming.Err() != nil {
 		// The answer and the closing crossed.
 		w.release(run, c)

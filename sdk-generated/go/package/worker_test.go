@@ -511,3 +511,21 @@ func Test_an_option_out_of_its_range_makes_no_worker(t *testing.T) {
 func with(client *agwp.Client, option agwp.WorkerOption) func() (*agwp.Worker, error) {
 	return func() (*agwp.Worker, error) { return agwp.NewWorker(client, "w", []string{"q"}, passes, option) }
 }
+
+func Test_a_handler_that_outlasts_the_close_finds_its_claim_lost(t *testing.T) {
+	t.Parallel()
+	p, queue := aProxy(t, sound), aQueue()
+	must(aClient(t, p.address).EnqueueJob(context.Background(), agwp.EnqueueJobRequest{Queue: queue}))(t)
+	held, atLast := make(chan *agwp.ClaimedJob, 1), make(chan struct{})
+	defer close(atLast)
+	w := aWorker(t, p.address, queue, func(_ context.Context, job *agwp.ClaimedJob) (agwp.Outcome, error) {
+		held <- job
+		<-atLast
+		return agwp.Passed("late"), nil
+	})
+	job := <-held
+
+	w.Close()
+
+	await(t, "the claim is lost", job.IsLost)
+}

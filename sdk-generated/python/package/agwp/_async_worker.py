@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import contextvars
 import threading
+import time
 from types import TracebackType
 from typing import Awaitable, Callable, Optional, Sequence, Type, Union
 
@@ -12,6 +14,8 @@ from agwp._claim import ClaimedJob, claim_of
 from agwp._client import Client
 from agwp._outcome import Outcome
 from agwp._worker import Worker, WorkerListener, end_grace
+
+_HAND_BACK_SECONDS = 2.0
 
 
 class AsyncWorker:
@@ -68,13 +72,19 @@ class AsyncWorker:
     async def close(self) -> None:
         """Claims no more; waits for running handlers for the grace time, then cancels them and hands their claims back.
 
-        To cancel it ends the grace time. Awaited by a handler it does not wait.
+        To cancel it ends the grace time, and leaves 2 seconds to hand the claims back. Awaited by a handler it does not wait.
         """
         context = contextvars.copy_context()
+        closed = _on_a_thread(lambda: context.run(self._worker.close))
         try:
-            await _on_a_thread(lambda: context.run(self._worker.close))
+            await asyncio.shield(closed)
         except asyncio.CancelledError:
             end_grace(self._worker)
+            # The program may end next. In a loop, since a scope of anyio cancels every wait.
+            until = time.monotonic() + _HAND_BACK_SECONDS
+            while not closed.done() and time.monotonic() < until:
+                with contextlib.suppress(asyncio.CancelledError):
+                    await asyncio.wait([closed], timeout=until - time.monotonic())
             raise
 
     async def __aenter__(self) -> "AsyncWorker":
@@ -113,7 +123,7 @@ class AsyncWorker:
             return ended
 
 
-async def _on_a_thread(work: Callable[[], None]) -> None:
+def _on_a_thread(work: Callable[[], None]) -> "asyncio.Future[None]":
     """A thread of its own: those of the loop's executor are few, and a worker holds its one for as long as it runs."""
     loop = asyncio.get_running_loop()
     done: "asyncio.Future[None]" = loop.create_future()
@@ -139,4 +149,4 @@ async def _on_a_thread(work: Callable[[], None]) -> None:
             pass
 
     threading.Thread(target=run, name="agwp-worker", daemon=True).start()
-    await done
+    return done

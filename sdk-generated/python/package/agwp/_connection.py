@@ -97,10 +97,11 @@ class Alarms:
         with self._changed:
             if len(self._pending) >= self._sweep_at:
                 self._sweep()
-            heapq.heappush(self._pending, (when, next(self._order), alarm))
             if not self._running:
-                self._running = True
+                # First, since it fails where the system gives no thread: the next call tries again.
                 threading.Thread(target=self._run, name="agwp-alarms", daemon=True).start()
+                self._running = True
+            heapq.heappush(self._pending, (when, next(self._order), alarm))
             if self._pending[0][2] is alarm:
                 self._changed.notify()
         return alarm

@@ -5,11 +5,11 @@ from __future__ import annotations
 import logging
 import threading
 import time
-from typing import TYPE_CHECKING, Any, Callable, List, Set
+from typing import TYPE_CHECKING, Callable, List, Set
 
 from agwp._client import Client, transport_of
 from agwp._connection import Alarm
-from agwp._errors import AgwpError, retry_after
+from agwp._errors import AgwpError, NoAnswer, retry_after
 from agwp._generated.messages import JobHeartbeat
 from agwp._shared import CallsForMany
 
@@ -54,7 +54,7 @@ class Heartbeats:
                 together += [other for other in self._waiting if other.due <= soon][: _PER_CALL_MAX - 1]
                 self._waiting.difference_update(together)
         # The thread of the alarms never sends.
-        _on_a_thread(self._send, together)
+        _on_a_thread(lambda: self._send(together), together)
 
     def _send(self, due: List[Claim]) -> None:
         beats = [(claim, request) for claim in due if (request := claim.begin_beat()) is not None]
@@ -76,11 +76,16 @@ class Heartbeats:
             _log.debug("%d heartbeats are sent one by one: %s", len(beats), refused)
             self._calls_for_many.refused(refused)
             for claim, _ in beats:
-                _on_a_thread(claim.beat)
+                _on_a_thread(claim.beat, [claim])
             return
         for (claim, _), result in zip(beats, results):
             claim.told(sent, result.error)
 
 
-def _on_a_thread(work: Callable[..., None], *arguments: Any) -> None:
-    threading.Thread(target=work, args=arguments, name="agwp-heartbeat", daemon=True).start()
+def _on_a_thread(send: Callable[[], None], claims: List[Claim]) -> None:
+    try:
+        threading.Thread(target=send, name="agwp-heartbeat", daemon=True).start()
+    except RuntimeError as no_thread:
+        # As when a job has used up the processes of its container: they are tried again, and lost with their leases.
+        for claim in claims:
+            claim.told(time.monotonic(), NoAnswer(f"not sent: {no_thread}"))

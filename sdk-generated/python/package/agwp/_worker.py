@@ -10,7 +10,8 @@ import re
 import threading
 import time
 import uuid
-from contextvars import Context, ContextVar
+from contextvars import Context, ContextVar, copy_context
+from importlib import import_module
 from types import TracebackType
 from typing import Any, Callable, List, NoReturn, Optional, Sequence, Set, Type
 
@@ -37,6 +38,7 @@ _EMPTY_CLAIMS_APART_SECONDS_MIN = 0.1
 _CONCURRENCY_MAX = 1_000
 _UNAVAILABLE_PAUSE_SECONDS_MAX = 5.0
 _RELEASE_WITHIN_SECONDS = 30.0
+_NO_THREAD_PAUSE_SECONDS = 1.0
 # Waits without an end cannot be interrupted by a signal on every platform.
 _SIGNAL_SECONDS = 0.5
 
@@ -142,6 +144,7 @@ class Worker:
         Raises :class:`AgwpError` when the server refuses the claims themselves, as :class:`AccessRefused` when it refuses the token, and
         :class:`UnfencedServer` when fencing is required and the server does not check it.
         """
+        _import_what_jobs_need()
         with self._changed:
             if self._claimer is not None:
                 raise RuntimeError("a worker runs once; make another")
@@ -224,10 +227,18 @@ class Worker:
             begun = not self._closing
             if begun:
                 self._running.add(claim)
-        if begun:
-            threading.Thread(target=self._work_on, args=(claim,), name="agwp-handler", daemon=True).start()
-        else:
+        if not begun:
             self._release(claim)
+            return
+        try:
+            threading.Thread(target=self._work_on, args=(claim,), name="agwp-handler", daemon=True).start()
+        except RuntimeError:
+            _log.error("the system gives no thread for a handler, so its job is handed back; raise the limit of processes, or lower the concurrency")
+            self._release(claim)
+            with self._changed:
+                self._running.discard(claim)
+                self._changed.notify_all()
+                self._changed.wait_for(lambda: self._closing, _NO_THREAD_PAUSE_SECONDS)
 
     def _request(self, request_id: str, wait_seconds: int, jobs_max: int) -> ClaimJobRequest:
         return ClaimJobRequest(
@@ -296,6 +307,10 @@ class Worker:
             following: Optional[Claim] = None
             try:
                 following = self._work(claim)
+            except BaseException:
+                # Else its heartbeats would go on for ever, with nobody at work.
+                claim.end()
+                raise
             finally:
                 with self._changed:
                     self._running.discard(claim)
@@ -349,7 +364,8 @@ class Worker:
     def _outcome(self, claim: Claim) -> Outcome:
         process = os.getpid()
         try:
-            returned = self._handler(ClaimedJob(claim))
+            # The next job may have this thread, and is not to find the variables of this one.
+            returned = copy_context().run(self._handler, ClaimedJob(claim))
             if os.getpid() != process:
                 _end_child(SystemExit())
             return _as_outcome(returned)
@@ -379,6 +395,12 @@ class Worker:
             getattr(self._listener, what)(*about)
         except Exception:  # A listener is no reason to leave a job unreported.
             _log.exception("the listener raised on %s", what)
+
+
+def _import_what_jobs_need() -> None:
+    """Not at its first use: by then a handler may have taken all file descriptors, or a deployment have removed the files."""
+    for module in ("agwp._generated.parameters", "agwp._generated.models.heartbeat_jobs_request", "encodings.utf_16_le"):
+        import_module(module)
 
 
 def end_grace(worker: Worker) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import contextvars
 import logging
 import os
 import threading
@@ -136,6 +137,19 @@ class WorkerTest(unittest.TestCase):
             was_stopped = slow.was_stopped.wait(20)
             slow.go.set()
         self.assertEqual((True, True), (blocked.is_set(), was_stopped))
+
+    def test_a_job_does_not_find_the_context_variables_of_the_one_before(self) -> None:
+        queue = a_queue()
+        job_ids = [a_job(self.client, queue) for _ in range(2)]
+        tenant: contextvars.ContextVar[str] = contextvars.ContextVar("tenant", default="none")
+
+        def handler(job: agwp.ClaimedJob) -> agwp.Outcome:
+            found = tenant.get()
+            tenant.set(job.id)
+            return agwp.Outcome.passed(found)
+
+        with Running(self.client, queue, handler):
+            self.assertEqual(["none", "none"], [self.client.get_job(job_id, wait_seconds=20).summary for job_id in job_ids])
 
     def test_what_has_no_verdict_fails_the_attempt(self) -> None:
         def raises(job: agwp.ClaimedJob) -> agwp.Outcome:
@@ -534,6 +548,19 @@ class AsyncWorkerTest(unittest.IsolatedAsyncioTestCase):
 
         await self.hear("released")
         self.assertIsNone(self.client.get_job(job_id).last_error)
+
+    async def test_a_close_that_is_cancelled_at_every_wait_has_handed_its_claims_back(self) -> None:
+        a_job(self.client, self.queue)
+        worker = self.worker(lambda job: asyncio.sleep(60), grace=60)
+        running = asyncio.ensure_future(worker.run())
+        await self.hear("claimed")
+        closing = asyncio.ensure_future(worker.close())
+        await running
+
+        while closing.cancel():
+            await asyncio.sleep(0.01)
+
+        self.assertEqual(["claimed", "released"], self.heard.words())
 
     async def test_a_lost_claim_cancels_the_handler(self) -> None:
         job_id = a_job(self.client, self.queue)

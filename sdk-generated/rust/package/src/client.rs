@@ -13,6 +13,8 @@ use crate::{BoxError, Error, trust};
 
 /// A client of one server, with a method for each operation of the contract. A clone is cheap and shares its connections.
 ///
+/// Make one for each runtime of tokio: a connection is served by the runtime that opened it, and stands still while that does.
+///
 /// A method makes a [call](crate::calls), which is sent when it is awaited, within a runtime of tokio. It is repeated by itself, with growing random
 /// pauses, only where that can do no harm: when the connection was refused, when the server answered 429, and, for operations that are safe to
 /// repeat, when it answered 502 to 504 or the answer was lost. Each method says which it is.

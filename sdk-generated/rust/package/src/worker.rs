@@ -149,8 +149,13 @@ where
     Box::new(move |job| {
         let span = tracing::info_span!(parent: &parent, "job", job_id = job.id(), attempts = job.attempts());
         let handler = Arc::clone(&handler);
-        // Called within the task: what it does before its future is the handler's too.
-        runtime.spawn(async move { handler(job).await.map_err(|error| with_causes(&error.into())) }.instrument(span))
+        let work = async move {
+            // Handlers that block follow each other without a gap, and tokio would look at signals and timers only after dozens of them.
+            tokio::task::yield_now().await;
+            // Called within the task: what it does before its future is the handler's too.
+            handler(job).await.map_err(|error| with_causes(&error.into()))
+        };
+        runtime.spawn(work.instrument(span))
     })
 }
 

@@ -56,6 +56,13 @@ export class Claim {
     return this.#state === 'lost';
   }
 
+  /** For a handler that asks, and may have blocked the event loop with no thread to stand in: then no timer has looked at the lease. */
+  checkLease(): void {
+    if (this.#leftMs() <= 0) {
+      this.lose('its lease ran out');
+    }
+  }
+
   get whyLost(): string {
     return this.#whyLost;
   }

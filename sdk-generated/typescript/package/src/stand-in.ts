@@ -6,6 +6,8 @@ import type { HeartbeatJobRequest } from './models/HeartbeatJobRequest.js';
 
 const TICKS_PER_LEASE = 24;
 const TICK_MS_MAX = 1_000;
+/** A thread that has failed is begun again after this time, which doubles: in a bundle it fails each time. */
+const AGAIN_MS = 100;
 
 /** What the thread is started with. */
 export interface Start {
@@ -40,11 +42,12 @@ export type Found = { readonly id: number } & ({ readonly sentMs: number } | { r
  * take their messages when they look, so none wakes the other, and a handler that is busy can ask whether its claim is lost.
  */
 export class StandIn {
-  readonly #ids = new Map<Claim, number>();
+  readonly #held = new Map<Claim, Held>();
   readonly #claims = new Map<number, Claim>();
   readonly #ended: number[] = [];
   #lastId = 0;
-  #begun = false;
+  #failures = 0;
+  #beginsAtMs = -Infinity;
   #running: { thread: Thread; port: MessagePort; pulse: NodeJS.Timeout } | undefined;
 
   constructor(
@@ -54,19 +57,19 @@ export class StandIn {
 
   /** Says how a claim stands now. */
   keep(claim: Claim, leaseEndsMs: number): void {
-    if (!this.#begun) {
+    if (performance.now() >= this.#beginsAtMs) {
       this.#begin();
     }
-    const id = this.#ids.get(claim) ?? ++this.#lastId;
-    this.#ids.set(claim, id);
-    this.#claims.set(id, claim);
-    this.#tell({ id, jobId: claim.job.jobId, heartbeat: claim.heartbeat(), leaseEndsMs });
+    const held = { id: this.#held.get(claim)?.id ?? ++this.#lastId, jobId: claim.job.jobId, heartbeat: claim.heartbeat(), leaseEndsMs };
+    this.#held.set(claim, held);
+    this.#claims.set(held.id, claim);
+    this.#tell(held);
   }
 
   forget(claim: Claim): void {
-    const id = this.#ids.get(claim);
+    const id = this.#held.get(claim)?.id;
     if (id !== undefined) {
-      this.#ids.delete(claim);
+      this.#held.delete(claim);
       this.#claims.delete(id);
       // With the next message, since each costs time. A heartbeat for a job that has ended is refused and does no harm.
       this.#ended.push(id);
@@ -86,7 +89,7 @@ export class StandIn {
   }
 
   close(): void {
-    this.#begun = true;
+    this.#beginsAtMs = Infinity;
     clearInterval(this.#running?.pulse);
     this.#running?.port.close();
     void this.#running?.thread.terminate();
@@ -99,7 +102,7 @@ export class StandIn {
   }
 
   #begin(): void {
-    this.#begun = true;
+    this.#beginsAtMs = Infinity;
     const { server, caFile } = this.connection;
     const tickMs = Math.min(TICK_MS_MAX, this.leaseMs / TICKS_PER_LEASE);
     try {
@@ -114,6 +117,7 @@ export class StandIn {
       }, tickMs);
       pulse.unref();
       this.#running = { thread, port: port1, pulse };
+      this.#held.forEach((held) => this.#tell(held));
     } catch (failed) {
       this.#without(failed);
     }
@@ -121,6 +125,11 @@ export class StandIn {
 
   #without(failed: unknown): void {
     this.close();
+    // What it lacked may pass, as file descriptors do.
+    this.#beginsAtMs = performance.now() + AGAIN_MS * 2 ** this.#failures;
+    if (this.#failures++ > 0) {
+      return;
+    }
     process.emitWarning(
       `no thread sends heartbeats while a handler blocks the event loop; allow threads, and keep @agwp/sdk out of a bundle (${String(failed)})`,
       'AgwpWarning',

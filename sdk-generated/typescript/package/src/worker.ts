@@ -1,3 +1,4 @@
+import { AsyncResource } from 'node:async_hooks';
 import { randomUUID } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
 import { checked, integer } from './check.js';
@@ -143,6 +144,7 @@ export class ClaimedJob {
 
   /** True once somebody else may work on the job: stop, and touch nothing outside any more. */
   get isLost(): boolean {
+    this.#claim.checkLease();
     return this.#claim.isLost;
   }
 
@@ -254,7 +256,7 @@ export class Worker {
 
   /**
    * Claims no more; waits for running handlers for the grace time, then aborts their signals and hands their claims back. Resolves when
-   * that is done. A handler that ignores its signal is waited for 30 seconds more; then its lease is left to run out.
+   * that is done. A handler that ignores its signal is waited for 30 seconds more; then `job.isLost` is true, and its lease is left to run out.
    * A handler may call it but not await it, which would be to wait for itself.
    */
   close(): Promise<void> {
@@ -277,6 +279,7 @@ export class Worker {
     }
     this.#ended.abort();
     for (const claim of this.#works.keys()) {
+      claim.lose('its handler did not stop when the worker closed');
       claim.end();
     }
     this.#heartbeats.standIn.close();
@@ -425,7 +428,8 @@ export class Worker {
 
   async #outcome(claim: Claim): Promise<Outcome> {
     try {
-      const outcome: unknown = await this.#handler(new ClaimedJob(claim));
+      // The next job follows from this one, and is not to find what this has put into an AsyncLocalStorage.
+      const outcome: unknown = await new AsyncResource('agwp-job').runInAsyncScope(() => this.#handler(new ClaimedJob(claim)));
       return outcome instanceof Outcome ? outcome : Outcome.retry('no_outcome', 'the handler returned no Outcome');
     } catch (thrown) {
       // The worker's boundary: whatever a handler throws ends its attempt, never the worker, and never in silence.

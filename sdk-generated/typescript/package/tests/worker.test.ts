@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { test } from 'node:test';
 import { Outcome, UnfencedServer } from '@agwp/sdk';
 import type { ClaimedJob } from '@agwp/sdk';
@@ -68,6 +69,23 @@ test('a_handler_that_closes_its_worker_at_once_has_its_outcome_reported', async 
   await ran;
 
   assert.equal((await aClient().getJob(jobId)).state, 'succeeded');
+});
+
+test('a_job_does_not_find_the_async_storage_of_the_one_before', async (t) => {
+  const queue = aQueue();
+  const jobIds = [await aJob(queue), await aJob(queue)];
+  const tenant = new AsyncLocalStorage<string>();
+  const handler = (job: ClaimedJob) => {
+    const found = tenant.getStore();
+    tenant.enterWith(job.id);
+    return Outcome.passed(found);
+  };
+
+  tenant.run('of the program', () => aWorker(t, aClient(), { queues: [queue], handler }));
+
+  for (const jobId of jobIds) {
+    assert.equal((await inState(jobId, 'succeeded')).summary, 'of the program');
+  }
 });
 
 test('no_more_jobs_are_held_than_run_at_once', async (t) => {

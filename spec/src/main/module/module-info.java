@@ -1,4 +1,4 @@
-/** The contract, and attestations. The SDK for Java takes it with Jackson alone; contract-diff is a jar of its own, and no part of what this offers. */
+/** The contract, and attestations. The SDK for Java takes it with Jackson alone; contract-diff is a jar of its own. */
 module agwp.spec {
   requires transitive com.fasterxml.jackson.databind;
   requires static com.fasterxml.jackson.dataformat.yaml;

@@ -58,6 +58,11 @@ impl Heartbeats {
         Kept { heartbeats: Arc::clone(self), number, claim }
     }
 
+    /// For when no more are sent, and nothing would tell work that goes on.
+    pub(super) fn give_up(&self) {
+        lock(&self.plan).kept.values().for_each(|(claim, _)| claim.lose("its handler did not stop when the worker closed".into()));
+    }
+
     /// Unless the claim has ended.
     fn send_in(&self, wait: Duration, number: u64) {
         let plan = &mut *lock(&self.plan);

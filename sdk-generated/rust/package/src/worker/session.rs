@@ -93,6 +93,7 @@ impl Session {
             () = work => Ok(()),
             () = this.overdue() => Err(Error::NotDrained),
         };
+        this.heartbeats.give_up();
         claimed.and(drained)
     }
 

@@ -217,3 +217,46 @@ async fn the_test_kit_tells_when_another_job_ran_in_place_of_the_one_given() {
 
     assert!(matches!(attempt, Err(Error::Invalid(why)) if why.contains("a queue of its own")));
 }
+
+#[tokio::test]
+async fn handlers_that_block_do_not_hide_the_stop() {
+    let (client, job) = (client(), a_job().await);
+    for _ in 0..40 {
+        client.enqueue_job(EnqueueJobRequest::new(&job.queue)).await.unwrap();
+    }
+    let (worker, _events) = a_worker(&client, &job);
+    let (tell, mut begun) = unbounded_channel();
+    let (stop, stopped) = oneshot::channel();
+    let stop = Mutex::new(Some(stop));
+    let handler = move |_| {
+        tell.send(()).unwrap();
+        if let Some(stop) = stop.lock().unwrap().take() {
+            stop.send(()).unwrap();
+        }
+        // Longer than it takes to report one and to claim the next.
+        std::thread::sleep(Duration::from_millis(200));
+        async { Handled::Ok(Outcome::passed("")) }
+    };
+
+    worker.concurrency(4).build().unwrap().run_until(handler, stopped).await.unwrap();
+
+    let handled = std::iter::from_fn(|| begun.try_recv().ok()).count();
+    assert!(handled <= 12, "{handled} handlers ran");
+}
+
+#[tokio::test]
+async fn work_that_outlasts_the_close_finds_its_claim_lost() {
+    let job = a_job().await;
+    let (worker, _events) = a_worker(&client(), &job);
+    let (tell, mut held) = unbounded_channel();
+    let handler = move |job| {
+        tell.send(job).unwrap();
+        pending::<Handled>()
+    };
+    let mut clone: Option<ClaimedJob> = None;
+
+    let ended = worker.build().unwrap().run_until(handler, async { clone = held.recv().await }).await;
+
+    assert!(matches!(ended, Err(Error::NotDrained)));
+    assert_eq!(clone.unwrap().cancellation(), Some(Cancellation::ClaimLost));
+}

@@ -23,7 +23,8 @@ public final class Main {
       ApiClient raw = new ApiClient();
       raw.updateBaseUri(args[0]);
 
-      System.out.println("automatic, which jlink refuses: " + ModuleLayer.boot().modules().stream().filter(one -> one.getDescriptor().isAutomatic()).toList());
+      System.out.println("automatic, which jlink refuses: "
+          + ModuleLayer.boot().modules().stream().filter(one -> one.getDescriptor().isAutomatic()).toList());
       client.listJobsAll(new ListJobsQuery().queue(args[1])).forEach(job -> System.out.println("listed: " + job.getSummary()));
       System.out.println("raw: " + new JobsApi(raw).getJob(jobId).getState());
       System.out.println("guard: " + FencingGuard.createTable().contains("create table"));

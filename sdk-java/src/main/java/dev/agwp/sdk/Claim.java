@@ -180,6 +180,7 @@ final class Claim {
       }
       state = State.LOST;
       whyLost = why;
+      heartbeats.forget(this);
       stopRunner();
     }
   }

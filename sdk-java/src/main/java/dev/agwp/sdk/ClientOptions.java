@@ -42,7 +42,8 @@ final class ClientOptions {
    */
   static HttpClient connection(Duration connectTimeout, SSLContext sslContext, boolean staysHere) {
     // The server speaks HTTP/1.1 only; offering more costs a header on every request.
-    HttpClient.Builder http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(connectTimeout);
+    HttpClient.Builder http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(connectTimeout)
+        .executor(Threads.orCaller("agwp-http"));
     if (sslContext != null) {
       http.sslContext(sslContext);
     }

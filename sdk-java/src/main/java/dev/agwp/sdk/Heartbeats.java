@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -28,10 +27,11 @@ final class Heartbeats implements AutoCloseable {
 
   private final AgwpClient client;
   private final long aheadNanos;
+  private final Set<Claim> kept = ConcurrentHashMap.newKeySet();
   private final Set<Claim> waiting = ConcurrentHashMap.newKeySet();
-  // One thread, which never sends, so that claims which are due at the same moment find each other.
+  // One thread, which does not send, so that claims which are due at the same moment find each other.
   private final ScheduledThreadPoolExecutor clock = new ScheduledThreadPoolExecutor(1, Threads.named("agwp-heartbeat-clock"));
-  private final ExecutorService senders = Executors.newCachedThreadPool(Threads.named("agwp-heartbeat"));
+  private final ExecutorService senders = Threads.orCaller("agwp-heartbeat");
   private final CallsForMany callsForMany;
 
   Heartbeats(AgwpClient client, int leaseSeconds) {
@@ -44,11 +44,13 @@ final class Heartbeats implements AutoCloseable {
 
   /** Sends the heartbeat of a claim after the time given, or earlier with another's. @throws RejectedExecutionException once closed */
   Future<?> sendIn(long nanos, Claim claim) {
+    kept.add(claim);
     waiting.add(claim);
     return clock.schedule(() -> due(claim), Math.max(0, nanos), TimeUnit.NANOSECONDS);
   }
 
   void forget(Claim claim) {
+    kept.remove(claim);
     waiting.remove(claim);
   }
 
@@ -122,8 +124,10 @@ final class Heartbeats implements AutoCloseable {
     }
   }
 
+  /** A handler that still runs is told that its claim is lost: nothing would tell it later. */
   @Override
   public void close() {
+    kept.forEach(claim -> claim.lose("its handler did not stop when the worker closed"));
     clock.shutdownNow();
     senders.shutdownNow();
   }

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -29,7 +28,7 @@ final class SharedCalls<R> {
   private final Function<List<R>, List<JobResult>> many;
   private final CallsForMany callsForMany;
   // Threads of their own, so that a handler which is interrupted breaks no call off. Not shut down: a handler may outlive its worker.
-  private final ExecutorService senders = Executors.newCachedThreadPool(Threads.named("agwp-report"));
+  private final ExecutorService senders = Threads.orCaller("agwp-report");
   private final List<Waiting<R>> waiting = new ArrayList<>();
   private int sending;
 

@@ -1,11 +1,32 @@
 package dev.agwp.sdk;
 
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Threads that keep no program from ending. */
 final class Threads {
   private Threads() {}
+
+  /**
+   * As many as are needed. While the system gives no more, as when a job has used up the processes of its container, the caller does the task
+   * itself: a heartbeat that is dropped would be the last, and an error on the thread of an HTTP client its end.
+   */
+  static ExecutorService orCaller(String name) {
+    return new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.MINUTES, new SynchronousQueue<>(), named(name)) {
+      @Override
+      public void execute(Runnable task) {
+        try {
+          super.execute(task);
+        } catch (OutOfMemoryError noThread) {
+          task.run();
+        }
+      }
+    };
+  }
 
   static ThreadFactory named(String name) {
     AtomicInteger number = new AtomicInteger();

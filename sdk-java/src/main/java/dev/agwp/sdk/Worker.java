@@ -216,7 +216,9 @@ public final class Worker implements AutoCloseable {
     return report.result() == Reports.Result.TAKEN ? report.outcome() : null;
   }
 
-  private int start(List<Claim> claimed) {
+  /** Answers how many were started. */
+  private int start(List<Claim> claimed) throws InterruptedException {
+    int started = 0;
     for (Claim claim : claimed) {
       try {
         handlers.execute(() -> {
@@ -226,11 +228,16 @@ public final class Worker implements AutoCloseable {
             slots.release();
           }
         });
-      } catch (RejectedExecutionException closed) {
+        started++;
+      } catch (RejectedExecutionException | OutOfMemoryError closedOrNoThread) {
         claims.release(claim);
       }
     }
-    return claimed.size();
+    if (started < claimed.size() && !closing) {
+      LOG.error("the system gives no thread for a handler, so its job is handed back; raise the limit of processes, or lower the concurrency");
+      TimeUnit.SECONDS.sleep(1);
+    }
+    return started;
   }
 
   private void workOn(Claim first) {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** A worker that is closed twice, by itself, or by somebody who cannot wait. */
@@ -24,6 +25,23 @@ final class WorkerGraceTest extends WorkerOnServer {
     assertThat(heard).containsExactly("released " + jobId);
     assertThat(producer.getJob(jobId).getState()).isEqualTo(JobState.QUEUED);
     await().until(() -> !patient.isAlive());
+  }
+
+  @Test
+  void a_handler_that_outlasts_the_close_finds_its_claim_lost() {
+    enqueue(1);
+    CompletableFuture<ClaimedJob> held = new CompletableFuture<>();
+    CompletableFuture<Outcome> atLast = new CompletableFuture<>();
+    run(builder(60).handler(job -> {
+      held.complete(job);
+      return atLast.join();
+    }));
+    ClaimedJob job = held.join();
+
+    worker.close(Duration.ZERO);
+
+    assertThat(job.isLost()).isTrue();
+    atLast.complete(Outcome.passed(null));
   }
 
   @Test

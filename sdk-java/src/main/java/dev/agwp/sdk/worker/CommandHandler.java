@@ -18,6 +18,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /** Runs the command for one job and reads its verdict from the exit status. */
@@ -32,6 +34,9 @@ final class CommandHandler implements JobHandler {
   private static final int PASSED = 0;
   private static final int FAILED = 1;
   private static final int SIGNALS = 128;
+  /** SIGHUP, SIGINT and SIGTERM. */
+  private static final Set<Integer> ASKED_TO_STOP = Set.of(1, 2, 15);
+  private static final int STOP_COMES_WITHIN_SECONDS = 2;
   private static final int REASON_CHARS_MAX = 256;
 
   private final List<String> command;
@@ -61,6 +66,10 @@ final class CommandHandler implements JobHandler {
       input.start();
       OutputTail tail = new OutputTail(process.stdout());
       int status = process.waitFor();
+      if (ASKED_TO_STOP.contains(status - SIGNALS)) {
+        // A supervisor that signals all processes may come to this one later. Then the job is handed back, and has lost no attempt.
+        TimeUnit.SECONDS.sleep(STOP_COMES_WITHIN_SECONDS);
+      }
       // Children it left behind may hold its output open; they go before the output is read to its end.
       process.close();
       return outcome(job, new Run(command, startedAt, Instant.now(), status), tail.text());

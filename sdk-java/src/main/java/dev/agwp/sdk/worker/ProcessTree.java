@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -62,7 +63,13 @@ final class ProcessTree implements AutoCloseable {
     String mark = UUID.randomUUID().toString();
     // Beside the marks of trees that this process is in: what it starts belongs to those too.
     builder.environment().put(MARK, (System.getenv().getOrDefault(MARK, "") + " " + mark).strip());
-    return new ProcessTree(builder.start(), mark);
+    try {
+      return new ProcessTree(builder.start(), mark);
+    } catch (OutOfMemoryError noThread) {
+      // Java starts the thread that waits for a process after that process, which would run on unseen.
+      ProcessHandle.allProcesses().filter(each -> environment(each).orElse("").contains(mark)).forEach(ProcessHandle::destroyForcibly);
+      throw new IOException("the system gives no thread to wait for it; raise the limit of processes", noThread);
+    }
   }
 
   OutputStream stdin() {
@@ -122,12 +129,16 @@ final class ProcessTree implements AutoCloseable {
 
   /** Not so one of another user, which could be waited for but not ended. */
   private boolean isOfTree(ProcessHandle handle) {
+    return environment(handle).map(variables -> variables.contains(mark) || isLed(handle, STAT_SESSION))
+        // A program that holds secrets hides its environment from its own user too.
+        .orElseGet(() -> isLed(handle, STAT_SESSION) && handle.info().user().equals(ProcessHandle.current().info().user()));
+  }
+
+  private static Optional<String> environment(ProcessHandle handle) {
     try {
-      byte[] environment = Files.readAllBytes(PROCESSES.resolve(handle.pid() + "/environ"));
-      return new String(environment, StandardCharsets.ISO_8859_1).contains(mark) || isLed(handle, STAT_SESSION);
+      return Optional.of(Files.readString(PROCESSES.resolve(handle.pid() + "/environ"), StandardCharsets.ISO_8859_1));
     } catch (IOException goneOrHidden) {
-      // A program that holds secrets hides its environment from its own user too.
-      return isLed(handle, STAT_SESSION) && handle.info().user().equals(ProcessHandle.current().info().user());
+      return Optional.empty();
     }
   }
 
@@ -139,7 +150,7 @@ final class ProcessTree implements AutoCloseable {
       Process kill = new ProcessBuilder("kill", "-" + name, "--", "-" + process.pid())
           .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
       return uninterrupted(() -> kill.waitFor()) == 0;
-    } catch (IOException noKillProgram) {
+    } catch (IOException | OutOfMemoryError noKillProgramOrNoThread) {
       return false;
     }
   }
@@ -205,7 +216,7 @@ final class ProcessTree implements AutoCloseable {
   }
 
   private static String onPath(String program) {
-    for (String folder : String.valueOf(System.getenv("PATH")).split(File.pathSeparator)) {
+    for (String folder : System.getenv().getOrDefault("PATH", "/bin:/usr/bin").split(File.pathSeparator)) {
       File file = new File(folder, program);
       if (isProgram(file)) {
         return file.getPath();

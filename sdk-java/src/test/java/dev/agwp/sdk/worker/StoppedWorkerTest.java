@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.agwp.sdk.AgwpClient;
+import dev.agwp.sdk.JobState;
 import dev.agwp.sdk.model.EnqueueJobRequest;
+import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.testing.FaultProxy;
 import dev.agwp.sdk.testing.FaultProxy.Fault;
 import dev.agwp.sdk.testing.SharedServer;
@@ -52,6 +54,14 @@ final class StoppedWorkerTest {
     worker.destroy();
 
     assertEndsWith(3);
+  }
+
+  @Test
+  void a_stop_that_reaches_the_command_before_the_worker_costs_the_job_no_attempt() throws IOException {
+    start(SharedServer.uri(), List.of("--", "sh", "-c", "(sleep 0.3; kill $PPID) & kill $$"));
+
+    assertEndsWith(3);
+    assertThat(client.getJob(jobId)).returns(JobState.QUEUED, Job::getState).returns(null, Job::getLastError);
   }
 
   @Test

@@ -4,6 +4,7 @@ import java.util.Collections
 import java.util.WeakHashMap
 import java.util.concurrent.CompletableFuture
 import java.util.concurrent.CountDownLatch
+import java.util.concurrent.atomic.AtomicBoolean
 import java.util.concurrent.atomic.AtomicReference
 import kotlin.coroutines.AbstractCoroutineContextElement
 import kotlin.coroutines.CoroutineContext
@@ -106,13 +107,18 @@ class Worker(
   @OptIn(ExperimentalCoroutinesApi::class)
   private fun handle(claim: dev.agwp.sdk.ClaimedJob): dev.agwp.sdk.Outcome {
     val scope = handlers.get()
-    val work = scope.async(CoroutineName("agwp-job-${claim.id()}") + ofAHandler) { handler(ClaimedJob(claim)) }
+    val begun = AtomicBoolean()
+    val work = scope.async(CoroutineName("agwp-job-${claim.id()}") + ofAHandler) {
+      begun.set(true)
+      handler(ClaimedJob(claim))
+    }
     val ended = CompletableFuture<Unit>()
     work.invokeOnCompletion { ended.complete(Unit) }
     try {
       ended.get()
-      if (work.isCancelled && !scope.isActive) {
-        // No failure of the job: the worker was cancelled, and is about to hand the claim back.
+      if (work.isCancelled && !(scope.isActive && begun.get())) {
+        // No failure of the job: the worker was cancelled, or its dispatcher closed. It is about to hand the claim back.
+        runtime.close(java.time.Duration.ZERO)
         CountDownLatch(1).await()
       }
     } catch (stopped: InterruptedException) {

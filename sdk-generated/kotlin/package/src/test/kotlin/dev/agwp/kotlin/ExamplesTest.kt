@@ -9,6 +9,7 @@ import kotlinx.coroutines.launch
 import kotlinx.coroutines.runBlocking
 import kotlinx.coroutines.withContext
 import kotlinx.coroutines.withTimeout
+import kotlinx.coroutines.withTimeoutOrNull
 import org.junit.jupiter.api.Assertions.assertEquals
 import org.junit.jupiter.api.Assertions.assertTrue
 import org.junit.jupiter.api.Test
@@ -50,7 +51,7 @@ class ExamplesTest {
 
   suspend fun work(client: AgwpClient) {
     val worker = Worker(client, "checker-1", listOf("validate"), concurrency = 2, handler = ::checkFile)
-    Runtime.getRuntime().addShutdownHook(Thread { runBlocking { worker.shutdown() } })
+    Runtime.getRuntime().addShutdownHook(Thread { runBlocking { withTimeoutOrNull(1.minutes) { worker.shutdown() } } })
     worker.run()
   }
   // end::worker

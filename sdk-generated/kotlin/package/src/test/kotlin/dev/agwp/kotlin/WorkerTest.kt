@@ -3,11 +3,13 @@ package dev.agwp.kotlin
 import dev.agwp.kotlin.models.Attestation
 import java.util.UUID
 import java.util.concurrent.CountDownLatch
+import java.util.concurrent.Executors
 import java.util.concurrent.TimeUnit
 import kotlin.time.Duration
 import kotlin.time.Duration.Companion.milliseconds
 import kotlinx.coroutines.CompletableDeferred
 import kotlinx.coroutines.NonCancellable
+import kotlinx.coroutines.asCoroutineDispatcher
 import kotlinx.coroutines.async
 import kotlinx.coroutines.awaitCancellation
 import kotlinx.coroutines.cancelAndJoin
@@ -173,6 +175,20 @@ class WorkerTest {
     worker.run()
 
     assertEquals(0, client.getJob(jobId).attempts)
+  }
+
+  @Test
+  fun a_worker_whose_dispatcher_is_closed_hands_its_claim_back_and_ends() = inTime {
+    val dispatcher = Executors.newSingleThreadExecutor().asCoroutineDispatcher()
+    val running = launch(dispatcher) { aWorker { Outcome.Passed() }.run() }
+    // Once this has had its turn, run() has begun.
+    withContext(dispatcher) {}
+    dispatcher.close()
+
+    val jobId = aJob()
+    running.join()
+
+    assertEquals(listOf("queued", null), client.getJob(jobId).run { listOf(state, lastError) })
   }
 
   private suspend fun aJob() = client.enqueueJob(queue).jobId
