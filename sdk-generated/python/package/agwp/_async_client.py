@@ -77,6 +77,7 @@ class AsyncClient(AsyncOperations):
             # As asyncio.to_thread: the source of the token, and what traces the call, see the context of who calls.
             context, calls = contextvars.copy_context(), BreakableCalls(self._client, breaker)
             return await asyncio.get_running_loop().run_in_executor(self._threads, lambda: context.run(work, calls))
-        except asyncio.CancelledError:
+        except (asyncio.CancelledError, RuntimeError):
+            # The second where the system gives no thread: the pool keeps the call, and would make it later.
             breaker.break_off()
             raise

@@ -15,7 +15,7 @@ from agwp._client import Client
 from agwp._outcome import Outcome
 from agwp._worker import Worker, WorkerListener, end_grace
 
-_HAND_BACK_SECONDS = 2.0
+_HAND_BACK_SECONDS = 5.0
 
 
 class AsyncWorker:
@@ -72,10 +72,15 @@ class AsyncWorker:
     async def close(self) -> None:
         """Claims no more; waits for running handlers for the grace time, then cancels them and hands their claims back.
 
-        To cancel it ends the grace time, and leaves 2 seconds to hand the claims back. Awaited by a handler it does not wait.
+        To cancel it ends the grace time, and leaves 5 seconds to hand the claims back. Awaited by a handler it does not wait.
         """
         context = contextvars.copy_context()
-        closed = _on_a_thread(lambda: context.run(self._worker.close))
+        try:
+            closed = _on_a_thread(lambda: context.run(self._worker.close))
+        except RuntimeError:  # The system gives no thread to wait on.
+            self.stop()
+            end_grace(self._worker)
+            raise
         try:
             await asyncio.shield(closed)
         except asyncio.CancelledError:

@@ -158,7 +158,10 @@ class Worker:
 
     def stop(self) -> None:
         """Claims no more, so that :meth:`run` returns. Does not wait: a signal handler may call it."""
-        threading.Thread(target=self._stop, name="agwp-stop", daemon=True).start()
+        try:
+            threading.Thread(target=self._stop, name="agwp-stop", daemon=True).start()
+        except RuntimeError:  # The system gives no thread.
+            self._stop()
 
     def close(self) -> None:
         """Claims no more; waits for running handlers for the grace time, then tells them to stop and hands their claims back.

@@ -6,19 +6,20 @@ import threading
 import unittest
 
 import agwp
-from support import SERVER, Heard, a_job, a_queue, eventually
+from support import SERVER, a_job, a_queue, eventually
 
 MORE_THAN_ANY_MACHINE_HAS = 1 << 60
 
 
 class NoThreadsTest(unittest.TestCase):
     def setUp(self) -> None:
-        self.client, self.queue, self.heard = agwp.Client(SERVER), a_queue(), Heard()
+        self.client, self.queue = agwp.Client(SERVER), a_queue()
         self.begun, self.stopped = threading.Event(), threading.Event()
         self.addCleanup(self.client.close)
-        worker = agwp.Worker(self.client, "w1", [self.queue], self.until_stopped, lease_seconds=3, concurrency=2, grace=0, listener=self.heard)
-        self.addCleanup(worker.close)
-        threading.Thread(target=worker.run, daemon=True).start()
+        self.worker = agwp.Worker(self.client, "w1", [self.queue], self.until_stopped, lease_seconds=3, concurrency=2, grace=0)
+        self.addCleanup(self.worker.close)
+        self.running = threading.Thread(target=self.worker.run, daemon=True)
+        self.running.start()
 
     def until_stopped(self, job: agwp.ClaimedJob) -> agwp.Outcome:
         self.begun.set()
@@ -45,3 +46,11 @@ class NoThreadsTest(unittest.TestCase):
 
         eventually(lambda: self.client.get_job(second).attempts > 1)
         self.assertIsNone(self.client.get_job(second).last_error)
+
+    def test_it_can_be_stopped(self) -> None:
+        a_job(self.client, self.queue)
+        self.take_all_threads()
+
+        self.worker.stop()
+
+        eventually(lambda: not self.running.is_alive())

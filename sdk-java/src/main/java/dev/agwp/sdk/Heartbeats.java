@@ -42,6 +42,11 @@ final class Heartbeats implements AutoCloseable {
     clock.setRemoveOnCancelPolicy(true);
   }
 
+  /** Before the first claim: with that the system may have no thread to give. */
+  void start() {
+    clock.prestartCoreThread();
+  }
+
   /** Sends the heartbeat of a claim after the time given, or earlier with another's. @throws RejectedExecutionException once closed */
   Future<?> sendIn(long nanos, Claim claim) {
     kept.add(claim);

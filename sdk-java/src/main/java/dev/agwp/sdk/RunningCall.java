@@ -3,11 +3,12 @@ package dev.agwp.sdk;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 
 /** A call on a thread, broken off when its future is ended from outside: {@code supplyAsync} would let a long poll go on and claim a job. */
 final class RunningCall<T> extends FutureTask<T> {
-  static final Executor THREADS = Threads.orCaller("agwp-call");
+  static final Executor THREADS = Executors.newCachedThreadPool(Threads.named("agwp-call"));
 
   private final CompletableFuture<T> future = new CompletableFuture<>();
 

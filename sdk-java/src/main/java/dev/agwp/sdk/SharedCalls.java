@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -28,7 +29,7 @@ final class SharedCalls<R> {
   private final Function<List<R>, List<JobResult>> many;
   private final CallsForMany callsForMany;
   // Threads of their own, so that a handler which is interrupted breaks no call off. Not shut down: a handler may outlive its worker.
-  private final ExecutorService senders = Threads.orCaller("agwp-report");
+  private final ExecutorService senders = Executors.newCachedThreadPool(Threads.named("agwp-report"));
   private final List<Waiting<R>> waiting = new ArrayList<>();
   private int sending;
 
@@ -67,7 +68,7 @@ final class SharedCalls<R> {
       begin();
     } else if (waiting.size() == 1) {
       long waitMs = WAIT_MS_MAX << Math.min(sending - 1, DOUBLED_MAX);
-      CompletableFuture.delayedExecutor(waitMs, TimeUnit.MILLISECONDS, senders).execute(() -> waitsTooLong(mine));
+      CompletableFuture.delayedExecutor(waitMs, TimeUnit.MILLISECONDS, Runnable::run).execute(() -> waitsTooLong(mine));
     }
   }
 
@@ -79,17 +80,24 @@ final class SharedCalls<R> {
 
   // Called with the monitor held.
   private void begin() {
-    sending++;
-    senders.execute(() -> {
-      List<Waiting<R>> reports = next();
-      try {
-        sendTogether(reports);
-      } finally {
-        // Whatever happened, none waits for ever: one that was told nothing is sent alone.
-        reports.forEach(each -> each.answer().complete(null));
-        end();
-      }
-    });
+    try {
+      senders.execute(this::sendNext);
+      sending++;
+    } catch (OutOfMemoryError noThread) {
+      waiting.forEach(each -> each.answer().complete(null));
+      waiting.clear();
+    }
+  }
+
+  private void sendNext() {
+    List<Waiting<R>> reports = next();
+    try {
+      sendTogether(reports);
+    } finally {
+      // Whatever happened, none waits for ever: one that was told nothing is sent alone.
+      reports.forEach(each -> each.answer().complete(null));
+      end();
+    }
   }
 
   private synchronized List<Waiting<R>> next() {

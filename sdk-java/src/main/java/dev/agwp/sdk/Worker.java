@@ -161,7 +161,7 @@ public final class Worker implements AutoCloseable {
   }
 
   /**
-   * Waits for one job, works on it and returns how it ended; null when its claim was lost, or the worker closed before one came. Throws
+   * Waits for one job, works on it and returns how it ended; null when its claim was lost or handed back, or the worker closed before one came. Throws
    * as {@link #run()} does.
    */
   public @Nullable Outcome runOne() {
@@ -186,7 +186,7 @@ public final class Worker implements AutoCloseable {
   private Outcome one(Claim claim) throws InterruptedException, ExecutionException {
     try {
       return handlers.submit(() -> workAndReport(claim)).get();
-    } catch (RejectedExecutionException closed) {
+    } catch (RejectedExecutionException | OutOfMemoryError closedOrNoThread) {
       claims.release(claim);
       return null;
     }
@@ -197,6 +197,7 @@ public final class Worker implements AutoCloseable {
       throw new IllegalStateException("a worker runs once; build another");
     }
     claimer = Thread.currentThread();
+    heartbeats.start();
   }
 
   private synchronized void end() {

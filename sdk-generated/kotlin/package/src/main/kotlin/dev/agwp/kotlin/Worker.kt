@@ -60,6 +60,7 @@ class Worker(
     .handler(::handle)
   private val handlers = AtomicReference<CoroutineScope>()
   private val stopAsked = Job()
+  @Volatile private var rejected = false
   private val ofAHandler: CoroutineContext.Element =
     object : AbstractCoroutineContextElement(object : CoroutineContext.Key<CoroutineContext.Element> {}) {}
   private val outcomes = Collections.synchronizedMap(WeakHashMap<dev.agwp.sdk.Outcome, Outcome>())
@@ -71,6 +72,7 @@ class Worker(
    * @throws AgwpException when the server refuses the claims themselves, as [AccessRefusedException] when it refuses the token; handlers that
    *   run get their grace time before
    * @throws UnfencedServerException when fencing is required and the server does not check it
+   * @throws IllegalStateException when its dispatcher does not take a handler; the claims are handed back before
    */
   suspend fun run() = working(runtime::run)
 
@@ -100,7 +102,7 @@ class Worker(
         runtime.close(java.time.Duration.ZERO)
       }
       claimed.await()
-    }.getOrElse { throw told(it) }
+    }.getOrElse { throw told(it) }.also { check(!rejected) { "the dispatcher of the worker has rejected a handler: it is closed, or full" } }
   }
 
   /** On the thread that the runtime has for the job, which it interrupts when the claim is lost or to be handed back. */
@@ -118,6 +120,7 @@ class Worker(
       ended.get()
       if (work.isCancelled && !(scope.isActive && begun.get())) {
         // No failure of the job: the worker was cancelled, or its dispatcher closed. It is about to hand the claim back.
+        rejected = scope.isActive
         runtime.close(java.time.Duration.ZERO)
         CountDownLatch(1).await()
       }
