@@ -161,8 +161,8 @@ public final class Worker implements AutoCloseable {
   }
 
   /**
-   * Waits for one job, works on it and returns how it ended; null when its claim was lost or handed back, or the worker closed before one came. Throws
-   * as {@link #run()} does.
+   * Waits for one job, works on it and returns how it ended; null when its claim was lost or handed back, or the worker closed before one came.
+   * Throws as {@link #run()} does.
    */
   public @Nullable Outcome runOne() {
     begin();
