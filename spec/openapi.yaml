@@ -28,7 +28,7 @@ info:
     **Formats.** Every operation takes and gives `application/json` and `application/x-protobuf`. The request is read by
     its `Content-Type`; the answer is chosen by `Accept`, else it is in the format of the request, else JSON. Both carry
     the same messages. The Protobuf field numbers are pinned here (`x-protobuf-index`) and never change or get reused;
-    `agwp.proto` is produced from this document.
+    `agwp.proto` is produced from this document, and served at `/agwp.proto`.
 
     **Compatibility.** Receivers ignore fields they do not know, in both formats, except changeJobs in JSON. Value sets that only the server sends
     (`x-extensible-enum`) may grow: a client keeps a value it does not know. Optional fields that have no value are left
@@ -1182,7 +1182,8 @@ paths:
         With `Accept: text/event-stream` the answer is a stream of server-sent events that stays open: each has its `seq` as `id` and an AuditEvent in
         JSON as `data`. The header `Last-Event-ID` goes before `after`. A comment is sent whenever nothing else was for `wait_seconds`, or for 15
         seconds where that is 0. A reader gets no more until it has taken what it was sent, and is cut off when that takes a minute. The stream ends
-        with its credential, and when the server stops: connect again.
+        with its credential, and when the server stops: connect again. Give an EventSource `after` from the start: some, as that of Firefox, keep no
+        id before their first event, and would miss what happens while they are away.
       x-error-codes:
         unauthenticated: The call carries no credential where one is required, or one that is not valid.
         permission_denied: The credential is without the scope `read`, or is not for a queue that the call names.
@@ -2126,6 +2127,8 @@ components:
           description: What the worker says of the outcome, for people.
           x-protobuf-index: 15
         result:
+          # Else some generators call it JobResult, which is another schema, and leave out both and the job.
+          title: JobResultValue
           type: object
           additionalProperties: true
           description: What the worker found, for programs. In Protobuf the UTF-8 bytes of the JSON object.

@@ -3,6 +3,7 @@ package dev.agwp.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import dev.agwp.testing.Command;
@@ -35,6 +36,18 @@ final class DerivedFilesTest {
   void what_a_server_reads_is_what_the_yaml_says() throws IOException {
     assertThat(contract.yaml()).isEqualTo(Files.readString(Path.of("openapi.yaml")));
     assertThat(contract.document()).isEqualTo(Contract.parse(contract.yaml()).document());
+  }
+
+  @Test
+  void the_name_that_generators_make_for_an_inline_object_is_not_that_of_a_schema() {
+    JsonNode schemas = contract.document().at("/components/schemas");
+
+    List<String> made = schemas.propertyStream().flatMap(schema -> schema.getValue().path("properties").propertyStream()
+        .filter(field -> field.getValue().path("type").asText().equals("object") || field.getValue().has("enum"))
+        .map(field -> field.getValue().path("title").asText(schema.getKey() + field.getKey().replace("_", ""))))
+        .toList();
+
+    assertThat(made).isNotEmpty().noneMatch(name -> schemas.propertyStream().anyMatch(schema -> schema.getKey().equalsIgnoreCase(name)));
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.agwp.server.operations;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.server.caller.OpenToEveryone;
 import dev.agwp.spec.Contract;
+import dev.agwp.spec.ProtoWriter;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
@@ -13,7 +14,7 @@ import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/** /openapi.yaml, the contract as it is, and /docs, a browsable reference of it. */
+/** /openapi.yaml, the contract as it is; /agwp.proto, its messages for Protobuf; and /docs, a browsable reference of it. */
 @OpenToEveryone
 @Path("/")
 public final class DocsResource {
@@ -36,6 +37,13 @@ public final class DocsResource {
   @Produces("application/yaml")
   public byte[] contract() {
     return files.toAnswer("openapi.yaml", () -> contract.yaml().getBytes(StandardCharsets.UTF_8));
+  }
+
+  @GET
+  @Path("agwp.proto")
+  @Produces("text/plain; charset=utf-8")
+  public byte[] protobuf() {
+    return files.toAnswer("agwp.proto", () -> ProtoWriter.write(contract).getBytes(StandardCharsets.UTF_8));
   }
 
   @GET

@@ -63,7 +63,7 @@ final class AllowTest {
 
   @ParameterizedTest(name = "{0}")
   @ValueSource(strings = {"/", "/healthz", "/healthz/", "/readyz", "/metrics", "/openapi.yaml", "/docs", "/docs/", "/docs/start.js",
-      "/docs/openapi.json", "/docs/swagger-ui.css", "/ui", "/ui/main.js", "http://b/healthz"})
+      "/docs/openapi.json", "/agwp.proto", "/docs/swagger-ui.css", "/ui", "/ui/main.js", "http://b/healthz"})
   void a_path_beside_the_contract_allows_reading(String path) {
     assertAllows(path, Set.of("GET", "HEAD"));
   }

@@ -61,6 +61,12 @@ final class Browser implements AutoCloseable {
     return new Browser(new ChromeDriver(driver, options));
   }
 
+  /** As one that blocks all cookies, in this tab from its next page on. */
+  void blockStorage() {
+    chromium.executeCdpCommand("Page.addScriptToEvaluateOnNewDocument",
+        Map.of("source", "Object.defineProperty(window, 'sessionStorage', { get() { throw new DOMException('', 'SecurityError'); } })"));
+  }
+
   /** Opens an address, as one types it. */
   void open(URI address) {
     chromium.get(address.toString());

@@ -151,6 +151,21 @@ final class DashboardSurprisesTest {
     }
   }
 
+  @Test
+  void one_signs_in_where_nothing_may_be_stored_and_with_a_token_that_was_pasted_with_what_nobody_sees() {
+    try (TestDatabase closed = TestDatabase.sqlite()) {
+      String token = closed.aToken("olga", Scope.READ);
+      browser.inAnotherTab(() -> {
+        browser.blockStorage();
+        browser.open(closed.serve().base().resolve("/ui#/workers"));
+
+        browser.enter("token", token + "\u200b");
+
+        assertThat(browser.text()).contains("Who holds jobs now");
+      });
+    }
+  }
+
   private static void open(String page) {
     browser.open(api.base().resolve("/ui#/" + page));
   }

@@ -235,6 +235,7 @@ final class OperationsTest {
     Api api = database.serve();
 
     assertThat(text(api.get("/openapi.yaml"))).isEqualTo(Contract.load().yaml());
+    assertThat(text(api.get("/agwp.proto"))).contains("message ClaimJobRequest {");
     assertThat(text(api.get("/docs"))).contains("\"/docs/swagger-ui-bundle.js\"");
     assertThat(api.get("/docs/swagger-ui-bundle.js").http().body().length).isGreaterThan(100_000);
     assertThat(api.get("/docs/swagger-ui.css").header("Content-Type")).startsWith("text/css");
@@ -249,7 +250,7 @@ final class OperationsTest {
       Api api = database.serve();
       RawHttp raw = new RawHttp(api.base());
       for (String path : List.of("/healthz", "/readyz", "/metrics", "/openapi.yaml", "/docs", "/docs/start.js", "/docs/openapi.json",
-          "/docs/swagger-ui.css", "/ui", "/ui/main.js")) {
+          "/docs/swagger-ui.css", "/agwp.proto", "/ui", "/ui/main.js")) {
         String type = api.get(path).header("Content-Type");
         for (String accept : List.of("application/json", "text/html", "image/*", "nonsense", ",,", ";;;", "",
             "a/b;q=x", "a/b;c=\"", "*/*;q=0", "\u00e4")) {

@@ -22,6 +22,8 @@ matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => late
 /** The latest events of the audit log, the oldest first. Each is asked for once. */
 export async function latestEvents() {
   const head = await get("/v1/audit/head");
+  // The database was restored.
+  events = events.at(-1)?.seq > head.seq ? [] : events;
   const from = Math.max(events.at(-1)?.seq ?? 0, head.seq - EVENTS_MAX);
   const starts = Array.from({ length: Math.ceil((head.seq - from) / PAGE) }, (_, i) => from + i * PAGE);
   const pages = await Promise.all(starts.map((after) => get("/v1/audit/events", { after, limit: PAGE })));

@@ -16,12 +16,28 @@ export class Refused extends Error {
   }
 }
 
-/** The token is kept for this tab, and forgotten with it. */
+let token = stored((storage) => storage.getItem(TOKEN));
+
+/** The token is kept for this tab, and forgotten with it; where the browser lets a page store nothing, with the page. */
 export const credential = {
-  isGiven: () => sessionStorage.getItem(TOKEN) !== null,
-  give: (token) => sessionStorage.setItem(TOKEN, token),
-  forget: () => sessionStorage.removeItem(TOKEN),
+  isGiven: () => token !== null,
+  give(given) {
+    token = given;
+    stored((storage) => storage.setItem(TOKEN, given));
+  },
+  forget() {
+    token = null;
+    stored((storage) => storage.removeItem(TOKEN));
+  },
 };
+
+function stored(use) {
+  try {
+    return use(sessionStorage);
+  } catch {
+    return null;
+  }
+}
 
 /** Milliseconds since 1970 by the server's clock, whatever this machine's says. */
 export const now = () => Date.now() + aheadMs;
@@ -84,7 +100,7 @@ async function call(method, path, body, accept = "application/json", signal) {
   }
   const headers = { Accept: accept };
   if (credential.isGiven()) {
-    headers.Authorization = `Bearer ${sessionStorage.getItem(TOKEN)}`;
+    headers.Authorization = `Bearer ${token}`;
   }
   if (body !== undefined) {
     headers["Content-Type"] = "application/json";

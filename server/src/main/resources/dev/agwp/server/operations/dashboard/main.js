@@ -104,7 +104,8 @@ function signIn(refused) {
   const token = h("input", { id: "token", name: "token", type: "password", autocomplete: "off", required: true, spellcheck: "false" });
   const give = (event) => {
     event.preventDefault();
-    credential.give(token.value.trim());
+    // What is pasted may bring characters that nobody sees, and that no header can have.
+    credential.give(token.value.replace(/[^!-~]/g, ""));
     show(true);
   };
   const wrong = credential.isGiven() && h("p", { role: "alert" }, refused.message);
