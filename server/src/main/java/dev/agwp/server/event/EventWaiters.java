@@ -102,7 +102,8 @@ public final class EventWaiters implements AutoCloseable {
 
   private void tell(long after, List<Next> all) {
     try {
-      EventWindow window = database.read(tx -> EventWindow.read(tx, after));
+      // The log may have gone back since they came, as when a standby has taken over that lacks its end.
+      EventWindow window = database.read(tx -> EventWindow.read(tx, EventWindow.start(tx, after)));
       all.forEach(next -> next.look(window));
       if (window.isFull()) {
         wake();

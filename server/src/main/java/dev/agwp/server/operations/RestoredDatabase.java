@@ -46,16 +46,18 @@ public final class RestoredDatabase {
    */
   public Lifted lift(long atLeast) {
     long by = atLeast + Math.min(CLAIMS_MAX, CLAIMS_A_SECOND * secondsSinceLastWritten());
+    if (database.hasReplicas()) {
+      database.inTransaction(tx -> tx.mapper(SizeMapper.class).raiseSequences());
+    }
     int leases = database.inTransaction(tx -> {
       LeaseMapper.of(tx).endAllPaths();
       return LeaseMapper.of(tx).endAll();
     });
     int repos = database.inTransaction(tx -> LeaseMapper.of(tx).liftTokens(by));
-    Long last = database.read(tx -> JobMapper.of(tx).lastSeq());
     long jobs = 0;
-    for (long after = 0; last != null && after < last; after += JOBS_AT_ONCE) {
-      long from = after;
-      jobs += database.inTransaction(tx -> JobMapper.of(tx).liftAttempts(by, from, from + JOBS_AT_ONCE));
+    for (Long first = firstSeqFrom(0); first != null; first = firstSeqFrom(first + JOBS_AT_ONCE)) {
+      long after = first - 1;
+      jobs += database.inTransaction(tx -> JobMapper.of(tx).liftAttempts(by, after, after + JOBS_AT_ONCE));
     }
     Lifted lifted = new Lifted(by, jobs, repos, leases);
     database.inTransaction(tx -> {
@@ -64,6 +66,10 @@ public final class RestoredDatabase {
       return AuditMapper.of(tx).noteRestore(by);
     });
     return lifted;
+  }
+
+  private Long firstSeqFrom(long seq) {
+    return database.read(tx -> JobMapper.of(tx).firstSeqFrom(seq));
   }
 
   /** As the audit log knows it, which all writes end in. */

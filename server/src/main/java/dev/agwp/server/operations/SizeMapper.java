@@ -1,6 +1,7 @@
 package dev.agwp.server.operations;
 
 import java.util.List;
+import org.apache.ibatis.annotations.Param;
 
 /** The statements of SizeMapper.xml. */
 public interface SizeMapper {
@@ -12,6 +13,15 @@ public interface SizeMapper {
 
   /** How many more connections the database takes; null on SQLite, which has no limit. */
   Integer freeConnections();
+
+  /** How many sequences would give a number that a row has. On PostgreSQL alone. */
+  int sequencesBehind();
+
+  /** Has those go on behind their rows. On PostgreSQL alone, and while no server writes. */
+  int raiseSequences();
+
+  /** How many schedules, and of so many of the newest jobs, wait since they were written at a time that is further ahead of the clock than this. */
+  int writtenAhead(@Param("aheadMs") long aheadMs, @Param("jobsMax") int jobsMax);
 
   /** On PostgreSQL alone. */
   SetUp setUp();

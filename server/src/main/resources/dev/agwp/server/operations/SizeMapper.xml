@@ -17,10 +17,13 @@
 
   <!-- Of any program: a backup, or somebody's prompt, which between two statements has only its xid. Of other roles with pg_read_all_stats. -->
   <select id="oldestTransactionAgeSeconds" resultType="java.lang.Double" databaseId="postgresql">
-    select coalesce(max(extract(epoch from clock_timestamp() - xact_start)), 0)
-      from pg_stat_activity
-     where (backend_xmin is not null or backend_xid is not null)
-       and datname = current_database()
+    select coalesce(max(extract(epoch from clock_timestamp() - began)), 0)
+      from (select xact_start as began
+              from pg_stat_activity
+             where (backend_xmin is not null or backend_xid is not null)
+               and datname = current_database()
+             union all
+            select prepared from pg_prepared_xacts where database = current_database()) as transactions
   </select>
 
   <select id="oldestTransactionAgeSeconds" resultType="java.lang.Double" databaseId="sqlite">
@@ -38,6 +41,31 @@
 
   <select id="freeConnections" resultType="java.lang.Integer" databaseId="sqlite">
     select null
+  </select>
+
+  <!-- Logical replication copies rows and no sequence. One that was never used has no last value. -->
+  <sql id="sequences_behind">
+    (select sequence, highest
+       from (values (pg_get_serial_sequence('job', 'seq'), (select max(seq) from job)),
+                    (pg_get_serial_sequence('lease_ticket', 'seq'), (select max(seq) from lease_ticket)),
+                    (pg_get_serial_sequence('audit_pending', 'event_id'), (select max(event_id) from audit_pending))) as numbered (sequence, highest)
+      where highest &gt; coalesce(pg_sequence_last_value(cast(sequence as regclass)), 0)) as behind
+  </sql>
+
+  <select id="sequencesBehind" resultType="int" databaseId="postgresql">
+    select count(*) from <include refid="sequences_behind"/>
+  </select>
+
+  <select id="raiseSequences" resultType="int" affectData="true" flushCache="true" databaseId="postgresql">
+    select count(setval(sequence, highest)) from <include refid="sequences_behind"/>
+  </select>
+
+  <select id="writtenAhead" resultType="int">
+    select (select count(*) from schedule where last_run_at &gt; <include refid="dialect.now_ms"/> + #{aheadMs} and next_at &gt; last_run_at)
+           + (select count(*)
+                from (select state, updated_at from job order by seq desc limit #{jobsMax}) as newest
+               where state in ('queued', 'claimed')
+                 and updated_at &gt; <include refid="dialect.now_ms"/> + #{aheadMs})
   </select>
 
   <select id="setUp" resultType="dev.agwp.server.operations.SetUp" databaseId="postgresql">

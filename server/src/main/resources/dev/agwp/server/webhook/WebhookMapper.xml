@@ -67,13 +67,14 @@
     returning <include refid="columns"/>
   </select>
 
-  <!-- Of those that have something to send, the one that has waited longest; those that fail come last. -->
+  <!-- Of those that have something to send, the one that has waited longest; those that fail come last.
+       None waits for two hours, but by a clock that was ahead and has been set right. -->
   <select id="takeTurn" resultType="dev.agwp.server.webhook.WebhookRow" affectData="true" flushCache="true">
     with due as materialized (
       select name as due_name
         from webhook
        where not paused
-         and next_at &lt;= <include refid="dialect.now_ms"/>
+         and next_at - <include refid="dialect.now_ms"/> not between 1 and 7200000
          and after_seq &lt; (select seq from audit_head)
        order by failures, next_at
        limit 1

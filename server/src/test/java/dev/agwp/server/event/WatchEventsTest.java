@@ -93,6 +93,22 @@ final class WatchEventsTest {
   }
 
   @Test
+  void a_stream_ends_when_the_log_goes_back_under_it() {
+    try (TestDatabase database = TestDatabase.sqlite()) {
+      Api api = database.serve();
+      api.aQueuedJob();
+      AuditRows.awaitSealed(database);
+      Iterator<String> stream = stream(api.request("/v1/events?wait_seconds=60"));
+      assertThat(block(stream)).isEqualTo(": heartbeat\nid: 1\n");
+
+      AuditRows.unlock(database);
+      database.change("update audit_head set seq = 0");
+
+      assertThat(stream).isExhausted();
+    }
+  }
+
+  @Test
   void who_would_miss_events_is_told_so() {
     try (TestDatabase database = TestDatabase.sqlite()) {
       Api api = database.serve();

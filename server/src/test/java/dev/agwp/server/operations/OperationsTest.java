@@ -204,6 +204,20 @@ final class OperationsTest {
   }
 
   @Test
+  void a_prepared_transaction_is_an_old_one() {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      Api api = database.serve();
+      database.change("begin; create table prepared (a integer); prepare transaction 'forgotten'");
+      try {
+        await().until(() -> metrics(api).lines().filter(line -> line.startsWith("agwp_database_oldest_transaction_age_seconds "))
+            .anyMatch(line -> Double.parseDouble(line.split(" ")[1]) > 2));
+      } finally {
+        database.change("rollback prepared 'forgotten'");
+      }
+    }
+  }
+
+  @Test
   void a_prompt_that_has_written_and_was_forgotten_is_an_old_transaction() throws SQLException {
     try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Statement typed = prompt.createStatement()) {
       Api api = database.serve();

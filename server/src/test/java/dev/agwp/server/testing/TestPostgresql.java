@@ -39,6 +39,7 @@ public final class TestPostgresql {
           .setDataDirectory(Scratch.folder("agwp-postgresql"))
           .setServerConfig("max_connections", "200")
           // No test pulls the plug, so nothing need wait for the disk.
+          .setServerConfig("max_prepared_transactions", "2")
           .setServerConfig("fsync", "off")
           .setServerConfig("full_page_writes", "off")
           .start().getPort();

@@ -78,6 +78,9 @@ public interface JobMapper {
   /** Null when there is no job. */
   Long lastSeq();
 
+  /** Null when no job has this place or a later one. */
+  Long firstSeqFrom(@Param("seq") long seq);
+
   JobRow find(@Param("jobId") String jobId);
 
   /** Those that are there, the newest first. */

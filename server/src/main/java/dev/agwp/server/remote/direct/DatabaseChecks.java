@@ -12,6 +12,7 @@ import dev.agwp.server.storage.CannotOpenDatabase;
 import dev.agwp.server.storage.Database;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.ibatis.exceptions.PersistenceException;
@@ -20,6 +21,8 @@ import org.apache.ibatis.exceptions.PersistenceException;
 final class DatabaseChecks {
   private static final long DEAD_ROWS_MAX = 1_000_000;
   private static final Duration TRANSACTION_MAX = Duration.ofMinutes(10);
+  private static final Duration AHEAD_MAX = Duration.ofMinutes(1);
+  private static final int NEWEST_JOBS = 100_000;
   private static final int MIB = 1024 * 1024;
 
   private DatabaseChecks() {}
@@ -29,9 +32,10 @@ final class DatabaseChecks {
       List<SizeRow> tables = database.read(tx -> tx.mapper(SizeMapper.class).sizes());
       Double oldest = database.read(tx -> tx.mapper(SizeMapper.class).oldestTransactionAgeSeconds());
       Integer free = database.read(tx -> tx.mapper(SizeMapper.class).freeConnections());
-      return Stream.concat(
+      return Stream.of(
           Stream.of(schema(database), room(database, tables), deadRows(tables), transactions(oldest), pool(free, database.connectionsMax())),
-          SetUp.warnings(database).stream().map(warning -> Finding.warning("set-up", warning))).toList();
+          SetUp.warnings(database).stream().map(warning -> Finding.warning("set-up", warning)),
+          database.isCurrent() ? rows(database).stream() : Stream.<JsonNode>empty()).flatMap(findings -> findings).toList();
     } catch (CannotOpenDatabase | ApiException | PersistenceException unreadable) {
       return List.of(Finding.fault("database", DatabaseOption.why(unreadable) + ". Is it started, and --db or AGWP_DB its URL?"));
     }
@@ -40,6 +44,23 @@ final class DatabaseChecks {
   private static JsonNode schema(Database database) {
     return database.isCurrent() ? Finding.ok("schema", "is that of this release")
         : Finding.warning("schema", "is not that of this release. A server brings an older one up to date as it starts, and works on a newer one.");
+  }
+
+  /** What a move of the database, or a clock that was wrong, has left. */
+  private static Optional<JsonNode> rows(Database database) {
+    try {
+      if (database.hasReplicas() && database.read(tx -> tx.mapper(SizeMapper.class).sequencesBehind()) > 0) {
+        return Optional.of(Finding.fault("rows", "a sequence is behind its table, as after logical replication, so enqueues will fail. "
+            + "Stop the servers and run agwp-server restored."));
+      }
+      int ahead = database.read(tx -> tx.mapper(SizeMapper.class).writtenAhead(AHEAD_MAX.toMillis(), NEWEST_JOBS));
+      return ahead == 0 ? Optional.empty()
+          : Optional.of(Finding.fault("rows", ahead + " jobs or schedules were written at a time that is still to come, and wait for it. "
+              + "See \"When the clock was ahead\" in recovery.md."));
+    } catch (PersistenceException mayNotRead) {
+      // All other checks need no right to a table.
+      return Optional.of(Finding.ok("rows", "are not checked: " + DatabaseOption.why(mayNotRead)));
+    }
   }
 
   private static JsonNode room(Database database, List<SizeRow> tables) {
@@ -72,6 +93,6 @@ final class DatabaseChecks {
     return oldest.compareTo(TRANSACTION_MAX) < 0 ? Finding.ok("transactions", "none is open for long")
         : Finding.warning("transactions",
             "one is open for " + Table.length(oldest) + ", and what was deleted since is not free. End it: it is the first of "
-                + "pg_stat_activity by xact_start.");
+                + "pg_stat_activity by xact_start, or in pg_prepared_xacts.");
   }
 }

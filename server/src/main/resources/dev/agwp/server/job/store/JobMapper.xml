@@ -323,11 +323,13 @@
     <include refid="given_to_requests"/>
   </select>
 
+  <!-- Not those of a clock that was ahead and has been set right: they would stop the queue for as long. -->
   <sql id="claimed_of_late">
     (select coalesce(sum(jobs), 0)
        from queue_claims
       where queue_claims.queue = name
-        and claimed_at &gt; (select now_ms from clock) - rate_limit_period_seconds * 1000)
+        and claimed_at &gt; (select now_ms from clock) - rate_limit_period_seconds * 1000
+        and claimed_at &lt; (select now_ms from clock) + 60000)
   </sql>
 
   <!-- As little as may be for each queue: SQLite lets a statement read 1,000 tables, and counts those of room and busy wherever they are named. -->
@@ -686,6 +688,10 @@
 
   <select id="lastSeq" resultType="java.lang.Long">
     select max(seq) from job
+  </select>
+
+  <select id="firstSeqFrom" resultType="java.lang.Long">
+    select min(seq) from job where seq &gt;= #{seq}
   </select>
 
   <select id="find" resultType="dev.agwp.server.job.store.JobRow">

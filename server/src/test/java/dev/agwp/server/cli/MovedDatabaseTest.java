@@ -1,0 +1,89 @@
+package dev.agwp.server.cli;
+
+import static dev.agwp.server.testing.AgwpCommand.here;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.agwp.server.testing.Api;
+import dev.agwp.server.testing.EveryDatabase;
+import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.server.testing.Webhooks;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** What a move of the database leaves behind, and a clock of it that was ahead: docs/recovery.md. */
+@Execution(ExecutionMode.CONCURRENT)
+@Timeout(120)
+final class MovedDatabaseTest {
+  private static final long A_MONTH_MS = Duration.ofDays(30).toMillis();
+
+  @Test
+  void sequences_that_were_not_copied_are_told_of_and_raised() {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      Api api = database.serve();
+      api.aQueuedJob();
+      database.change("alter table job alter seq restart with 1000000000000");
+      api.aQueuedJob();
+      assertThat(doctor(api, database)).doesNotContain("sequence");
+      database.change("alter table job alter seq restart with 1");
+      assertThat(doctor(api, database)).contains("a sequence is behind its table");
+      api.server().close();
+
+      assertThat(here("restored", "--db", database.url()).out()).contains("2 jobs");
+
+      Api moved = database.serve();
+      String newest = moved.aQueuedJob();
+      assertThat(moved.get("/v1/jobs").ok().at("/jobs/0/job_id").asText()).isEqualTo(newest);
+      assertThat(doctor(moved, database)).doesNotContain("sequence");
+    }
+  }
+
+  @EveryDatabase
+  void jobs_and_schedules_that_wait_for_a_clock_that_was_ahead_are_told_of_until_they_are_seen_to(TestDatabase database) {
+    Api api = database.serve();
+    String jobId = api.aQueuedJob("\"delay_seconds\": 86400");
+    api.patch("/v1/schedules/yearly", "{\"cron\": \"0 0 1 1 *\", \"job\": {\"queue\": \"other\"}}").ok();
+    assertThat(doctor(api, database)).doesNotContain("still to come");
+    database.change("update job set updated_at = updated_at + " + A_MONTH_MS);
+    database.change("update schedule set last_run_at = next_at + " + A_MONTH_MS + ", next_at = next_at + 2 * " + A_MONTH_MS);
+    assertThat(doctor(api, database)).contains("2 jobs or schedules were written at a time that is still to come");
+
+    for (String command : List.of("schedules pause yearly", "schedules resume yearly", "jobs cancel " + jobId, "jobs retry " + jobId)) {
+      assertThat(here((command + " --server " + api.base()).split(" ")).status()).as(command).isZero();
+    }
+
+    assertThat(doctor(api, database)).doesNotContain("still to come");
+    assertThat(api.claim("w", Api.SOON)).hasSize(1);
+  }
+
+  @EveryDatabase
+  void claims_at_a_time_that_is_still_to_come_do_not_use_up_a_rate(TestDatabase database) {
+    Api api = database.serve();
+    api.patch("/v1/queues/q", "{\"rate_limit\": 1, \"rate_limit_period_seconds\": 3600}").ok();
+    api.aClaimedJob("w");
+
+    database.change("update queue_claims set claimed_at = claimed_at + " + A_MONTH_MS);
+
+    api.aClaimedJob("w");
+  }
+
+  @EveryDatabase
+  void a_webhook_does_not_wait_for_a_time_that_a_clock_which_was_ahead_gave_it(TestDatabase database) {
+    Api api = database.serve(Webhooks.LOOPBACK);
+    api.patch("/v1/webhooks/hook", "{\"url\": \"http://127.0.0.1:1\", \"secret\": \"" + Webhooks.SECRET + "\", \"queue\": \"q\"}").ok();
+    api.aQueuedJob();
+
+    await().until(
+        () -> database.change("update webhook set failures = 0, next_at = next_at + " + A_MONTH_MS + " where failures > 0 and turn is null") == 1);
+
+    await().until(() -> database.number("select failures from webhook") > 0);
+  }
+
+  private static String doctor(Api api, TestDatabase database) {
+    return here("doctor", "--server", api.base().toString(), "--db", database.url()).out();
+  }
+}
