@@ -187,7 +187,7 @@ public final class Worker implements AutoCloseable {
     try {
       return handlers.submit(() -> workAndReport(claim)).get();
     } catch (RejectedExecutionException | OutOfMemoryError closedOrNoThread) {
-      claims.release(claim);
+      handBack(claim);
       return null;
     }
   }
@@ -231,14 +231,18 @@ public final class Worker implements AutoCloseable {
         });
         started++;
       } catch (RejectedExecutionException | OutOfMemoryError closedOrNoThread) {
-        claims.release(claim);
+        handBack(claim);
       }
     }
-    if (started < claimed.size() && !closing) {
-      LOG.error("the system gives no thread for a handler, so its job is handed back; raise the limit of processes, or lower the concurrency");
-      TimeUnit.SECONDS.sleep(1);
-    }
+    TimeUnit.SECONDS.sleep(started < claimed.size() && !closing ? 1 : 0);
     return started;
+  }
+
+  private void handBack(Claim withoutThread) {
+    if (!closing) {
+      LOG.error("the system gives no thread for a handler, so its job is handed back; raise the limit of processes, or lower the concurrency");
+    }
+    claims.release(withoutThread);
   }
 
   private void workOn(Claim first) {

@@ -48,8 +48,9 @@
     (select sequence, highest
        from (values (pg_get_serial_sequence('job', 'seq'), (select max(seq) from job)),
                     (pg_get_serial_sequence('lease_ticket', 'seq'), (select max(seq) from lease_ticket)),
-                    (pg_get_serial_sequence('audit_pending', 'event_id'), (select max(event_id) from audit_pending))) as numbered (sequence, highest)
-      where highest &gt; coalesce(pg_sequence_last_value(cast(sequence as regclass)), 0)) as behind
+                    (pg_get_serial_sequence('audit_pending', 'event_id'), (select max(event_id) from audit_unsealed))) as numbered (sequence, highest)
+      where case when has_sequence_privilege(sequence, 'select, usage')
+                 then highest &gt; coalesce(pg_sequence_last_value(cast(sequence as regclass)), 0) end) as behind
   </sql>
 
   <select id="sequencesBehind" resultType="int" databaseId="postgresql">

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.testing.Api;
+import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Webhooks;
@@ -28,13 +29,16 @@ final class MovedDatabaseTest {
       api.aQueuedJob();
       database.change("alter table job alter seq restart with 1000000000000");
       api.aQueuedJob();
+      AuditRows.awaitSealed(database);
       assertThat(doctor(api, database)).doesNotContain("sequence");
       database.change("alter table job alter seq restart with 1");
       assertThat(doctor(api, database)).contains("a sequence is behind its table");
       api.server().close();
+      database.change("insert into audit_segment (event_id, created_at, preimages) select 5e12, 1, array[preimage] from audit_event limit 1");
 
       assertThat(here("restored", "--db", database.url()).out()).contains("2 jobs");
 
+      assertThat(database.number("select last_value from audit_pending_event_id_seq")).isGreaterThan(5_000_000_000_000L);
       Api moved = database.serve();
       String newest = moved.aQueuedJob();
       assertThat(moved.get("/v1/jobs").ok().at("/jobs/0/job_id").asText()).isEqualTo(newest);
@@ -45,14 +49,15 @@ final class MovedDatabaseTest {
   @EveryDatabase
   void jobs_and_schedules_that_wait_for_a_clock_that_was_ahead_are_told_of_until_they_are_seen_to(TestDatabase database) {
     Api api = database.serve();
-    String jobId = api.aQueuedJob("\"delay_seconds\": 86400");
+    api.aQueuedJob("\"delay_seconds\": 86400");
     api.patch("/v1/schedules/yearly", "{\"cron\": \"0 0 1 1 *\", \"job\": {\"queue\": \"other\"}}").ok();
     assertThat(doctor(api, database)).doesNotContain("still to come");
-    database.change("update job set updated_at = updated_at + " + A_MONTH_MS);
+    database.change("update job set created_at = created_at + " + A_MONTH_MS + ", updated_at = updated_at + " + A_MONTH_MS);
     database.change("update schedule set last_run_at = next_at + " + A_MONTH_MS + ", next_at = next_at + 2 * " + A_MONTH_MS);
     assertThat(doctor(api, database)).contains("2 jobs or schedules were written at a time that is still to come");
 
-    for (String command : List.of("schedules pause yearly", "schedules resume yearly", "jobs cancel " + jobId, "jobs retry " + jobId)) {
+    for (String command : List.of("schedules pause yearly", "schedules resume yearly",
+        "jobs move --queue q --newer 1s --run-at 2020-01-01T00:00:00Z --yes")) {
       assertThat(here((command + " --server " + api.base()).split(" ")).status()).as(command).isZero();
     }
 

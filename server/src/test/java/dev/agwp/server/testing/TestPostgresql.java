@@ -38,8 +38,8 @@ public final class TestPostgresql {
       return EmbeddedPostgres.builder()
           .setDataDirectory(Scratch.folder("agwp-postgresql"))
           .setServerConfig("max_connections", "200")
-          // No test pulls the plug, so nothing need wait for the disk.
           .setServerConfig("max_prepared_transactions", "2")
+          // No test pulls the plug, so nothing need wait for the disk.
           .setServerConfig("fsync", "off")
           .setServerConfig("full_page_writes", "off")
           .start().getPort();

@@ -57,9 +57,9 @@ final class DatabaseChecks {
       return ahead == 0 ? Optional.empty()
           : Optional.of(Finding.fault("rows", ahead + " jobs or schedules were written at a time that is still to come, and wait for it. "
               + "See \"When the clock was ahead\" in recovery.md."));
-    } catch (PersistenceException mayNotRead) {
+    } catch (ApiException | PersistenceException unread) {
       // All other checks need no right to a table.
-      return Optional.of(Finding.ok("rows", "are not checked: " + DatabaseOption.why(mayNotRead)));
+      return Optional.of(Finding.ok("rows", "are not checked: " + DatabaseOption.why(unread)));
     }
   }
 

@@ -329,7 +329,7 @@
        from queue_claims
       where queue_claims.queue = name
         and claimed_at &gt; (select now_ms from clock) - rate_limit_period_seconds * 1000
-        and claimed_at &lt; (select now_ms from clock) + 60000)
+        and claimed_at &lt; (select now_ms from clock) + 60000 + rate_limit_period_seconds * 1000)
   </sql>
 
   <!-- As little as may be for each queue: SQLite lets a statement read 1,000 tables, and counts those of room and busy wherever they are named. -->
