@@ -105,15 +105,16 @@ final class LargeBacklogTest {
       String updates = "select n_tup_upd from pg_stat_user_tables where relname = 'job'";
       String inPlace = "select n_tup_hot_upd from pg_stat_user_tables where relname = 'job'";
 
-      for (int i = 0; i < 100; i++) {
+      // As many as fit one page: while another test has a transaction open, PostgreSQL frees no room there.
+      for (int i = 0; i < 15; i++) {
         api.call("heartbeat", jobId, "w1", "\"progress\": " + i, "\"status_message\": \"step " + i + "\"").ok();
       }
 
       // A connection tells its counts at the latest when it ends.
       api.server().close();
       // The claim itself is one update, and is not in place.
-      await().until(() -> database.number(updates) == 101);
-      assertThat(database.number(inPlace)).isGreaterThanOrEqualTo(99);
+      await().until(() -> database.number(updates) == 16);
+      assertThat(database.number(inPlace)).isEqualTo(15);
     }
   }
 
