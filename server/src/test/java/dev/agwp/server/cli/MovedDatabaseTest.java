@@ -35,10 +35,12 @@ final class MovedDatabaseTest {
       assertThat(doctor(api, database)).contains("a sequence is behind its table");
       api.server().close();
       database.change("insert into audit_segment (event_id, created_at, preimages) select 5e12, 1, array[preimage] from audit_event limit 1");
+      database.change("insert into lease_ticket (seq, repo, holder, alive_until) overriding system value values (7, 'r', 'local|w', 1)");
 
       assertThat(here("restored", "--db", database.url()).out()).contains("2 jobs");
 
       assertThat(database.number("select last_value from audit_pending_event_id_seq")).isGreaterThan(5_000_000_000_000L);
+      assertThat(database.number("select last_value from lease_ticket_seq_seq")).isEqualTo(7);
       Api moved = database.serve();
       String newest = moved.aQueuedJob();
       assertThat(moved.get("/v1/jobs").ok().at("/jobs/0/job_id").asText()).isEqualTo(newest);
@@ -66,14 +68,17 @@ final class MovedDatabaseTest {
   }
 
   @EveryDatabase
-  void claims_at_a_time_that_is_still_to_come_do_not_use_up_a_rate(TestDatabase database) {
+  void claims_use_up_a_rate_after_a_small_step_of_the_clock_and_not_when_their_time_is_far_ahead(TestDatabase database) {
     Api api = database.serve();
     api.patch("/v1/queues/q", "{\"rate_limit\": 1, \"rate_limit_period_seconds\": 3600}").ok();
     api.aClaimedJob("w");
+    api.aQueuedJob();
+
+    database.change("update queue_claims set claimed_at = claimed_at + " + Duration.ofMinutes(10).toMillis());
+    assertThat(api.claim("w")).isEmpty();
 
     database.change("update queue_claims set claimed_at = claimed_at + " + A_MONTH_MS);
-
-    api.aClaimedJob("w");
+    assertThat(api.claim("w")).hasSize(1);
   }
 
   @EveryDatabase
