@@ -1,10 +1,7 @@
 package dev.agwp.sdk;
 
-import dev.agwp.sdk.model.ClaimNext;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -28,31 +25,26 @@ import org.slf4j.LoggerFactory;
 public final class Worker implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
   private static final long RELEASE_WITHIN_SECONDS = 30;
+  private static final long PAUSE_WITHOUT_THREADS_SECONDS = 1;
 
   private final WorkerOptions options;
-  private final GuardedHandler handler;
-  private final WorkerListener listener;
   private final Heartbeats heartbeats;
-  private final Reports reports;
   private final Claims claims;
+  private final Attempts attempts;
   private final Semaphore slots;
   private final ExecutorService handlers;
   private final CountDownLatch ended = new CountDownLatch(1);
   private final CountDownLatch hasClosed = new CountDownLatch(1);
-  private final ThreadLocal<Boolean> isOfAHandler = ThreadLocal.withInitial(() -> false);
-  /** Outcomes of which the listener has not heard yet what became of them. */
-  private final Map<Claim, Outcome> underWay = new ConcurrentHashMap<>();
   private Thread claimer;
   private volatile boolean closing;
-  private volatile boolean draining;
 
   Worker(AgwpClient client, WorkerOptions options, JobHandler handler, WorkerListener listener) {
     this.options = options;
-    this.handler = new GuardedHandler(handler);
-    this.listener = new GuardedListener(listener);
+    WorkerListener guarded = new GuardedListener(listener);
+    Reports reports = new Reports(client, options.leaseSeconds());
     heartbeats = new Heartbeats(client, options.leaseSeconds());
-    reports = new Reports(client, options.leaseSeconds());
-    claims = new Claims(client, options, this.listener, reports, heartbeats, this::claimsNoMore);
+    claims = new Claims(client, options, guarded, reports, heartbeats, this::claimsNoMore);
+    attempts = new Attempts(handler, guarded, claims, reports, this::claimsNoMore);
     slots = new Semaphore(options.concurrency());
     handlers = Executors.newCachedThreadPool(Threads.named("agwp-handler"));
   }
@@ -185,7 +177,7 @@ public final class Worker implements AutoCloseable {
 
   private Outcome one(Claim claim) throws InterruptedException, ExecutionException {
     try {
-      return handlers.submit(() -> workAndReport(claim)).get();
+      return handlers.submit(() -> attempts.workOnOne(claim)).get();
     } catch (RejectedExecutionException | OutOfMemoryError closedOrNoThread) {
       handBack(claim);
       return null;
@@ -208,15 +200,6 @@ public final class Worker implements AutoCloseable {
     }
   }
 
-  private Outcome workAndReport(Claim claim) {
-    Outcome outcome = work(claim);
-    if (outcome == null) {
-      return null;
-    }
-    Reports.Report report = report(claim, outcome, null);
-    return report.result() == Reports.Result.TAKEN ? report.outcome() : null;
-  }
-
   /** Answers how many were started. */
   private int start(List<Claim> claimed) throws InterruptedException {
     int started = 0;
@@ -224,7 +207,7 @@ public final class Worker implements AutoCloseable {
       try {
         handlers.execute(() -> {
           try {
-            workOn(claim);
+            attempts.workOn(claim);
           } finally {
             slots.release();
           }
@@ -234,7 +217,10 @@ public final class Worker implements AutoCloseable {
         handBack(claim);
       }
     }
-    TimeUnit.SECONDS.sleep(started < claimed.size() && !closing ? 1 : 0);
+    if (started < claimed.size() && !closing) {
+      // What was handed back would be claimed again at once.
+      TimeUnit.SECONDS.sleep(PAUSE_WITHOUT_THREADS_SECONDS);
+    }
     return started;
   }
 
@@ -245,76 +231,9 @@ public final class Worker implements AutoCloseable {
     claims.release(withoutThread);
   }
 
-  private void workOn(Claim first) {
-    Claim claim = first;
-    while (claim != null) {
-      Outcome outcome = work(claim);
-      claim = outcome == null ? null : reportAndClaim(claim, outcome);
-    }
-  }
-
   // Handlers may outlive run(), which also ends when the claims are refused.
   private boolean claimsNoMore() {
     return closing || ended.getCount() == 0;
-  }
-
-  /** Reports and takes the next job in one call; null when there is none, or the worker claims no more. */
-  private Claim reportAndClaim(Claim claim, Outcome outcome) {
-    if (claimsNoMore()) {
-      report(claim, outcome, null);
-      return null;
-    }
-    ClaimNext next = claims.next();
-    long sentNanos = System.nanoTime();
-    Reports.Report report = report(claim, outcome, next);
-    try {
-      Claim given = claims.given(next, report, sentNanos);
-      if (given != null && claimsNoMore()) {
-        claims.release(given);
-        return null;
-      }
-      return given;
-    } catch (InterruptedException closed) {
-      LOG.debug("closed, claiming no more");
-    } catch (AgwpException | UnfencedServerException refused) {
-      LOG.debug("the claims are refused, as the next one of run() will hear too: {}", refused.getMessage());
-    }
-    return null;
-  }
-
-  /** How the handler ended; null when there is nothing to report, since the claim was lost or handed back. */
-  private Outcome work(Claim claim) {
-    isOfAHandler.set(true);
-    claim.runsOn(Thread.currentThread());
-    listener.claimed(claim.job());
-    Outcome outcome = handler.outcome(claim);
-    claim.runsOn(null);
-    // What interrupted the handler is not meant for the report.
-    Thread.interrupted();
-    if (draining) {
-      claims.release(claim);
-      return null;
-    }
-    if (!claim.beginEnd()) {
-      listener.lost(claim.job(), claim.whyLost());
-      return null;
-    }
-    return outcome;
-  }
-
-  private Reports.Report report(Claim claim, Outcome outcome, ClaimNext next) {
-    underWay.put(claim, outcome);
-    Reports.Report report = reports.report(claim, outcome, next);
-    if (underWay.remove(claim) == null && report.result() == Reports.Result.UNKNOWN) {
-      // close() has said so.
-      return report;
-    }
-    switch (report.result()) {
-      case TAKEN -> listener.reported(claim.job(), report.outcome());
-      case LOST -> listener.lost(claim.job(), "the server refused its outcome: the claim was lost before");
-      case UNKNOWN -> listener.unknown(claim.job(), report.outcome());
-    }
-    return report;
   }
 
   /**
@@ -360,11 +279,7 @@ public final class Worker implements AutoCloseable {
     heartbeats.close();
     // Before the listener is told, which may close too.
     hasClosed.countDown();
-    underWay.forEach((claim, outcome) -> {
-      if (underWay.remove(claim, outcome)) {
-        listener.unknown(claim.job(), outcome);
-      }
-    });
+    attempts.giveUpReports();
   }
 
   /** On a thread that keeps the program until outcomes are reported and claims handed back. */
@@ -375,7 +290,7 @@ public final class Worker implements AutoCloseable {
   }
 
   private synchronized boolean isOwnThread() {
-    return isOfAHandler.get() || Thread.currentThread() == claimer && ended.getCount() > 0;
+    return attempts.isOnTheThreadOfAHandler() || Thread.currentThread() == claimer && ended.getCount() > 0;
   }
 
   private synchronized void stopClaiming() {
@@ -391,9 +306,8 @@ public final class Worker implements AutoCloseable {
   }
 
   // Once: a second interrupt would break off the release that follows the first.
-  private synchronized void drain() {
-    if (!draining) {
-      draining = true;
+  private void drain() {
+    if (attempts.beginDraining()) {
       handlers.shutdownNow();
     }
   }

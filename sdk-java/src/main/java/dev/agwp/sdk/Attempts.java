@@ -1,0 +1,128 @@
+package dev.agwp.sdk;
+
+import dev.agwp.sdk.model.ClaimNext;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What a worker's thread does with a claim: it runs the handler, reports how that ended, and tells the listener. */
+final class Attempts {
+  private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
+
+  private final GuardedHandler handler;
+  private final WorkerListener listener;
+  private final Claims claims;
+  private final Reports reports;
+  private final BooleanSupplier claimsNoMore;
+  private final ThreadLocal<Boolean> isOfAHandler = ThreadLocal.withInitial(() -> false);
+  /** Outcomes of which the listener has not heard yet what became of them. */
+  private final Map<Claim, Outcome> underWay = new ConcurrentHashMap<>();
+  private final AtomicBoolean draining = new AtomicBoolean();
+
+  Attempts(JobHandler handler, WorkerListener listener, Claims claims, Reports reports, BooleanSupplier claimsNoMore) {
+    this.handler = new GuardedHandler(handler);
+    this.listener = listener;
+    this.claims = claims;
+    this.reports = reports;
+    this.claimsNoMore = claimsNoMore;
+  }
+
+  /** The outcome that the server has taken; null when it has taken none. */
+  Outcome workOnOne(Claim claim) {
+    Outcome outcome = work(claim);
+    if (outcome == null) {
+      return null;
+    }
+    Reports.Report report = report(claim, outcome, null);
+    return report.result() == Reports.Result.TAKEN ? report.outcome() : null;
+  }
+
+  /** And on each claim that the report of the one before is given. */
+  void workOn(Claim first) {
+    Claim claim = first;
+    while (claim != null) {
+      Outcome outcome = work(claim);
+      claim = outcome == null ? null : reportAndClaim(claim, outcome);
+    }
+  }
+
+  boolean isOnTheThreadOfAHandler() {
+    return isOfAHandler.get();
+  }
+
+  /** From now on a claim is handed back when its handler ends. Answers whether that is new. */
+  boolean beginDraining() {
+    return draining.compareAndSet(false, true);
+  }
+
+  /** Tells the listener of the reports that have no answer yet, since the program may end before they have. */
+  void giveUpReports() {
+    underWay.forEach((claim, outcome) -> {
+      if (underWay.remove(claim, outcome)) {
+        listener.unknown(claim.job(), outcome);
+      }
+    });
+  }
+
+  /** Reports and takes the next job in one call; null when there is none, or the worker claims no more. */
+  private Claim reportAndClaim(Claim claim, Outcome outcome) {
+    if (claimsNoMore.getAsBoolean()) {
+      report(claim, outcome, null);
+      return null;
+    }
+    ClaimNext next = claims.next();
+    long sentNanos = System.nanoTime();
+    Reports.Report report = report(claim, outcome, next);
+    try {
+      Claim given = claims.given(next, report, sentNanos);
+      if (given != null && claimsNoMore.getAsBoolean()) {
+        claims.release(given);
+        return null;
+      }
+      return given;
+    } catch (InterruptedException closed) {
+      LOG.debug("closed, claiming no more");
+    } catch (AgwpException | UnfencedServerException refused) {
+      LOG.debug("the claims are refused, as the next one of run() will hear too: {}", refused.getMessage());
+    }
+    return null;
+  }
+
+  /** How the handler ended; null when there is nothing to report, since the claim was lost or handed back. */
+  private Outcome work(Claim claim) {
+    isOfAHandler.set(true);
+    claim.runsOn(Thread.currentThread());
+    listener.claimed(claim.job());
+    Outcome outcome = handler.outcome(claim);
+    claim.runsOn(null);
+    // What interrupted the handler is not meant for the report.
+    Thread.interrupted();
+    if (draining.get()) {
+      claims.release(claim);
+      return null;
+    }
+    if (!claim.beginEnd()) {
+      listener.lost(claim.job(), claim.whyLost());
+      return null;
+    }
+    return outcome;
+  }
+
+  private Reports.Report report(Claim claim, Outcome outcome, ClaimNext next) {
+    underWay.put(claim, outcome);
+    Reports.Report report = reports.report(claim, outcome, next);
+    if (underWay.remove(claim) == null && report.result() == Reports.Result.UNKNOWN) {
+      // giveUpReports() has said so.
+      return report;
+    }
+    switch (report.result()) {
+      case TAKEN -> listener.reported(claim.job(), report.outcome());
+      case LOST -> listener.lost(claim.job(), "the server refused its outcome: the claim was lost before");
+      case UNKNOWN -> listener.unknown(claim.job(), report.outcome());
+    }
+    return report;
+  }
+}
