@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import concurrent.futures
 import contextlib
 import contextvars
 import threading
@@ -13,7 +14,7 @@ from typing import Awaitable, Callable, Optional, Sequence, Type, Union
 from agwp._claim import ClaimedJob, claim_of
 from agwp._client import Client
 from agwp._outcome import Outcome
-from agwp._worker import Worker, WorkerListener, end_grace
+from agwp._worker import HandBack, Worker, WorkerListener, end_grace
 
 _HAND_BACK_SECONDS = 5.0
 
@@ -22,6 +23,7 @@ class AsyncWorker:
     """As :class:`Worker`, with handlers that are coroutines on the event loop :meth:`run` is awaited on.
 
     A handler is cancelled (``asyncio.CancelledError`` is raised in it) when its claim is lost and when the grace of :meth:`close` is over.
+    When all tasks are cancelled, as at the end of ``asyncio.run``, the worker stops and hands the claims of its handlers back.
     Claims, heartbeats and reports run on threads, so a handler that blocks the loop does not lose its claim. Use it in an ``async with``
     statement, which closes it. The listener is called on the worker's threads, not on the loop. Arguments and errors as for
     :class:`Worker`.
@@ -103,15 +105,20 @@ class AsyncWorker:
     def _handle(self, job: ClaimedJob) -> Outcome:
         loop = self._loop
         assert loop is not None
-        # Not the future's cancel(): that would let this thread go on, and hand the claim back, while the handler still cleans up.
-        ended = asyncio.run_coroutine_threadsafe(self._task(job, loop), loop).result()
-        if isinstance(ended, SystemExit):
+        try:
+            # Not the future's cancel(): that would let this thread go on, and hand the claim back, while the handler still cleans up.
+            ended = asyncio.run_coroutine_threadsafe(self._watch(job, loop), loop).result()
+        except concurrent.futures.CancelledError:
+            # All tasks were cancelled, as when asyncio.run() ends. That is no fault of the job.
+            self.stop()
+            raise HandBack() from None
+        if isinstance(ended, BaseException):
             raise ended
         return ended
 
-    async def _task(self, job: ClaimedJob, loop: asyncio.AbstractEventLoop) -> Union[Outcome, SystemExit]:
-        task = asyncio.current_task()
-        assert task is not None
+    async def _watch(self, job: ClaimedJob, loop: asyncio.AbstractEventLoop) -> Union[Outcome, BaseException]:
+        """Apart from the task of the handler, which is also cancelled by what the handler awaits."""
+        task = loop.create_task(self._task(job))
 
         def cancel() -> None:
             try:
@@ -121,6 +128,15 @@ class AsyncWorker:
                 pass
 
         claim_of(job).on_stop(cancel)
+        try:
+            await asyncio.wait([task])
+        except asyncio.CancelledError:
+            await asyncio.wait([task])
+            if task.cancelled():
+                raise
+        return asyncio.CancelledError() if task.cancelled() else task.result()
+
+    async def _task(self, job: ClaimedJob) -> Union[Outcome, SystemExit]:
         try:
             return await self._handler(job)
         except SystemExit as ended:

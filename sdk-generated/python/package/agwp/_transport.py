@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import errno
 import json
 import os
 import random
@@ -227,7 +228,10 @@ def _seconds_asked(response: Any) -> float:
 
 
 def _why(failure: BaseException) -> str:
-    # First: in some releases of urllib3 it is a ConnectTimeoutError, too.
+    cause = failure.__context__
+    if isinstance(cause, OSError) and cause.errno in (errno.EMFILE, errno.ENFILE):
+        return "this process has no file descriptor left for a connection; close files, or raise its limit (ulimit -n)"
+    # Before the next: in some releases of urllib3 it is a ConnectTimeoutError, too.
     if isinstance(failure, NewConnectionError):
         return "the connection was refused, or the host is not known; check the URL, and that the server runs"
     if isinstance(failure, ConnectTimeoutError):

@@ -43,6 +43,10 @@ _NO_THREAD_PAUSE_SECONDS = 1.0
 _SIGNAL_SECONDS = 0.5
 
 
+class HandBack(Exception):
+    """The handler could not go on, for no fault of its job."""
+
+
 class WorkerListener:
     """Hears what a worker does, for logs and progress lines. Called on the worker's threads; be quick and do not raise."""
 
@@ -132,6 +136,7 @@ class Worker:
         self._claiming = BreakableCalls(client, self._claim_call)
         self._changed = threading.Condition()
         self._claimer: Optional[threading.Thread] = None
+        self._runs_in: Optional[int] = None
         self._running: Set[Claim] = set()
         self._closing = False
         self._was_answered = False
@@ -148,6 +153,7 @@ class Worker:
         with self._changed:
             if self._claimer is not None:
                 raise RuntimeError("a worker runs once; make another")
+            self._runs_in = os.getpid()
             # A thread of its own: so a signal handler that calls stop() finds no lock held by the thread it interrupted.
             self._claimer = threading.Thread(target=self._claim_until_closed, name="agwp-claims", daemon=True)
             self._claimer.start()
@@ -168,7 +174,10 @@ class Worker:
 
         A handler that does not return within 30 seconds after that keeps its claim until the lease runs out: handing it back would let
         another worker begin beside it. Called by a handler or a listener of this worker it does not wait, which would be for itself.
+        In a process that was forked while it ran it does nothing, and neither does :meth:`stop`.
         """
+        if self._is_inherited():
+            return
         self._stop()
         if _working_for.get() is self:
             threading.Thread(target=Context().run, args=(self.close,), name="agwp-close", daemon=False).start()
@@ -196,7 +205,13 @@ class Worker:
     ) -> None:
         self.close()
 
+    def _is_inherited(self) -> bool:
+        """Its threads are the parent's alone, and the socket of its claim is the parent's too."""
+        return self._runs_in not in (None, os.getpid())
+
     def _stop(self) -> None:
+        if self._is_inherited():
+            return
         with self._changed:
             self._closing = True
             self._changed.notify_all()
@@ -326,7 +341,7 @@ class Worker:
         """The claim that the report of this one was given; None for none."""
         self._tell("claimed", claim.job)
         outcome = self._outcome(claim)
-        if self._draining:
+        if outcome is None or self._draining:
             self._release(claim)
         elif not claim.begin_end():
             self._tell("lost", claim.job, claim.why_lost)
@@ -364,7 +379,8 @@ class Worker:
             return None
         return given[0] if given else None
 
-    def _outcome(self, claim: Claim) -> Outcome:
+    def _outcome(self, claim: Claim) -> Optional[Outcome]:
+        """None when the claim is to be handed back."""
         process = os.getpid()
         try:
             # The next job may have this thread, and is not to find the variables of this one.
@@ -372,6 +388,8 @@ class Worker:
             if os.getpid() != process:
                 _end_child(SystemExit())
             return _as_outcome(returned)
+        except HandBack:
+            return None
         except BaseException as raised:  # The worker's boundary: it ends the attempt, never this thread, and never in silence.
             if os.getpid() != process:
                 _end_child(raised)

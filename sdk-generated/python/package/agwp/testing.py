@@ -80,6 +80,7 @@ class _LocalClient(Client):
 
 class _Process:
     def __init__(self, options: List[str]) -> None:
+        self._parent = os.getpid()
         self._folder = tempfile.mkdtemp(prefix="agwp-")
         try:
             command = [*_program(self._folder), "serve", "--port", "0", "--db", "jdbc:sqlite:" + os.path.join(self._folder, "agwp.db"), *options]
@@ -114,6 +115,9 @@ class _Process:
         return "".join(self._lines)
 
     def stop(self) -> None:
+        if os.getpid() != self._parent:
+            # A process that a test has forked runs its hooks of exit too.
+            return
         self._popen.terminate()
         try:
             self._popen.wait(_STOP_SECONDS_MAX)

@@ -9,12 +9,14 @@ import agwp
 
 
 async def check(job: agwp.ClaimedJob) -> agwp.Outcome:
-    process = await asyncio.create_subprocess_exec("test", "-s", job.payload["path"])
+    process = await asyncio.create_subprocess_exec("test", "-s", job.payload["path"], start_new_session=True)
     try:
         status = await process.wait()
     except asyncio.CancelledError:
         process.kill()
         raise
+    if status < 0:
+        return agwp.Outcome.retry("killed", f"by signal {-status}")
     return agwp.Outcome.passed() if status == 0 else agwp.Outcome.failed(f"exit status {status}")
 
 

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import errno
+import os
+import subprocess
 import sys
 import threading
 import unittest
@@ -49,3 +51,16 @@ class NoFilesTest(unittest.TestCase):
 
         self.assertEqual([], files.asked)
         self.assertEqual(3 * ["succeeded", "dead"] + ["queued"], [client.get_job(job_id).state for job_id in job_ids])
+
+    @unittest.skipUnless(os.name == "posix", "only there a process has such a limit")
+    def test_a_call_without_a_file_descriptor_says_so(self) -> None:
+        program = f"""if True:
+            import agwp, resource
+            client = agwp.Client({SERVER!r}, tries_max=1)
+            agwp.Client({SERVER!r}).list_queues()
+            resource.setrlimit(resource.RLIMIT_NOFILE, (0, 0))
+            try:
+                client.list_queues()
+            except agwp.NoAnswer as none:
+                print(none)"""
+        self.assertIn("no file descriptor left", subprocess.run([sys.executable, "-Ic", program], check=True, capture_output=True, text=True).stdout)

@@ -50,6 +50,19 @@ class TestServerTest(unittest.TestCase):
         with self.assertRaises(ProcessLookupError):
             os.kill(int((self.home / "pid").read_text()), 0)
 
+    @unittest.skipUnless(hasattr(os, "fork"), "this system has no fork")
+    def test_the_exit_of_a_forked_child_leaves_the_server_its_files(self) -> None:
+        program = """if True:
+            import os, sys
+            from agwp.testing import TestServer
+            server = TestServer()
+            if os.fork() == 0:
+                sys.exit()
+            os.wait()
+            print(len(os.listdir(os.environ["TMPDIR"])))"""
+        ran = subprocess.run([sys.executable, "-Ic", program], env={**os.environ, "TMPDIR": str(self.temporary)}, capture_output=True, timeout=200)
+        self.assertEqual(b"1", ran.stdout.strip(), ran.stderr)
+
     def test_without_a_jar_the_program_on_the_path_is_run_and_tells_why_it_does_not_start(self) -> None:
         self.a_java("agwp-server", f'-XX:TieredStopAtLevel=1 -jar "{JAR}"')
         self.assertRegex(self.refusal("--wrong", PATH=str(self.home / "bin")), "did not start; it said:\nUnknown option: '--wrong'")

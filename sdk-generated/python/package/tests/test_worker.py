@@ -6,10 +6,12 @@ import asyncio
 import contextvars
 import logging
 import os
+import signal
 import threading
 import time
 import unittest
 import warnings
+from concurrent.futures import ThreadPoolExecutor
 from typing import Any, Callable, Dict, List, Optional
 
 import agwp
@@ -116,6 +118,24 @@ class WorkerTest(unittest.TestCase):
         with Running(self.client, queue, forks) as running:
             running.heard.await_word("reported")
         self.assertEqual("7", self.job(job_id).summary)
+
+    @unittest.skipUnless(hasattr(os, "fork"), "this system has no fork")
+    def test_a_forked_child_that_closes_the_worker_of_its_parent_waits_for_nothing(self) -> None:
+        queue, slow = a_queue(), Slow()
+        a_job(self.client, queue)
+        with Running(self.client, queue, slow) as running:
+            running.heard.await_word("claimed")
+            with warnings.catch_warnings():
+                warnings.simplefilter("ignore", DeprecationWarning)
+                child = os.fork()
+            if child == 0:
+                signal.alarm(20)
+                running.worker.close()
+                os._exit(0)
+            status = os.waitpid(child, 0)[1]
+            slow.go.set()
+            running.heard.await_word("reported")
+        self.assertEqual(0, status)
 
     def test_a_log_that_blocks_does_not_hide_the_loss_of_a_claim(self) -> None:
         queue, slow = a_queue(), Slow()
@@ -502,6 +522,50 @@ class AsyncWorkerTest(unittest.IsolatedAsyncioTestCase):
 
     async def hear(self, word: str) -> Any:
         return await asyncio.get_running_loop().run_in_executor(None, self.heard.await_word, word)
+
+    def test_when_the_loop_ends_a_handler_cleans_up_and_its_claim_is_handed_back(self) -> None:
+        job_id = a_job(self.client, self.queue, max_attempts=1)
+        cleaned: List[str] = []
+
+        async def main() -> None:
+            begun = asyncio.Event()
+
+            async def handler(job: agwp.ClaimedJob) -> agwp.Outcome:
+                begun.set()
+                try:
+                    await asyncio.Event().wait()
+                finally:
+                    await asyncio.sleep(0.1)
+                    cleaned.append(self.client.get_job(job.id).state)
+                return PASSED
+
+            async def work() -> None:
+                async with self.worker(handler, grace=30) as worker:
+                    await worker.run()
+
+            working = asyncio.ensure_future(work())
+            await asyncio.wait([working, asyncio.ensure_future(begun.wait())], return_when=asyncio.FIRST_COMPLETED)
+
+        with ThreadPoolExecutor() as other_loop:
+            other_loop.submit(asyncio.run, main()).result(60)
+
+        self.assertEqual((["claimed"], ["claimed", "released"]), (cleaned, self.heard.words()))
+        self.assertEqual("queued", self.client.get_job(job_id).state)
+
+    async def test_a_handler_that_awaits_what_was_cancelled_has_failed_and_the_worker_goes_on(self) -> None:
+        ids = [a_job(self.client, self.queue, max_attempts=1) for _ in range(2)]
+
+        async def handler(job: agwp.ClaimedJob) -> agwp.Outcome:
+            cancelled: "asyncio.Future[agwp.Outcome]" = asyncio.get_running_loop().create_future()
+            cancelled.cancel()
+            return await cancelled
+
+        with self.assertLogs("agwp", "WARNING"):
+            async with self.worker(handler) as worker:
+                running = asyncio.ensure_future(worker.run())
+                await asyncio.to_thread(eventually, lambda: self.heard.words().count("reported") == 2)
+        await running
+        self.assertEqual(2 * ["handler_failed"], [self.client.get_job(each).last_error.reason for each in ids])
 
     async def test_handlers_run_at_once_on_the_loop(self) -> None:
         ids = [a_job(self.client, self.queue) for _ in range(3)]

@@ -1,7 +1,8 @@
 /** The thread of a StandIn. */
 import { receiveMessageOnPort, workerData } from 'node:worker_threads';
 import { againInMs, RAN_OUT } from './claim.js';
-import type { AgwpClient } from './client.js';
+// Not at its first use: by then a handler may have taken all file descriptors.
+import { AgwpClient } from './client.js';
 import { LostClaim } from './errors.js';
 import type { Found, Held, Start, Told } from './stand-in.js';
 
@@ -17,7 +18,7 @@ interface Kept {
 const { port, server, caFile, leaseMs, tickMs } = workerData as Start;
 const claims = new Map<number, Kept>();
 let token: string | undefined;
-let client: Promise<AgwpClient> | undefined;
+let client: AgwpClient | undefined;
 // Each thread has a monotonic clock of its own. By this that of the event loop is ahead at least, so no lease seems longer to it than it is.
 let aheadMs = -Infinity;
 let aliveMs = Infinity;
@@ -30,7 +31,6 @@ setInterval(() => {
   }
   // A loop that is blocked again and again gets no heartbeat through either. One that runs would have sent it at a third of the lease.
   if (nowMs() - blockedMs < leaseMs / 3 && claims.size > 0) {
-    client ??= connect();
     claims.forEach((claim, id) => claim.leaseEndsMs - nowMs() < leaseMs / 2 && nowMs() >= claim.againMs && void beat(id, claim));
   }
 }, tickMs);
@@ -57,9 +57,7 @@ function keep(held: Held): void {
   claims.set(held.id, Object.assign(claim, { held, leaseEndsMs: Math.max(claim.leaseEndsMs, held.leaseEndsMs) }));
 }
 
-// Only now: most threads never need the client, and to load it takes longer than to start them.
-async function connect(): Promise<AgwpClient> {
-  const { AgwpClient } = await import('./client.js');
+function connect(): AgwpClient {
   // The client of the worker has judged whether the token may be sent there.
   return new AgwpClient(server, { caFile, token: token === undefined ? undefined : () => token ?? '', allowInsecureToken: true, triesMax: 1 });
 }
@@ -67,10 +65,10 @@ async function connect(): Promise<AgwpClient> {
 // Each alone, which every server takes.
 async function beat(id: number, claim: Kept): Promise<void> {
   claim.againMs = Infinity;
-  const connected = await (client ??= connect());
   const sentMs = nowMs();
   try {
-    await connected.heartbeatJob(claim.held.jobId, claim.held.heartbeat, { requestTimeoutSeconds: leaseMs / 3000 });
+    client ??= connect();
+    await client.heartbeatJob(claim.held.jobId, claim.held.heartbeat, { requestTimeoutSeconds: leaseMs / 3000 });
     claim.leaseEndsMs = Math.max(claim.leaseEndsMs, sentMs + leaseMs);
     claim.againMs = sentMs;
     port.postMessage({ id, sentMs } satisfies Found);

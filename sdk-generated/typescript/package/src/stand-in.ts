@@ -8,6 +8,7 @@ const TICKS_PER_LEASE = 24;
 const TICK_MS_MAX = 1_000;
 /** A thread that has failed is begun again after this time, which doubles: in a bundle it fails each time. */
 const AGAIN_MS = 100;
+const AGAIN_MS_MAX = 3_600_000;
 
 /** What the thread is started with. */
 export interface Start {
@@ -47,7 +48,8 @@ export class StandIn {
   readonly #ended: number[] = [];
   #lastId = 0;
   #failures = 0;
-  #beginsAtMs = -Infinity;
+  #awaitsFirstClaim = true;
+  #again: NodeJS.Timeout | undefined;
   #running: { thread: Thread; port: MessagePort; pulse: NodeJS.Timeout } | undefined;
 
   constructor(
@@ -57,7 +59,7 @@ export class StandIn {
 
   /** Says how a claim stands now. */
   keep(claim: Claim, leaseEndsMs: number): void {
-    if (performance.now() >= this.#beginsAtMs) {
+    if (this.#awaitsFirstClaim) {
       this.#begin();
     }
     const held = { id: this.#held.get(claim)?.id ?? ++this.#lastId, jobId: claim.job.jobId, heartbeat: claim.heartbeat(), leaseEndsMs };
@@ -89,7 +91,8 @@ export class StandIn {
   }
 
   close(): void {
-    this.#beginsAtMs = Infinity;
+    this.#awaitsFirstClaim = false;
+    clearTimeout(this.#again);
     clearInterval(this.#running?.pulse);
     this.#running?.port.close();
     void this.#running?.thread.terminate();
@@ -102,7 +105,7 @@ export class StandIn {
   }
 
   #begin(): void {
-    this.#beginsAtMs = Infinity;
+    this.#awaitsFirstClaim = false;
     const { server, caFile } = this.connection;
     const tickMs = Math.min(TICK_MS_MAX, this.leaseMs / TICKS_PER_LEASE);
     try {
@@ -110,7 +113,7 @@ export class StandIn {
       const workerData: Start = { port: port2, server, caFile, leaseMs: this.leaseMs, tickMs };
       // Without the options of this process, some of which, as --input-type, no thread takes.
       const thread = new Thread(new URL('./stand-in-thread.js', import.meta.url), { workerData, transferList: [port2], execArgv: [] });
-      thread.on('error', (failed) => this.#without(failed)).unref();
+      thread.on('error', (failed) => this.#running?.thread === thread && this.#without(failed)).unref();
       const pulse = setInterval(() => {
         this.#tell();
         this.hear();
@@ -126,7 +129,8 @@ export class StandIn {
   #without(failed: unknown): void {
     this.close();
     // What it lacked may pass, as file descriptors do.
-    this.#beginsAtMs = performance.now() + AGAIN_MS * 2 ** this.#failures;
+    this.#again = setTimeout(() => this.#begin(), Math.min(AGAIN_MS * 2 ** this.#failures, AGAIN_MS_MAX));
+    this.#again.unref();
     if (this.#failures++ > 0) {
       return;
     }

@@ -48,7 +48,6 @@ test('a_thread_that_has_failed_is_begun_again', ONLY_NODE, async (t) => {
     giveBack();
     // Longer than the pause after a failure.
     await rest(200);
-    job.progress(1);
     return Outcome.passed(`lost: ${blocks(job, 10)}`);
   };
 
