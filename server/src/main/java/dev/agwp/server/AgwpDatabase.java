@@ -12,7 +12,7 @@ import dev.agwp.server.job.graph.DependencyMapper;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.lease.LeaseMapper;
 import dev.agwp.server.lease.integration.IntegrationMapper;
-import dev.agwp.server.operations.SizeMapper;
+import dev.agwp.server.operations.DatabaseMapper;
 import dev.agwp.server.queue.AfterCommit;
 import dev.agwp.server.queue.KnownQueues;
 import dev.agwp.server.queue.NewQueues;
@@ -52,7 +52,7 @@ public final class AgwpDatabase {
     KnownQueues knownQueues = new KnownQueues(System::nanoTime);
     return new Tables(
         List.of(JobMapper.class, QueueMapper.class, AttestationMapper.class, KeyMapper.class, TokenMapper.class, AuditMapper.class,
-            LeaseMapper.class, IntegrationMapper.class, RemovedMapper.class, RetentionMapper.class, SizeMapper.class, ScheduleMapper.class,
+            LeaseMapper.class, IntegrationMapper.class, RemovedMapper.class, RetentionMapper.class, DatabaseMapper.class, ScheduleMapper.class,
             JobChangeMapper.class, DependencyMapper.class, WebhookMapper.class, BookmarkMapper.class),
         Map.of(NewQueues.class, () -> new NewQueues(knownQueues), AfterCommit.class, AfterCommit::new, AuditLog.class, AuditLog::new));
   }

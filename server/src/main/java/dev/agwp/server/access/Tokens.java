@@ -40,6 +40,11 @@ public final class Tokens {
     return token.text();
   }
 
+  /** @param text as {@link #create} gave it */
+  public static String idOf(String text) {
+    return TokenText.parse(text).id();
+  }
+
   /** Oldest first, with those that are no longer valid. */
   public List<TokenRow> list() {
     return database.read(tx -> TokenMapper.of(tx).list());

@@ -2,6 +2,7 @@ package dev.agwp.server.audit;
 
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.Database;
+import dev.agwp.server.storage.RepeatedFailure;
 import dev.agwp.server.storage.Transaction;
 import dev.agwp.server.storage.UniqueViolation;
 import dev.agwp.server.waiting.RepeatedWork;
@@ -26,6 +27,7 @@ public final class Sequencer implements AutoCloseable {
   private static final long LOOK_EVERY_MS = 500;
 
   private final Database database;
+  private final RepeatedFailure failure = new RepeatedFailure(Sequencer.class, "seal the audit log");
   private final Counter sealed;
   private final Runnable grown;
   private final int eventsARow;
@@ -127,7 +129,7 @@ public final class Sequencer implements AutoCloseable {
     try {
       sealAll();
     } catch (ApiException | PersistenceException | UniqueViolation | IllegalStateException failed) {
-      LOG.atLevel(Database.loudness(failed)).log("could not seal the audit log, trying again: {}", failed.getMessage());
+      failure.log(failed);
     }
   }
 

@@ -108,7 +108,12 @@ public final class TokenCommand implements Runnable {
         throw new ParameterException(command().commandLine(), "--queue must be given at most " + PATTERNS_MAX + " times");
       }
       return onTokens(tokens -> {
-        print(tokens.create(principal, scopes, new NamePatterns(queues), lifetime));
+        String token = tokens.create(principal, scopes, new NamePatterns(queues), lifetime);
+        print(token);
+        if (System.out.checkError()) {
+          return failed("The token could not be written, as to a full disk or a pipe that nobody reads, so it is revoked: "
+              + tokens.revoke(Tokens.idOf(token)).id() + ". Make another: servers ask for a credential all the same.");
+        }
         return 0;
       });
     }

@@ -22,13 +22,13 @@ final class DatabaseMetrics implements MultiCollector {
     GaugeSnapshot.Builder free = gauge("agwp_database_free_bytes", "What is free within the file of the database");
     GaugeSnapshot.Builder oldest = gauge("agwp_database_oldest_transaction_age_seconds",
         "Since when the oldest transaction is open: what was deleted since is not free");
-    List<SizeRow> sizes = database.read(tx -> tx.mapper(SizeMapper.class).sizes());
+    List<SizeRow> sizes = database.read(tx -> tx.mapper(DatabaseMapper.class).sizes());
     for (SizeRow table : sizes) {
       add(bytes, table.name(), table.bytes());
       add(dead, table.name(), table.deadRows());
       add(free, null, table.freeBytes());
     }
-    add(oldest, null, database.read(tx -> tx.mapper(SizeMapper.class).oldestTransactionAgeSeconds()));
+    add(oldest, null, database.read(tx -> tx.mapper(DatabaseMapper.class).oldestTransactionAgeSeconds()));
     return MetricSnapshots.of(bytes.build(), dead.build(), free.build(), oldest.build());
   }
 

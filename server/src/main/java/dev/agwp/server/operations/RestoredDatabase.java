@@ -47,7 +47,7 @@ public final class RestoredDatabase {
   public Lifted lift(long atLeast) {
     long by = atLeast + Math.min(CLAIMS_MAX, CLAIMS_A_SECOND * secondsSinceLastWritten());
     if (database.hasReplicas()) {
-      database.inTransaction(tx -> tx.mapper(SizeMapper.class).raiseSequences());
+      database.inTransaction(tx -> tx.mapper(DatabaseMapper.class).raiseSequences());
     }
     int leases = database.inTransaction(tx -> {
       LeaseMapper.of(tx).endAllPaths();

@@ -25,13 +25,13 @@ public record SetUp(boolean readOnly, String encoding, boolean commitsWait, bool
     try {
       warnings(database).forEach(LOG::warn);
     } catch (ApiException | PersistenceException databaseFailed) {
-      LOG.atLevel(Database.loudness(databaseFailed)).log("could not look how the database is set up: {}", databaseFailed.getMessage());
+      LOG.warn("could not look how the database is set up: {}", databaseFailed.getMessage());
     }
   }
 
   /** Each with what to do. */
   public static List<String> warnings(Database database) {
-    return database.hasReplicas() ? database.read(tx -> tx.mapper(SizeMapper.class).setUp()).warnings() : ofFile(database.file(), MOUNTS);
+    return database.hasReplicas() ? database.read(tx -> tx.mapper(DatabaseMapper.class).setUp()).warnings() : ofFile(database.file(), MOUNTS);
   }
 
   /** @param mounts as Linux lists them, with the place second */

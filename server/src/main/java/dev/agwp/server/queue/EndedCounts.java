@@ -2,6 +2,7 @@ package dev.agwp.server.queue;
 
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.Database;
+import dev.agwp.server.storage.RepeatedFailure;
 import dev.agwp.server.waiting.RepeatedWork;
 import org.apache.ibatis.exceptions.PersistenceException;
 import org.slf4j.Logger;
@@ -17,6 +18,7 @@ public final class EndedCounts implements AutoCloseable {
   private static final int CHANGES_MAX = 20_000;
 
   private final Database database;
+  private final RepeatedFailure failure = new RepeatedFailure(EndedCounts.class, "add up ended jobs");
   private final RepeatedWork repeated = new RepeatedWork("agwp-ended-counts", EVERY_MS, last -> add());
 
   public EndedCounts(Database database) {
@@ -36,7 +38,7 @@ public final class EndedCounts implements AutoCloseable {
         LOG.debug("many jobs have ended at once, adding more");
       }
     } catch (ApiException | PersistenceException databaseFailed) {
-      LOG.atLevel(Database.loudness(databaseFailed)).log("could not add up ended jobs, trying again: {}", databaseFailed.getMessage());
+      failure.log(databaseFailed);
     }
   }
 

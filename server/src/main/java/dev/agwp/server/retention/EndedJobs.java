@@ -8,6 +8,7 @@ import dev.agwp.server.audit.AuditMapper;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.Database;
+import dev.agwp.server.storage.RepeatedFailure;
 import dev.agwp.server.storage.Transaction;
 import dev.agwp.server.waiting.RepeatedWork;
 import dev.agwp.spec.audit.Event;
@@ -40,6 +41,7 @@ public final class EndedJobs implements AutoCloseable {
   private static final long EVERY_MS = 1_000;
 
   private final Database database;
+  private final RepeatedFailure failure = new RepeatedFailure(EndedJobs.class, "remove ended jobs");
   private final Retention retention;
   private final Archive archive;
   private final Counter removed;
@@ -111,7 +113,7 @@ public final class EndedJobs implements AutoCloseable {
         overdue.look();
       }
     } catch (ApiException | PersistenceException databaseFailed) {
-      LOG.atLevel(Database.loudness(databaseFailed)).log("could not remove ended jobs, trying again: {}", databaseFailed.getMessage());
+      failure.log(databaseFailed);
     } catch (IOException unwritable) {
       shelves.clear();
       turn.rest();

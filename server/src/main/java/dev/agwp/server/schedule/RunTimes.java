@@ -10,6 +10,7 @@ import com.cronutils.model.time.ExecutionTime;
 import com.cronutils.parser.CronParser;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.problem.Quoted;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -27,6 +28,7 @@ import java.util.Set;
 final class RunTimes {
   private static final CronParser PARSER = new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX));
   private static final Set<String> EVERY_HOUR = Set.of("*", "*/1", "0/1", "0-23", "0-23/1");
+  private static final long HOUR_MS = Duration.ofHours(1).toMillis();
 
   private final ExecutionTime times;
   private final ZoneId zone;
@@ -77,6 +79,12 @@ final class RunTimes {
         .map(Instant::toEpochMilli).orElse(null);
   }
 
+  /** As {@link #after}, but not the same run again, which a Java with other rules for the zone may have set an hour before this one would. */
+  Long afterRun(long run) {
+    Long own = after(run - 1);
+    return after(own != null && own - run == HOUR_MS ? own : run);
+  }
+
   /** When the clocks first show one of its times, or are put forward over it. */
   private Optional<Instant> once(Instant after, LocalDateTime shown) {
     return next(shown).flatMap(next -> {
@@ -100,7 +108,7 @@ final class RunTimes {
   /** The next ones, the first of which is given. */
   List<Long> from(Long first, int most) {
     List<Long> runs = new ArrayList<>();
-    for (Long run = first; run != null && runs.size() < most; run = after(run)) {
+    for (Long run = first; run != null && runs.size() < most; run = afterRun(run)) {
       runs.add(run);
     }
     return runs;

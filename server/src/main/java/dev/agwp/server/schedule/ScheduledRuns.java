@@ -8,6 +8,7 @@ import dev.agwp.server.job.store.NewJob;
 import dev.agwp.server.message.EnqueueJobRequest;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.Database;
+import dev.agwp.server.storage.RepeatedFailure;
 import dev.agwp.server.storage.Transaction;
 import dev.agwp.server.waiting.RepeatedWork;
 import java.time.Duration;
@@ -32,6 +33,7 @@ public final class ScheduledRuns implements AutoCloseable {
   private static final long MADE_UP_FOR_MS = Duration.ofDays(1).toMillis();
 
   private final Database database;
+  private final RepeatedFailure failure = new RepeatedFailure(ScheduledRuns.class, "enqueue jobs of schedules");
   private final EnqueueJob enqueue;
   private final Set<String> unknownZones = new HashSet<>();
   /** By name, for one look: until the next they may have been mended. */
@@ -60,7 +62,7 @@ public final class ScheduledRuns implements AutoCloseable {
         jobs.forEach(enqueue::announce);
       }
     } catch (ApiException | PersistenceException databaseFailed) {
-      LOG.atLevel(Database.loudness(databaseFailed)).log("could not enqueue jobs of schedules, trying again: {}", databaseFailed.getMessage());
+      failure.log(databaseFailed);
     }
   }
 
@@ -117,7 +119,7 @@ public final class ScheduledRuns implements AutoCloseable {
           }
       }
     }
-    return enqueue(tx, schedule, job, enqueued).goingOnAt(times.after(at));
+    return enqueue(tx, schedule, job, enqueued).goingOnAt(times.afterRun(at));
   }
 
   private ScheduleRow enqueue(Transaction tx, ScheduleRow schedule, EnqueueJobRequest request, List<NewJob> enqueued) {

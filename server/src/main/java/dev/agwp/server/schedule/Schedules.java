@@ -75,8 +75,8 @@ final class Schedules {
 
   Schedule update(Caller caller, String name, UpdateScheduleRequest request) {
     if (request.getTimeZone() != null && !RunTimes.knows(request.getTimeZone())) {
-      throw new ApiException(INVALID_ARGUMENT, "time_zone must be a name such as Europe/Berlin or UTC, got " + Quoted.text(request.getTimeZone()))
-          .at("time_zone");
+      throw new ApiException(INVALID_ARGUMENT, "time_zone must be a name that the Java of this server knows, such as Europe/Berlin or UTC, got "
+          + Quoted.text(request.getTimeZone())).at("time_zone");
     }
     String job = request.getJob() == null ? null : checked(caller, request.getJob());
     return database.inTransaction(tx -> store(tx, caller, name, request, job)).toMessage();
@@ -116,8 +116,8 @@ final class Schedules {
       throw new ApiException(INVALID_ARGUMENT, "cron must name a day that there is, got " + cron).at("cron");
     }
     if (before != null && before.nextAt() != null && before.nextAt() <= now) {
-      // Its time has come, and no server has looked yet.
-      next = before.nextAt();
+      // Its time has come, and no server has looked yet. But new times must not be made up for from then on.
+      next = !sameTimes && missedRuns.equals("all") ? now : before.nextAt();
     }
     return new ScheduleRow(name, cron, timeZone, job == null ? before.queue() : request.getJob().getQueue(), orElse(job, before == null ? null
         : before.job()), caller.principal(), missedRuns, paused, paused ? null : next, before == null ? null : before.lastRunAt(),

@@ -1,6 +1,7 @@
 package dev.agwp.server.storage;
 
 import static dev.agwp.server.problem.ErrorCode.UNAVAILABLE;
+import static dev.agwp.server.storage.DatabaseKind.sqlCause;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
@@ -12,11 +13,13 @@ import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.sqlite.DiskReserve;
 import dev.agwp.server.storage.sqlite.FileMapper;
 import dev.agwp.server.storage.sqlite.OneWriter;
+import dev.agwp.server.storage.sqlite.OpenFile;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.sql.Statement;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -24,7 +27,6 @@ import java.util.function.Function;
 import org.apache.ibatis.exceptions.PersistenceException;
 import org.apache.ibatis.session.SqlSession;
 import org.apache.ibatis.session.SqlSessionFactory;
-import org.slf4j.event.Level;
 
 /** The database behind this server: SQLite in a file, or PostgreSQL shared by several replicas. */
 public final class Database implements AutoCloseable {
@@ -44,8 +46,11 @@ public final class Database implements AutoCloseable {
   private final DiskReserve reserve;
   /** Null where many write at once. */
   private final OneWriter writer;
+  /** Null where the database is no file. */
+  private final OpenFile openFile;
   private final RareWarning warning = new RareWarning(Database.class);
   private final RareWarning readOnly = new RareWarning(Database.class);
+  private final RareWarning noConnection = new RareWarning(Database.class);
   private final AtomicInteger renewals = new AtomicInteger();
 
   private final String url;
@@ -59,6 +64,7 @@ public final class Database implements AutoCloseable {
     this.reserve = kind == DatabaseKind.SQLITE
         ? new DiskReserve(Migrations.file(url), DiskReserve.BYTES, () -> read(tx -> tx.mapper(FileMapper.class).freeBytes())) : null;
     this.writer = kind == DatabaseKind.SQLITE ? new OneWriter(writePool.getConnectionTimeout()) : null;
+    this.openFile = kind == DatabaseKind.SQLITE ? new OpenFile(Migrations.file(url)) : null;
     this.tables = tables;
     this.writePool = writePool;
     this.readPool = readPool;
@@ -90,11 +96,11 @@ public final class Database implements AutoCloseable {
   private static Database open(DatabaseKind kind, String url, Tables tables) {
     // Read meanwhile: it takes as long as all else here.
     CompletableFuture<SqlSessionFactory> sessions = CompletableFuture.supplyAsync(() -> Mappers.sessions(kind, tables.mappers()));
-    HikariDataSource writePool = pool(kind.writePool(url));
+    HikariDataSource writePool = DatabaseKind.start(kind.writePool(url));
     try {
       Migrations.run(kind, url, writePool);
       HikariConfig reads = kind.readPool(url);
-      return new Database(kind, url, tables, writePool, reads == null ? writePool : pool(reads), sessions.join());
+      return new Database(kind, url, tables, writePool, reads == null ? writePool : DatabaseKind.start(reads), sessions.join());
     } catch (RuntimeException failed) {
       writePool.close();
       throw failed;
@@ -109,18 +115,8 @@ public final class Database implements AutoCloseable {
   public static Database openToRead(String url, Tables tables) {
     DatabaseKind kind = DatabaseKind.of(url);
     HikariConfig reads = kind.readPool(url);
-    HikariDataSource pool = pool(reads == null ? kind.writePool(url) : reads);
+    HikariDataSource pool = DatabaseKind.start(reads == null ? kind.writePool(url) : reads);
     return new Database(kind, url, tables, pool, pool, Mappers.sessions(kind, tables.mappers()));
-  }
-
-  private static HikariDataSource pool(HikariConfig config) {
-    try {
-      return new HikariDataSource(config);
-    } catch (HikariPool.PoolInitializationException failed) {
-      SQLException cause = sqlCause(failed);
-      throw new CannotOpenDatabase("the database cannot be opened: "
-          + (cause == null ? failed.getMessage() : DatabaseKind.whyNotOpened(cause)), failed);
-    }
   }
 
   /** Whether its schema is that of this release. */
@@ -225,9 +221,21 @@ public final class Database implements AutoCloseable {
   }
 
   <T> T askApart(Function<Transaction, T> question) throws SQLException {
+    checkFile();
     try (SqlSession session = sessions.openSession(kind.connectApart(url))) {
       return question.apply(new Transaction(session, tables));
     }
+  }
+
+  private void checkFile() {
+    if (openFile != null) {
+      openFile.check();
+    }
+  }
+
+  /** @param why as the driver says it */
+  void warnOfNoConnection(Throwable why) {
+    noConnection.log("no new connection to the database: {}", why.getMessage());
   }
 
   /** Whether this failure says that the database is out of reach, or too busy. */
@@ -269,6 +277,7 @@ public final class Database implements AutoCloseable {
     if (Deadline.hasPassed()) {
       throw Deadline.refusal();
     }
+    checkFile();
     // Read before the clock: who is given a connection in between sets it to a later now, which would look like a time to come.
     long awayUntil = awayUntilNanos;
     if (hasReplicas() && System.nanoTime() - awayUntil < 0 && pool.getHikariPoolMXBean().getIdleConnections() == 0) {
@@ -302,6 +311,7 @@ public final class Database implements AutoCloseable {
       if (!Deadline.hasPassed()) {
         awayUntilNanos = System.nanoTime() + AWAY_NANOS;
       }
+      Optional.ofNullable(inVain.getCause()).ifPresent(this::warnOfNoConnection);
       throw inVain;
     }
   }
@@ -371,22 +381,8 @@ public final class Database implements AutoCloseable {
     return failed;
   }
 
-  /** How loud to tell that something that is done again and again has failed: that the database is away is told here. */
-  public static Level loudness(RuntimeException failed) {
-    return failed instanceof ApiException ? Level.DEBUG : Level.WARN;
-  }
-
   private void warn(SQLException cause) {
     warning.log("database unavailable: {}", cause.getMessage());
-  }
-
-  static SQLException sqlCause(Throwable failed) {
-    for (Throwable cause = failed; cause != null; cause = cause.getCause()) {
-      if (cause instanceof SQLException sql) {
-        return sql;
-      }
-    }
-    return null;
   }
 
   @Override

@@ -1,7 +1,10 @@
 package dev.agwp.server.storage;
 
 import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.pool.HikariPool;
 import dev.agwp.server.allowance.Deadline;
+import dev.agwp.server.storage.postgresql.PostgresSessions;
 import dev.agwp.server.storage.sqlite.StatementCache;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -209,6 +212,16 @@ enum DatabaseKind {
     return "25006".equals(state(cause)) || (code(cause) & 0xff) == SQLiteErrorCode.SQLITE_READONLY.code;
   }
 
+  /** @throws CannotOpenDatabase when it gets no first connection */
+  static HikariDataSource start(HikariConfig pool) {
+    try {
+      return new HikariDataSource(pool);
+    } catch (HikariPool.PoolInitializationException failed) {
+      SQLException cause = sqlCause(failed);
+      throw new CannotOpenDatabase("the database cannot be opened: " + (cause == null ? failed.getMessage() : whyNotOpened(cause)), failed);
+    }
+  }
+
   /** Why no connection could be made, with what to do where the driver does not say it. */
   static String whyNotOpened(SQLException cause) {
     if (cause.getCause() instanceof NativeLibraryNotFoundException) {
@@ -229,6 +242,11 @@ enum DatabaseKind {
 
   static boolean hasNoConnectionLeft(SQLException cause) {
     return "53300".equals(state(cause));
+  }
+
+  /** A password that was changed, a role that may not log in, or pg_hba.conf. */
+  static boolean refusesLogin(SQLException cause) {
+    return state(cause).startsWith("28");
   }
 
   /** Whether the database undid the transaction and it can simply be begun again. */
@@ -258,6 +276,16 @@ enum DatabaseKind {
     // Nobody asks for them, and to find out whether a statement makes any the driver matches its text against a pattern that takes long.
     config.setGetGeneratedKeys(false);
     return config;
+  }
+
+  /** Null where there is none. */
+  static SQLException sqlCause(Throwable failed) {
+    for (Throwable cause = failed; cause != null; cause = cause.getCause()) {
+      if (cause instanceof SQLException sql) {
+        return sql;
+      }
+    }
+    return null;
   }
 
   private static int code(SQLException cause) {

@@ -1,5 +1,6 @@
 package dev.agwp.server.storage;
 
+import dev.agwp.server.storage.postgresql.PostgresSessions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -31,7 +32,7 @@ import org.flywaydb.database.postgresql.PostgreSQLConfigurationExtension;
 /** Brings the schema up to date as the server starts; replicas that start at once take turns. */
 final class Migrations {
   /** The last file of each folder. */
-  static final String NEWEST = "0031";
+  static final String NEWEST = "0032";
   /** What there is of an SQLite file without tables. */
   private static final long ONE_PAGE = 4_096;
   private static final String FOLDER = "dev/agwp/server/storage/migrations/";
@@ -90,7 +91,7 @@ final class Migrations {
     if (failed.getErrorCode() == CoreErrorCode.NON_EMPTY_SCHEMA_WITHOUT_SCHEMA_HISTORY_TABLE) {
       return "it holds tables of another program. Name an empty database, or on PostgreSQL create a schema and add &currentSchema=NAME to the URL";
     }
-    SQLException cause = Database.sqlCause(failed);
+    SQLException cause = DatabaseKind.sqlCause(failed);
     return switch (DatabaseKind.state(cause)) {
       // lock_not_available and deadlock_detected.
       case "55P03", "40P01" -> "another transaction was in the way, as a backup or a prompt in pg_stat_activity. Nothing is lost: start again";

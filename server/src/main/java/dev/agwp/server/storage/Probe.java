@@ -1,6 +1,7 @@
 package dev.agwp.server.storage;
 
 import dev.agwp.server.background.Background;
+import dev.agwp.server.problem.ApiException;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -58,14 +59,22 @@ public final class Probe implements AutoCloseable {
       database.askApart(question);
       return database.isWriterStuck() ? "a write to the database does not end" : null;
     } catch (SQLException notConnected) {
+      database.warnOfNoConnection(notConnected);
       if (DatabaseKind.hasNoConnectionLeft(notConnected)) {
-        // It has answered, and calls go on with those that there are. Else all replicas would be taken out at once, for the probe's own sake.
-        return database.isConnected() ? null : "the database has no connection left for this server";
+        return unlessConnected("the database has no connection left for this server");
       }
-      return "the database cannot be reached";
+      return DatabaseKind.refusesLogin(notConnected) ? unlessConnected("the database refuses the login of this server")
+          : "the database cannot be reached";
+    } catch (ApiException replaced) {
+      return replaced.getMessage();
     } catch (PersistenceException failed) {
       return database.isAway(failed) ? "the database does not answer" : "the database does not have what this server needs";
     }
+  }
+
+  /** The database has answered, and calls go on with the connections that there are. Else all replicas would be taken out at once. */
+  private String unlessConnected(String fault) {
+    return database.isConnected() ? null : fault;
   }
 
   @Override

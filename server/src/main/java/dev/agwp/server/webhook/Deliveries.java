@@ -6,6 +6,7 @@ import dev.agwp.server.message.AuditEvent;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.problem.ErrorCode;
 import dev.agwp.server.storage.Database;
+import dev.agwp.server.storage.RepeatedFailure;
 import dev.agwp.server.waiting.RepeatedWork;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -35,6 +36,7 @@ public final class Deliveries implements AutoCloseable {
   private static final int WAIT_SECONDS_MAX = 3_600;
 
   private final Database database;
+  private final RepeatedFailure failure = new RepeatedFailure(Deliveries.class, "go on with webhooks");
   private final Sender sender;
   private final Counter delivered;
   private final Counter failed;
@@ -71,7 +73,7 @@ public final class Deliveries implements AutoCloseable {
         begin(() -> turn(webhook));
       }
     } catch (ApiException | PersistenceException databaseFailed) {
-      LOG.atLevel(Database.loudness(databaseFailed)).log("could not look for webhooks, trying again: {}", databaseFailed.getMessage());
+      failure.log(databaseFailed);
     }
   }
 
@@ -91,7 +93,7 @@ public final class Deliveries implements AutoCloseable {
         database.inTransaction(tx -> WebhookMapper.of(tx).endTurn(webhook));
       }
     } catch (ApiException | PersistenceException databaseFailed) {
-      LOG.atLevel(Database.loudness(databaseFailed)).log("webhook {} goes on later: {}", webhook.name(), databaseFailed.getMessage());
+      failure.log(databaseFailed);
     } finally {
       free.release();
     }
@@ -145,7 +147,7 @@ public final class Deliveries implements AutoCloseable {
       Sender.Answer answer = sender.send(webhook, event, database.read(tx -> AuditMapper.of(tx).now()));
       if (Response.Status.Family.familyOf(answer.status()) != Response.Status.Family.SUCCESSFUL) {
         return new Failure("event " + event.getSeq() + " was answered with " + answer.status(), answer.status() == GONE,
-            Math.min(answer.retryAfterSeconds(), WAIT_SECONDS_MAX) * 1000);
+            (int) Math.min(answer.retryAfterSeconds(), WAIT_SECONDS_MAX) * 1000);
       }
       delivered.increment();
       return null;

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.URI;
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
+import org.apache.hc.client5.http.utils.DateUtils;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpHeaders;
@@ -34,10 +36,18 @@ final class Sender implements AutoCloseable {
   private record Body(String type, OffsetDateTime timestamp, AuditEvent data) {}
 
   /** @param retryAfterSeconds 0 where it names none */
-  record Answer(int status, int retryAfterSeconds) {
-    static Answer of(HttpResponse response) {
+  record Answer(int status, long retryAfterSeconds) {
+    static Answer of(HttpResponse response, long nowMs) {
       Header wait = response.getFirstHeader(HttpHeaders.RETRY_AFTER);
-      return new Answer(response.getCode(), wait != null && wait.getValue().matches("[0-9]{1,9}") ? Integer.parseInt(wait.getValue()) : 0);
+      return new Answer(response.getCode(), wait == null ? 0 : seconds(wait.getValue(), nowMs));
+    }
+
+    private static long seconds(String secondsOrDate, long nowMs) {
+      if (secondsOrDate.matches("[0-9]{1,18}")) {
+        return Long.parseLong(secondsOrDate);
+      }
+      Instant until = DateUtils.parseStandardDate(secondsOrDate);
+      return until == null ? 0 : Math.max(0, until.getEpochSecond() - TimeUnit.MILLISECONDS.toSeconds(nowMs));
     }
   }
 
@@ -56,18 +66,18 @@ final class Sender implements AutoCloseable {
     // One that does not answer at all takes all the time there is.
     Collections.rotate(addresses, -webhook.failures());
     HttpPost post = signed(uri, webhook, event, TimeUnit.MILLISECONDS.toSeconds(nowMs));
-    return Outbound.within(ANSWER_SECONDS_MAX, ANSWER_BYTES_MAX, post, () -> toFirstThatListens(uri, addresses, post));
+    return Outbound.within(ANSWER_SECONDS_MAX, ANSWER_BYTES_MAX, post, () -> toFirstThatListens(uri, addresses, post, nowMs));
   }
 
-  private Answer toFirstThatListens(URI uri, List<InetAddress> addresses, HttpPost post) throws IOException {
+  private Answer toFirstThatListens(URI uri, List<InetAddress> addresses, HttpPost post, long nowMs) throws IOException {
     // With its port: where that is left out, the library makes the host anew, and may look its name up again.
     HttpHost host = new HttpHost(uri.getScheme(), addresses.get(0), uri.getHost(), uri.getPort() > 0 ? uri.getPort() : uri.toURL().getDefaultPort());
     AtomicReference<Answer> head = new AtomicReference<>();
     try {
-      http.execute(host, post, response -> head.getAndSet(Answer.of(response)));
+      http.execute(host, post, response -> head.getAndSet(Answer.of(response, nowMs)));
     } catch (IOException failed) {
       if (failed instanceof ConnectException && addresses.size() > 1) {
-        return toFirstThatListens(uri, addresses.subList(1, addresses.size()), post);
+        return toFirstThatListens(uri, addresses.subList(1, addresses.size()), post, nowMs);
       }
       // Nobody needs the body.
       if (head.get() == null) {

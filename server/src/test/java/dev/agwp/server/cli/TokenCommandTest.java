@@ -50,6 +50,17 @@ final class TokenCommandTest {
     agwp = new AgwpCommand(folder);
   }
 
+  @Test
+  void a_token_that_nobody_has_read_is_a_failure_and_is_revoked() throws IOException, InterruptedException {
+    String db = "jdbc:sqlite:" + folder.resolve("unread.db");
+    Process toAPipe = agwp.command("token", "create", "--db", db, "--principal", "ci", "--scope", "read").start();
+    toAPipe.getInputStream().close();
+
+    assertThat(toAPipe.errorReader().lines()).anyMatch(line -> line.contains("so it is revoked"));
+    assertThat(toAPipe.waitFor()).isEqualTo(1);
+    assertThat(here("token", "list", "--db", db).out()).containsPattern(" ci +read +\\* +\\S+Z +- +\\S+Z");
+  }
+
   @EveryDatabase
   void a_token_is_made_used_listed_and_revoked(TestDatabase database) throws IOException, InterruptedException {
     try (database; Running server = agwp.start("serve", "--port", "0", "--db", database.url())) {

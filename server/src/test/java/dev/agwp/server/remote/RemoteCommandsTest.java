@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
@@ -200,6 +201,29 @@ final class RemoteCommandsTest {
     Path token = Files.writeString(folder.resolve("token"), "agwp_wrong_one");
     assertThat(call("queues", "--token-file", token.toString()).err()).contains("Give a valid token with --token-file or AGWP_TOKEN");
     assertThat(here("queues", "--server", "http://agwp.example", "--token-file", token.toString()).err()).contains("use https");
+  }
+
+  @Test
+  void a_list_goes_on_after_a_page_that_a_proxy_refused_for_now() throws IOException {
+    List<String> ids = Stream.generate(() -> api.post("/v1/jobs", "{\"queue\": \"paged\"}").json().get("job_id").asText()).limit(2).toList();
+    Iterator<Integer> statuses = List.of(429, 200, 503, 200).iterator();
+    HttpServer proxy = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    proxy.createContext("/", call -> {
+      int status = statuses.next();
+      String page = call.getRequestURI().toString().replaceFirst("page_size=\\d+", "page_size=1");
+      byte[] body = (status == 200 ? api.get(page).ok().toString() : "later").getBytes(StandardCharsets.UTF_8);
+      call.getResponseHeaders().add("Retry-After", "Thu, 01 Jan 2026 00:00:00 GMT");
+      call.sendResponseHeaders(status, body.length);
+      call.getResponseBody().write(body);
+      call.close();
+    });
+    proxy.start();
+
+    Ran listed = here("jobs", "list", "--queue", "paged", "--server", "http://127.0.0.1:" + proxy.getAddress().getPort());
+    proxy.stop(0);
+
+    assertThat(listed.out()).as(listed.err()).contains(ids);
+    assertThat(statuses).isExhausted();
   }
 
   @Test

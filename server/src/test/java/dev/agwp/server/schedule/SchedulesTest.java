@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -97,6 +98,34 @@ final class SchedulesTest {
     set(api, "s", "\"cron\": \"0 1" + farAway).ok();
 
     await().until(() -> depth(api, "q") == 1);
+  }
+
+  @EveryDatabase
+  void new_times_are_not_made_up_for_while_old_ones_are_missed(TestDatabase database) {
+    String far = "0 0 1 " + YearMonth.now(ZoneOffset.UTC).plusMonths(6).getMonthValue() + " *";
+    String[] set = {"schedules", "set", "s", far, "{\"queue\": \"q\"}", "--missed-runs", "all", "--db", database.url()};
+    assertThat(AgwpCommand.here(set).err()).isEmpty();
+    comesNow(database, Duration.ofHours(8));
+    set[3] = "0 * * * *";
+    assertThat(AgwpCommand.here(set).err()).isEmpty();
+
+    Api api = database.serve();
+
+    await().until(() -> database.number("select next_at from schedule") > Instant.now().toEpochMilli());
+    // An hour is full at most once while the test runs.
+    assertThat(depth(api, "q")).isBetween(1L, 2L);
+  }
+
+  @EveryDatabase
+  void a_run_that_other_rules_of_its_zone_have_set_an_hour_earlier_is_not_enqueued_again(TestDatabase database) {
+    Api api = database.serve();
+    Instant byOwnRules = Instant.now().truncatedTo(ChronoUnit.HOURS).minus(Duration.ofHours(1));
+    set(api, "s", "\"cron\": \"0 " + byOwnRules.atZone(ZoneOffset.UTC).getHour() + " * * *\"", JOB, "\"missed_runs\": \"all\"").ok();
+
+    database.change("update schedule set next_at = " + byOwnRules.minus(Duration.ofHours(1)).toEpochMilli());
+
+    await().until(() -> database.number("select next_at from schedule") == byOwnRules.plus(Duration.ofDays(1)).toEpochMilli());
+    assertThat(depth(api, "q")).isEqualTo(1);
   }
 
   private static long depth(Api api, String queue) {

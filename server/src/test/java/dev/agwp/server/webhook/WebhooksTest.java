@@ -35,6 +35,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.hc.client5.http.utils.DateUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -154,6 +155,23 @@ final class WebhooksTest {
     assertThat(waits.get("last_error").asText()).isEqualTo("event 3 was answered with 429");
     assertThat(Duration.between(Instant.now(), Instant.parse(waits.get("next_attempt_at").asText())))
         .isBetween(Duration.ofMinutes(59), Duration.ofHours(1));
+  }
+
+  @EveryDatabase
+  void a_receiver_may_name_the_end_of_its_rest_as_a_date(TestDatabase database) {
+    Instant until = Instant.now().plus(Duration.ofMinutes(30));
+    receiver.createContext("/hook", call -> {
+      call.getResponseHeaders().add("Retry-After", DateUtils.formatStandardDate(until));
+      call.sendResponseHeaders(503, -1);
+      call.close();
+    });
+    Api api = database.serve(Webhooks.LOOPBACK);
+    make(api, url("http", "127.0.0.1")).ok();
+    api.aQueuedJob();
+
+    JsonNode waits = await().until(() -> api.get(PATH).ok(), webhook -> webhook.has("last_error"));
+
+    assertThat(Instant.parse(waits.get("next_attempt_at").asText())).isBetween(until.minusSeconds(1), until.plusSeconds(15));
   }
 
   @Test

@@ -7,6 +7,7 @@ import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.store.Stretch;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.Database;
+import dev.agwp.server.storage.RepeatedFailure;
 import dev.agwp.server.waiting.RepeatedWork;
 import java.time.Duration;
 import java.util.Comparator;
@@ -16,15 +17,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import org.apache.ibatis.exceptions.PersistenceException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Where claims begin while somebody holds an old snapshot of PostgreSQL. All jobs that were claimed since are still in the indexes then, and a claim
  * that began at their heads would read each of them. It gets the same jobs either way (ADR-0059). Until this is started it knows of none.
  */
 public final class Bookmarks implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Bookmarks.class);
   private static final long EVERY_MS = 1_000;
   private static final int QUEUES_MAX = 1_000;
   /** Of one queue. Each costs a claim up to three look-ups. */
@@ -35,6 +33,7 @@ public final class Bookmarks implements AutoCloseable {
   private static final int FORGOTTEN_MAX = 20_000;
 
   private final Database database;
+  private final RepeatedFailure failure = new RepeatedFailure(Bookmarks.class, "look where claims may begin");
   /** By queue, the highest first. No statement tells of which priorities the rows are that it cannot see: these are those that were claimed here. */
   private final Cache<String, Set<Integer>> priorities = Caffeine.newBuilder().maximumSize(QUEUES_MAX).expireAfterAccess(QUEUE_KEPT_FOR).build();
   private final RepeatedWork repeated = new RepeatedWork("agwp-bookmarks", EVERY_MS, this::lookUnless);
@@ -89,7 +88,7 @@ public final class Bookmarks implements AutoCloseable {
         look();
       }
     } catch (ApiException | PersistenceException databaseFailed) {
-      LOG.atLevel(Database.loudness(databaseFailed)).log("could not look where claims may begin, trying again: {}", databaseFailed.getMessage());
+      failure.log(databaseFailed);
     }
   }
 

@@ -12,6 +12,7 @@ import dev.agwp.server.message.ChangeJobsRequest;
 import dev.agwp.server.message.JobChangeKind;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.Database;
+import dev.agwp.server.storage.RepeatedFailure;
 import dev.agwp.server.storage.Transaction;
 import dev.agwp.server.storage.UniqueViolation;
 import dev.agwp.server.waiting.RepeatedWork;
@@ -20,20 +21,18 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.apache.ibatis.exceptions.PersistenceException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Changes many jobs, a few in a transaction, from the newest to the oldest. The transaction notes how far it came, so that whichever server goes on
  * changes none twice.
  */
 public final class JobChanges implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(JobChanges.class);
   private static final long LOOK_EVERY_MS = 500;
   /** Few enough that a worker whose job is among them does not notice. */
   private static final int JOBS_MAX = 100;
 
   private final Database database;
+  private final RepeatedFailure failure = new RepeatedFailure(JobChanges.class, "change many jobs");
   private final JobWrites writes;
   private final RepeatedWork repeated = new RepeatedWork("agwp-job-changes", LOOK_EVERY_MS, this::run);
   /** Null for all changes. */
@@ -74,7 +73,7 @@ public final class JobChanges implements AutoCloseable {
         mayBeMore = database.inTransaction(this::goOn);
       }
     } catch (ApiException | PersistenceException | UniqueViolation failed) {
-      LOG.atLevel(Database.loudness(failed)).log("could not change many jobs, trying again: {}", failed.getMessage());
+      failure.log(failed);
     }
   }
 

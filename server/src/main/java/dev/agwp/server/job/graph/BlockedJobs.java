@@ -4,21 +4,20 @@ import dev.agwp.server.job.write.JobEvents;
 import dev.agwp.server.job.write.JobWrites;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.Database;
+import dev.agwp.server.storage.RepeatedFailure;
 import dev.agwp.server.storage.Transaction;
 import dev.agwp.server.waiting.RepeatedWork;
 import java.util.List;
 import java.util.Objects;
 import org.apache.ibatis.exceptions.PersistenceException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Frees jobs whose dependencies have passed, and cancels those for which one did not (ADR-0050). Every replica runs one. */
 public final class BlockedJobs implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(BlockedJobs.class);
   private static final long LOOK_EVERY_MS = 500;
   private static final int SETTLED_MAX = 100;
 
   private final Database database;
+  private final RepeatedFailure failure = new RepeatedFailure(BlockedJobs.class, "look at jobs that wait for others");
   private final JobWrites writes;
   private final RepeatedWork repeated = new RepeatedWork("agwp-blocked-jobs", LOOK_EVERY_MS, last -> settleAll());
 
@@ -38,8 +37,7 @@ public final class BlockedJobs implements AutoCloseable {
         mayBeMore = database.inTransaction(this::settle);
       }
     } catch (ApiException | PersistenceException databaseFailed) {
-      LOG.atLevel(Database.loudness(databaseFailed)).log("could not look at jobs that wait for others, trying again: {}",
-          databaseFailed.getMessage());
+      failure.log(databaseFailed);
     }
   }
 

@@ -83,28 +83,35 @@ public final class JobGraph {
   public List<JobRow> store(Transaction tx, Function<NewJob, JobRow> storeOrFind) {
     JobRow[] rows = new JobRow[jobs.size()];
     Set<String> linked = new HashSet<>();
+    // At once, in the order of the database: two calls that name the same ones each in its own would wait for each other.
+    link(tx, jobs.stream().flatMap(job -> job.after().stream()).filter(each -> !placeByName.containsKey(each)).toList(), linked);
     for (int place : order) {
       List<String> afterIds =
           jobs.get(place).after().stream().map(each -> placeByName.containsKey(each) ? rows[placeByName.get(each)].jobId() : each).distinct()
               .toList();
-      link(tx, place, afterIds, linked);
+      link(tx, afterIds, linked);
       NewJob job = jobs.get(place).comingAfter(afterIds);
       rows[place] = storeOrFind.apply(job);
+      // One that is found stays as it is, though retention may have removed some that it comes after.
       if (!afterIds.isEmpty() && job.isStoredAs(rows[place])) {
+        checkKept(place, afterIds, linked);
         DependencyMapper.of(tx).add(job.jobId(), afterIds.toArray(String[]::new));
       }
     }
     return List.of(rows);
   }
 
-  private void link(Transaction tx, int place, List<String> afterIds, Set<String> linked) {
-    String[] others = afterIds.stream().filter(id -> !linked.contains(id)).toArray(String[]::new);
-    if (others.length == 0) {
-      return;
+  /** Adds those to {@code linked} that there are, and that the caller may see. */
+  private void link(Transaction tx, List<String> jobIds, Set<String> linked) {
+    String[] others = jobIds.stream().filter(id -> !linked.contains(id)).distinct().toArray(String[]::new);
+    if (others.length > 0) {
+      NamePatterns visible = jobs.get(0).caller().queues();
+      DependencyMapper.of(tx).link(others).stream().filter(job -> visible.allow(job.queue())).forEach(job -> linked.add(job.jobId()));
     }
-    NamePatterns visible = jobs.get(place).caller().queues();
-    DependencyMapper.of(tx).link(others).stream().filter(job -> visible.allow(job.queue())).forEach(job -> linked.add(job.jobId()));
-    for (String id : others) {
+  }
+
+  private void checkKept(int place, List<String> afterIds, Set<String> linked) {
+    for (String id : afterIds) {
       if (!linked.contains(id)) {
         throw refusal(place, "after", "must have names of jobs of this call, or ids of jobs that are kept, got " + Quoted.text(id));
       }

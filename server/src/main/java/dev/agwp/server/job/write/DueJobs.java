@@ -5,21 +5,19 @@ import dev.agwp.server.job.store.SettledJob;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.queue.QueueSignals;
 import dev.agwp.server.storage.Database;
+import dev.agwp.server.storage.RepeatedFailure;
 import io.micrometer.core.instrument.Counter;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.ibatis.exceptions.PersistenceException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Watches for jobs whose time comes: a delayed job becomes claimable, a lease runs out. Claims look for themselves too; this thread
  * wakes those that wait, and ends jobs as dead when nobody claims.
  */
 public final class DueJobs implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(DueJobs.class);
   private static final int SETTLED_MAX = 1_000;
   /** Other replicas write due times too, so this one looks at least this often. */
   private static final long LOOK_EVERY_MS = 1_000;
@@ -28,6 +26,7 @@ public final class DueJobs implements AutoCloseable {
   private static final long STOP_WITHIN_MS = 10_000;
 
   private final Database database;
+  private final RepeatedFailure failure = new RepeatedFailure(DueJobs.class, "look for due jobs");
   private final JobWrites writes;
   private final QueueSignals signals;
   private final Counter expiredLeases;
@@ -79,7 +78,7 @@ public final class DueJobs implements AutoCloseable {
         Long dueInMs = settled.size() == SETTLED_MAX ? Long.valueOf(0) : database.read(writes::millisUntilDue);
         wakeIn(dueInMs == null ? LOOK_EVERY_MS : Math.min(LOOK_EVERY_MS, Math.max(dueInMs, LOOK_AGAIN_MS)));
       } catch (ApiException | PersistenceException databaseFailed) {
-        LOG.atLevel(Database.loudness(databaseFailed)).log("could not look for due jobs, trying again: {}", databaseFailed.getMessage());
+        failure.log(databaseFailed);
         wakeIn(LOOK_EVERY_MS);
       }
     }

@@ -20,12 +20,15 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateExpiredException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
 import java.util.Objects;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -47,6 +50,7 @@ public final class Server {
 
   private static final Duration ANSWER_MAX = Duration.ofSeconds(60);
   private static final int TOO_MANY_REQUESTS = 429;
+  private static final int UNAVAILABLE = 503;
   private static final int REFUSED = 400;
   private static final int TRIES_MAX = 10;
 
@@ -84,11 +88,12 @@ public final class Server {
     return DateTimeFormatter.RFC_1123_DATE_TIME.parse(latest.headers().firstValue("Date").orElseThrow(), Instant::from);
   }
 
-  /** Until when its certificate is valid; null without TLS. */
+  /** Until when its certificate is valid, and those that it shows with it; null without TLS. */
   public Instant certificateEnds() {
     try {
       return latest.sslSession().isEmpty() ? null
-          : ((X509Certificate) latest.sslSession().get().getPeerCertificates()[0]).getNotAfter().toInstant();
+          : Stream.of(latest.sslSession().get().getPeerCertificates()).map(each -> ((X509Certificate) each).getNotAfter().toInstant())
+              .min(Comparator.naturalOrder()).orElseThrow();
     } catch (SSLPeerUnverifiedException impossible) {
       throw new IllegalStateException(impossible);
     }
@@ -121,8 +126,13 @@ public final class Server {
    */
   public Stream<JsonNode> list(String path, String field) {
     return Stream.iterate(get(path), Objects::nonNull,
-        page -> page.has("next_page_token") ? get(path + "&page_token=" + encoded(page.path("next_page_token").asText())) : null)
+        page -> page.has("next_page_token") ? nextPage(path + "&page_token=" + encoded(page.path("next_page_token").asText())) : null)
         .flatMap(page -> items(page, field));
+  }
+
+  /** Worth waiting for, since a list that breaks off must be begun anew. */
+  private JsonNode nextPage(String path) {
+    return call("GET", path, null, Set.of(TOO_MANY_REQUESTS, UNAVAILABLE));
   }
 
   public static Stream<JsonNode> items(JsonNode message, String field) {
@@ -146,12 +156,17 @@ public final class Server {
   }
 
   private JsonNode call(String method, String path, JsonNode body) {
+    return call(method, path, body, Set.of(TOO_MANY_REQUESTS));
+  }
+
+  /** @param passing the statuses after which it asks again: with those the server has changed nothing */
+  private JsonNode call(String method, String path, JsonNode body, Set<Integer> passing) {
     HttpRequest.Builder request = request(path).header("Accept", "application/json").header("Content-Type", "application/json")
         .method(method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body.toString()));
     latest = send(request.build());
-    // The server did nothing, and says when to ask again.
-    for (int tries = 1; latest.statusCode() == TOO_MANY_REQUESTS && tries < TRIES_MAX; tries++) {
-      pause(latest.headers().firstValueAsLong("Retry-After").orElse(1));
+    for (int tries = 1; passing.contains(latest.statusCode()) && tries < TRIES_MAX; tries++) {
+      // A proxy may name a date, or a day.
+      pause(latest.headers().firstValue("Retry-After").filter(wait -> wait.matches("[0-9]{1,2}")).map(Long::parseLong).orElse(1L));
       latest = send(request.build());
     }
     return message();
@@ -207,6 +222,9 @@ public final class Server {
     String why = cause.getMessage() == null ? unsaid : cause.getMessage();
     if (failed instanceof HttpTimeoutException) {
       return base + " does not answer in time. Look at its log, and at its database: agwp-server doctor --db URL.";
+    }
+    if (cause instanceof CertificateExpiredException) {
+      return "No answer from " + base + ": its certificate has ended (" + why + "). Replace the files of its --tls-cert and --tls-key.";
     }
     return "No answer from " + base + ": " + why + ". " + (failed instanceof SSLException
         ? "Name the authority of its certificate with --ca-file; where it has no TLS, say http."

@@ -3,8 +3,8 @@ package dev.agwp.server.remote.direct;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.cli.DatabaseOption;
 import dev.agwp.server.cli.Table;
+import dev.agwp.server.operations.DatabaseMapper;
 import dev.agwp.server.operations.SetUp;
-import dev.agwp.server.operations.SizeMapper;
 import dev.agwp.server.operations.SizeRow;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.remote.Finding;
@@ -29,9 +29,15 @@ final class DatabaseChecks {
 
   static List<JsonNode> run(DatabaseOption option) {
     try (Database database = option.openToRead()) {
-      List<SizeRow> tables = database.read(tx -> tx.mapper(SizeMapper.class).sizes());
-      Double oldest = database.read(tx -> tx.mapper(SizeMapper.class).oldestTransactionAgeSeconds());
-      Integer free = database.read(tx -> tx.mapper(SizeMapper.class).freeConnections());
+      List<String> blockers = database.hasReplicas() ? database.read(tx -> tx.mapper(DatabaseMapper.class).blockers()) : List.of();
+      if (!blockers.isEmpty()) {
+        // The other checks might wait for them too.
+        return List.of(Finding.fault("locks", "calls must wait for the session " + Table.printable(String.join(", ", blockers))
+            + ". End its transaction, or it by pg_terminate_backend; 0 is one of pg_prepared_xacts."));
+      }
+      List<SizeRow> tables = database.read(tx -> tx.mapper(DatabaseMapper.class).sizes());
+      Double oldest = database.read(tx -> tx.mapper(DatabaseMapper.class).oldestTransactionAgeSeconds());
+      Integer free = database.read(tx -> tx.mapper(DatabaseMapper.class).freeConnections());
       return Stream.of(
           Stream.of(schema(database), room(database, tables), deadRows(tables), transactions(oldest), pool(free, database.connectionsMax())),
           SetUp.warnings(database).stream().map(warning -> Finding.warning("set-up", warning)),
@@ -49,11 +55,11 @@ final class DatabaseChecks {
   /** What a move of the database, or a clock that was wrong, has left. */
   private static Optional<JsonNode> rows(Database database) {
     try {
-      if (database.hasReplicas() && database.read(tx -> tx.mapper(SizeMapper.class).sequencesBehind()) > 0) {
+      if (database.hasReplicas() && database.read(tx -> tx.mapper(DatabaseMapper.class).sequencesBehind()) > 0) {
         return Optional.of(Finding.fault("rows", "a sequence is behind its table, as after logical replication, so enqueues will fail. "
             + "Stop the servers and run agwp-server restored."));
       }
-      int ahead = database.read(tx -> tx.mapper(SizeMapper.class).writtenAhead(AHEAD_MAX.toMillis(), NEWEST_JOBS));
+      int ahead = database.read(tx -> tx.mapper(DatabaseMapper.class).writtenAhead(AHEAD_MAX.toMillis(), NEWEST_JOBS));
       return ahead == 0 ? Optional.empty()
           : Optional.of(Finding.fault("rows", ahead + " jobs or schedules were written at a time that is still to come, and wait for it. "
               + "See \"When the clock was ahead\" in recovery.md."));
@@ -92,7 +98,7 @@ final class DatabaseChecks {
     Duration oldest = Duration.ofSeconds(oldestSeconds == null ? 0 : oldestSeconds.longValue());
     return oldest.compareTo(TRANSACTION_MAX) < 0 ? Finding.ok("transactions", "none is open for long")
         : Finding.warning("transactions",
-            "one is open for " + Table.length(oldest) + ", and what was deleted since is not free. End it: it is the first of "
-                + "pg_stat_activity by xact_start, or in pg_prepared_xacts.");
+            "one is open for " + Table.length(oldest) + ", and what was deleted since is not free. End it: "
+                + "\"AgwpOldTransaction\" in alerts.md says how to find it.");
   }
 }

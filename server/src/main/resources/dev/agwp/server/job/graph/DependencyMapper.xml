@@ -4,9 +4,17 @@
 
   <!-- Locks them too: each ends either before the statement add reads it, or after, when its trigger finds what was added (ADR-0050). -->
   <select id="link" resultType="dev.agwp.server.job.store.JobQueueRow" affectData="true" flushCache="true">
+    with locked as materialized (
+      select seq as locked_seq
+        from job
+       where job_id <include refid="dialect.is_among_names"/>
+       order by job_id
+      <include refid="dialect.lock_row"/>
+    )
     update job
        set linked = true
-     where job_id <include refid="dialect.is_among_names"/>
+      from locked
+     where seq = locked_seq
     returning job_id, queue
   </select>
 

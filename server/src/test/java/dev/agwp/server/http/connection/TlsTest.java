@@ -74,6 +74,7 @@ final class TlsTest {
     authority.sign("by-dns", "EC", "CN=c", "dns:d.example");
     authority.sign("by-name", "EC", "CN=build-7, CN=Computers, O=Example");
     authority.sign("by-nothing", "EC", "CN=a|b");
+    authority.signEndingSoon("ended", "CN=server", 0);
     foreign = new Certificates(others);
     foreign.sign("by-name", "EC", "CN=build-7");
     LOGGED.start();
@@ -109,6 +110,14 @@ final class TlsTest {
 
     assertThat(here("doctor", "--server", server, "--ca-file", trusted.toString()).out()).containsPattern("certificate +ends on 20");
     assertThat(here("queues", "--server", server).err()).contains("Name the authority of its certificate with --ca-file");
+  }
+
+  @Test
+  void a_command_says_to_replace_a_certificate_that_has_ended() {
+    Path trusted = files.resolve("trusted.pem");
+    authority.writeChain("ec", trusted);
+
+    assertThat(here("queues", "--server", serve("ended", null).base().toString(), "--ca-file", trusted.toString()).err()).contains("has ended");
   }
 
   @ParameterizedTest

@@ -1,6 +1,7 @@
 package dev.agwp.server.job.graph;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -10,6 +11,9 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -105,6 +109,59 @@ final class DependenciesTest {
     api.call("complete", test, "w").ok();
     awaitSettled(database);
     assertThat(claimed(api)).containsExactly("with");
+  }
+
+  @EveryDatabase
+  void a_job_that_is_retried_at_once_is_not_cancelled_for_what_ended_before(TestDatabase database) {
+    Api api = database.serve();
+    // A server looks twice a second, so in most rounds not between the last two calls.
+    for (int round = 0; round < 5; round++) {
+      String test = api.aQueuedJob();
+      String release = api.aQueuedJob(after(test));
+      api.post("/v1/jobs/" + release + "/cancel", "{}").ok();
+      api.post("/v1/jobs/" + test + "/cancel", "{}").ok();
+      api.retry(release).ok();
+    }
+
+    awaitSettled(database);
+
+    assertThat(api.get("/v1/queues/q").ok().at("/depth/queued").asInt()).isEqualTo(5);
+  }
+
+  @EveryDatabase
+  void a_job_is_found_by_its_unique_key_though_one_that_it_comes_after_was_removed(TestDatabase database) {
+    Api api = database.serve();
+    String lint = api.aClaimedJob("w");
+    String release = job("release", lint, api.aQueuedJob());
+    JsonNode first = api.post("/v1/jobs", release).ok();
+    api.call("complete", lint, "w").ok();
+
+    database.change("delete from job where state = 'succeeded'");
+
+    assertThat(api.post("/v1/jobs", release).ok().get("job_id")).isEqualTo(first.get("job_id"));
+    api.post("/v1/jobs", job("another", lint)).refused(400, "invalid_argument");
+  }
+
+  @Test
+  void a_call_locks_the_jobs_that_it_names_in_the_order_of_their_ids_so_that_no_two_wait_for_each_other() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection other = database.connect(); Statement locks = other.createStatement()) {
+      Api api = database.serve();
+      api.aQueuedJob();
+      api.aQueuedJob();
+      List<String> ids = database.rows("select job_id from job order by job_id");
+      String first = ids.get(0);
+      String last = ids.get(1);
+      other.setAutoCommit(false);
+      locks.execute("select from job where job_id = '" + first + "' for update");
+
+      CompletableFuture<Api.Answer> call = api.postLater("/v1/jobs/batch", "{\"jobs\": [" + job("a", last) + ", " + job("b", first) + "]}");
+      await().until(() -> database.number("select count(*) from pg_stat_activity where datname = current_database() "
+          + "and wait_event = 'transactionid' and query like '%set linked%'") == 1);
+
+      assertThatNoException().isThrownBy(() -> locks.execute("select from job where job_id = '" + last + "' for update nowait"));
+      other.commit();
+      call.join().ok();
+    }
   }
 
   @EveryDatabase

@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!DOCTYPE mapper PUBLIC "-//mybatis.org//DTD Mapper 3.0//EN" "https://mybatis.org/dtd/mybatis-3-mapper.dtd">
-<mapper namespace="dev.agwp.server.operations.SizeMapper">
+<mapper namespace="dev.agwp.server.operations.DatabaseMapper">
 
   <select id="sizes" resultType="dev.agwp.server.operations.SizeRow" databaseId="postgresql">
     select relname as name, pg_total_relation_size(oid) as bytes, pg_stat_get_dead_tuples(oid) as dead_rows, cast(null as bigint) as free_bytes
@@ -28,6 +28,28 @@
 
   <select id="oldestTransactionAgeSeconds" resultType="java.lang.Double" databaseId="sqlite">
     select null
+  </select>
+
+  <!-- Not those that wait themselves, nor autovacuum, which has no user and gives way. A prepared transaction has the process id 0. -->
+  <select id="blockers" resultType="string" databaseId="postgresql">
+    select distinct blocker || coalesce(' (' || nullif(application_name, '') || ')', '')
+      from (select unnest(pg_blocking_pids(pid)) as blocker
+              from pg_stat_activity
+             where datname = current_database()
+               and wait_event_type = 'Lock'
+               and query_start &lt; clock_timestamp() - interval '1 second'
+             union
+            select coalesce(pid, 0)
+              from pg_locks
+              join pg_class on pg_class.oid = relation
+             where database = (select oid from pg_database where datname = current_database())
+               and relnamespace = (select oid from pg_namespace where nspname = current_schema())
+               and relkind = 'r'
+               and granted
+               and mode in ('ShareLock', 'ShareRowExclusiveLock', 'ExclusiveLock', 'AccessExclusiveLock')) as in_the_way
+      left join pg_stat_activity on pid = blocker
+     where cardinality(pg_blocking_pids(blocker)) = 0
+       and (blocker = 0 or usesysid is not null)
   </select>
 
   <select id="freeConnections" resultType="java.lang.Integer" databaseId="postgresql">

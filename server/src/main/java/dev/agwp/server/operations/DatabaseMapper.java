@@ -3,13 +3,16 @@ package dev.agwp.server.operations;
 import java.util.List;
 import org.apache.ibatis.annotations.Param;
 
-/** The statements of SizeMapper.xml. */
-public interface SizeMapper {
+/** The statements of DatabaseMapper.xml: about the database as a whole, how large it is, how it is set up, and what a move has left. */
+public interface DatabaseMapper {
   /** The tables of this server on PostgreSQL; on SQLite one row for all, which it does not tell apart. */
   List<SizeRow> sizes();
 
   /** Null on SQLite, where nobody keeps what was deleted from being used again for long. */
   Double oldestTransactionAgeSeconds();
+
+  /** Process id and program of the sessions that keep a table from being written, or that others have waited a second for. On PostgreSQL alone. */
+  List<String> blockers();
 
   /** How many more connections the database takes; null on SQLite, which has no limit. */
   Integer freeConnections();

@@ -1,4 +1,4 @@
-package dev.agwp.server.storage;
+package dev.agwp.server.storage.postgresql;
 
 import static java.util.stream.Collectors.joining;
 
@@ -15,7 +15,7 @@ import org.postgresql.Driver;
 import org.postgresql.PGProperty;
 
 /** Connections to PostgreSQL that have the settings which the statements were written for, whatever the database and the role say. */
-final class PostgresSessions {
+public final class PostgresSessions {
   /** A statement after a lock must see what was committed while it waited: else a limit of a queue is counted too low. */
   private static final String READ_COMMITTED = "set default_transaction_isolation = 'read committed'";
 
@@ -28,7 +28,7 @@ final class PostgresSessions {
    * @param settings each as {@code name=value}
    * @param then statements that each connection runs too
    */
-  static DataSource of(String url, Properties driver, List<String> settings, String... then) {
+  public static DataSource of(String url, Properties driver, List<String> settings, String... then) {
     String ofUrl = Driver.parseURL(url, null).getProperty(PGProperty.OPTIONS.getName(), "").toLowerCase(Locale.ROOT).replace('-', '_');
     Stream<String> sets = settings.stream().map(setting -> setting.split("="))
         .filter(setting -> !ofUrl.matches("(?s).*(\\s|_c|__)" + setting[0] + "=.*"))

@@ -1,0 +1,106 @@
+package dev.agwp.server.operations;
+
+import static dev.agwp.server.testing.AgwpCommand.here;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.agwp.server.testing.AgwpCommand;
+import dev.agwp.server.testing.AgwpCommand.Running;
+import dev.agwp.server.testing.Api;
+import dev.agwp.server.testing.TestDatabase;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What somebody does to the database of a running server is named, by its log, by /readyz or by the doctor. */
+@Execution(ExecutionMode.CONCURRENT)
+final class CausesTest {
+  private static final Duration WITHIN = Duration.ofMinutes(1);
+  private static final String REPLACED = "the file of the database was deleted or replaced";
+
+  @TempDir
+  private Path folder;
+
+  @Test
+  @EnabledOnOs({OS.LINUX, OS.MAC})
+  void nothing_is_acknowledged_while_the_file_of_the_database_is_gone_or_another() throws IOException {
+    try (TestDatabase database = TestDatabase.sqlite()) {
+      Api api = database.serve();
+      String jobId = api.aQueuedJob();
+      Path file = Path.of(database.url().substring("jdbc:sqlite:".length()));
+
+      Path aside = Files.move(file, Path.of(file + ".aside"));
+      assertThat(api.post("/v1/jobs", "{\"queue\": \"q\"}").text()).contains(REPLACED);
+      Files.createFile(file);
+      api.post("/v1/jobs", "{\"queue\": \"q\"}").refused(503, "unavailable");
+      await().atMost(WITHIN).until(() -> api.get("/readyz").text().contains(REPLACED));
+
+      Files.delete(file);
+      Files.move(aside, file);
+      assertThat(api.claim("w").findValuesAsText("job_id")).containsExactly(jobId);
+    }
+  }
+
+  @Test
+  void a_login_that_is_refused_is_logged_and_the_server_is_ready_while_it_has_connections() throws IOException {
+    String role = "r" + UUID.randomUUID().toString().replace("-", "");
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      database.change("create role " + role + " login superuser");
+      try (Running server = new AgwpCommand(folder).start("serve", "--port", "0", "--db", database.url().replaceFirst("user=\\w+", "user=" + role))) {
+        Api api = Api.at(server.address());
+        database.change("alter role " + role + " nologin");
+
+        await().atMost(WITHIN)
+            .until(() -> api.get("/readyz").status() == 200 && Files.readString(server.log()).contains("is not permitted to log in"));
+        api.aQueuedJob();
+
+        database.rows("select pg_terminate_backend(pid) from pg_stat_activity where usename = '" + role + "'");
+        await().atMost(WITHIN).until(() -> api.get("/readyz").text().contains("the database refuses the login of this server"));
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"lock table job", "select from job for update"})
+  void the_doctor_names_the_session_that_calls_wait_for(String lock) throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Statement typed = prompt.createStatement()) {
+      Api api = database.serve();
+      String jobId = api.aQueuedJob();
+      typed.execute("set application_name = 'prompt'; begin; " + lock);
+      long pid = database.number("select pid from pg_stat_activity where datname = current_database() and application_name = 'prompt'");
+
+      await().atMost(WITHIN).untilAsserted(() -> {
+        api.postLater("/v1/jobs/" + jobId + "/cancel", "{}");
+        assertThat(here("doctor", "--server", "http://127.0.0.1:1", "--db", database.url()).out())
+            .containsPattern("fault +locks +calls must wait for the session " + pid + " \\(prompt\\)\\.");
+      });
+      typed.execute("rollback");
+    }
+  }
+
+  @Test
+  void work_that_fails_again_and_again_is_told_of_once_in_ten_seconds() throws IOException {
+    try (TestDatabase database = TestDatabase.sqlite();
+        Running server = new AgwpCommand(folder).start("serve", "--port", "0", "--log-level", "debug", "--db", database.url())) {
+      database.change("alter table job_dependency rename to gone");
+
+      await().atMost(WITHIN)
+          .until(() -> Files.readString(server.log()).lines().anyMatch(line -> line.matches(".*DEBUG.*could not look at jobs that wait.*")));
+
+      assertThat(Files.readString(server.log())).containsPattern("WARN.*could not look at jobs that wait.*no such table: job_dependency");
+    }
+  }
+}
