@@ -4812,7 +4812,7 @@ components:
           format: int64
           minimum: 1
           maximum: 1000000
-          description: How many attempts may be used up before the job ends as `dead`, 1 to 1000000. Defaults to 5.
+          description: How many attempts may be used up before the job ends as `dead`, 1 to 1000000. Defaults to 5, unless its queue says otherwise.
           x-server-default: 5
           x-protobuf-data-type: uint32
           x-protobuf-index: 3

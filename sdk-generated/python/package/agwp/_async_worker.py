@@ -132,9 +132,11 @@ class AsyncWorker:
             await asyncio.wait([task])
         except asyncio.CancelledError:
             await asyncio.wait([task])
-            if task.cancelled():
+            # Before Python 3.11 Ctrl-C ends the loop by way of the task that it finds at work.
+            if task.cancelled() or isinstance(task.exception(), KeyboardInterrupt):
                 raise
-        return asyncio.CancelledError() if task.cancelled() else task.result()
+        # Not raised here: a KeyboardInterrupt would end the loop for a second time, while other handlers clean up.
+        return asyncio.CancelledError() if task.cancelled() else task.exception() or task.result()
 
     async def _task(self, job: ClaimedJob) -> Union[Outcome, SystemExit]:
         try:

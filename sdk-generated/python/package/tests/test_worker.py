@@ -552,6 +552,21 @@ class AsyncWorkerTest(unittest.IsolatedAsyncioTestCase):
         self.assertEqual((["claimed"], ["claimed", "released"]), (cleaned, self.heard.words()))
         self.assertEqual("queued", self.client.get_job(job_id).state)
 
+    def test_a_ctrl_c_that_finds_a_handler_at_work_has_its_claim_handed_back(self) -> None:
+        a_job(self.client, self.queue, max_attempts=1)
+
+        async def handler(job: agwp.ClaimedJob) -> agwp.Outcome:
+            raise KeyboardInterrupt
+
+        async def main() -> None:
+            async with self.worker(handler, grace=30) as worker:
+                await worker.run()
+
+        with ThreadPoolExecutor() as other_loop:
+            self.assertIsInstance(other_loop.submit(asyncio.run, main()).exception(60), KeyboardInterrupt)
+
+        self.assertEqual(["claimed", "released"], self.heard.words())
+
     async def test_a_handler_that_awaits_what_was_cancelled_has_failed_and_the_worker_goes_on(self) -> None:
         ids = [a_job(self.client, self.queue, max_attempts=1) for _ in range(2)]
 

@@ -29,6 +29,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -121,11 +123,23 @@ public final class EnqueueJob {
 
   private List<Found> storeAll(List<NewJob> jobs, IntFunction<String> within) {
     if (!JobGraph.isAmong(jobs)) {
-      return database.inTurn(tx -> store(tx, jobs));
+      return inTurn(jobs, tx -> store(tx, jobs));
     }
     JobGraph graph = new JobGraph(jobs, within);
-    List<JobRow> rows = database.inTurn(tx -> graph.store(tx, job -> store(tx, List.of(job)).get(0).row()));
+    List<JobRow> rows = inTurn(jobs, tx -> graph.store(tx, job -> store(tx, List.of(job)).get(0).row()));
     return IntStream.range(0, jobs.size()).mapToObj(place -> new Found(rows.get(place), jobs.get(place).isStoredAs(rows.get(place)))).toList();
+  }
+
+  /** Calls with the same unique keys in different orders can wait for each other. The one that is broken off for that goes alone the next time. */
+  private <T> T inTurn(List<NewJob> jobs, Function<Transaction, T> work) {
+    boolean mayDeadlock = database.hasReplicas() && jobs.stream().filter(job -> job.uniqueKey() != null).count() > 1;
+    AtomicBoolean wasTried = new AtomicBoolean();
+    return database.inTurn(tx -> {
+      if (mayDeadlock) {
+        JobMapper.of(tx).lockUniqueKeys(wasTried.getAndSet(true));
+      }
+      return work.apply(tx);
+    });
   }
 
   private List<Found> store(Transaction tx, List<NewJob> jobs) {

@@ -45,6 +45,7 @@
              where database = (select oid from pg_database where datname = current_database())
                and relnamespace = (select oid from pg_namespace where nspname = current_schema())
                and relkind = 'r'
+               and locktype = 'relation'
                and granted
                and mode in ('ShareLock', 'ShareRowExclusiveLock', 'ExclusiveLock', 'AccessExclusiveLock')) as in_the_way
       left join pg_stat_activity on pid = blocker

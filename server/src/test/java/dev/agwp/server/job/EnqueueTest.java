@@ -1,21 +1,51 @@
 package dev.agwp.server.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @Execution(ExecutionMode.CONCURRENT)
 final class EnqueueTest {
+
+  @Test
+  void a_batch_with_unique_keys_that_lost_a_deadlock_waits_for_the_others_before_it_begins_again() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection other = database.connect(); Statement batch = other.createStatement()) {
+      Api api = database.serve();
+      api.aQueuedJob();
+      String store = "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, payload, unique_key) "
+          + "values ('%1$s', 'q', 'queued', true, 0, 1, 5, 1, 1, '{}', '%1$s')";
+      String waiting = "select count(*) from pg_stat_activity where datname = current_database() and wait_event = ";
+      // As the batch of another server, and not the one that is broken off.
+      batch.execute("set deadlock_timeout = '1min'; begin; select pg_advisory_xact_lock_shared(7018709869002062195); " + store.formatted("c"));
+      batch.execute("savepoint b; " + store.formatted("b"));
+      CompletableFuture<Api.Answer> call = api.postLater("/v1/jobs/batch", Stream.of("a", "b", "c")
+          .map(key -> "{\"queue\": \"q\", \"unique_key\": \"" + key + "\"}").collect(Collectors.joining(", ", "{\"jobs\": [", "]}")));
+      await().until(() -> database.number(waiting + "'transactionid'") == 1);
+
+      // The call goes on to wait for c, and looks for a deadlock anew.
+      batch.execute("rollback to b; " + store.formatted("a"));
+
+      await().until(() -> database.number(waiting + "'advisory'") == 1);
+      batch.execute(store.formatted("b") + "; commit");
+      assertThat(call.join().ok().findValuesAsText("job_id")).containsExactly("a", "b", "c");
+    }
+  }
 
   @EveryDatabase
   void a_payload_and_a_result_come_back_with_their_nulls(TestDatabase database) {

@@ -17,9 +17,11 @@ import dev.agwp.server.storage.Transaction;
 import dev.agwp.server.storage.UniqueViolation;
 import dev.agwp.server.waiting.RepeatedWork;
 import dev.agwp.spec.audit.Event;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.apache.ibatis.exceptions.PersistenceException;
 
 /**
@@ -30,6 +32,8 @@ public final class JobChanges implements AutoCloseable {
   private static final long LOOK_EVERY_MS = 500;
   /** Few enough that a worker whose job is among them does not notice. */
   private static final int JOBS_MAX = 100;
+  /** The retry of a validation may take long, and keeps the leases of its repo waiting. */
+  private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final Database database;
   private final RepeatedFailure failure = new RepeatedFailure(JobChanges.class, "change many jobs");
@@ -86,9 +90,8 @@ public final class JobChanges implements AutoCloseable {
     JobSearch search = search(change.asked());
     // Where a step ends is told to nobody.
     JobSearch.Found found = search.next(JobMapper.of(tx), change.beforeSeq(), change.isDryRun() ? JobSearch.LOOKED_AT_MAX : JOBS_MAX, true);
-    int changed = change.isDryRun() ? 0 : apply(tx, change, JobMapper.of(tx).lockFound(search, found.seqs()));
-    int refused = change.isDryRun() ? 0 : found.jobs().size() - changed;
-    JobChangeMapper.of(tx).update(change.after(found.lookedTo(), found.jobs().size(), changed, refused));
+    JobChangeMapper.of(tx).update(change.isDryRun() ? change.after(found.lookedTo(), found.jobs().size(), 0, 0)
+        : apply(tx, change, found, JobMapper.of(tx).lockFound(search, found.seqs())));
     return true;
   }
 
@@ -98,20 +101,34 @@ public final class JobChanges implements AutoCloseable {
         Timestamps.toMillis(asked.getCreatedAfter()), Timestamps.toMillis(asked.getCreatedBefore()));
   }
 
-  /** How many of them were changed. */
-  private int apply(Transaction tx, JobChangeRow change, List<JobRow> locked) {
+  /** Changes as many as there is time for, and answers how far that has come. */
+  private JobChangeRow apply(Transaction tx, JobChangeRow change, JobSearch.Found found, List<JobRow> locked) {
     Caller caller = new Caller(change.principal(), Set.of(), NamePatterns.ALL, change.jobChangeId(), null);
     ChangeJobsRequest asked = change.asked();
+    // Not within a graph: a clean-up that is retried before the job that it comes after would run at once (ADR-0050).
+    boolean mayEndEarly = asked.getChange() == JobChangeKind.RETRY && locked.stream().noneMatch(JobRow::comesAfterOthers);
+    long untilNanos = System.nanoTime() + STEP_NANOS;
+    List<Event> events = new ArrayList<>();
+    int tried = 0;
+    while (tried < locked.size() && (tried == 0 || !mayEndEarly || System.nanoTime() - untilNanos < 0)) {
+      change(tx, caller, asked, locked.get(tried++)).ifPresent(events::add);
+    }
+    writes.changed(tx, events);
+    writes.mayBeClaimable(tx, locked.stream().map(JobRow::queue).toList());
+    Long next = tried == locked.size() ? found.lookedTo() : Long.valueOf(locked.get(tried - 1).seq());
+    long looked = found.jobs().stream().filter(job -> next == null || job.seq() >= next).count();
+    return change.after(next, looked, events.size(), looked - events.size());
+  }
+
+  /** Empty where it is refused. */
+  private Optional<Event> change(Transaction tx, Caller caller, ChangeJobsRequest asked, JobRow job) {
     JobMapper jobs = JobMapper.of(tx);
-    List<Event> events = locked.stream().map(job -> switch (asked.getChange()) {
+    return Optional.ofNullable(switch (asked.getChange()) {
       case CANCEL -> JobEvents.cancelled(caller, jobs.cancel(job.jobId()));
       case RETRY -> mayBeRetried(tx, job) ? JobEvents.retried(caller, jobs.retry(job.jobId())) : null;
       case RELEASE -> JobEvents.takenBack(caller, jobs.takeBack(job.jobId()));
       case MOVE -> JobEvents.moved(caller, jobs.move(job.jobId(), asked.getPriority(), Timestamps.toMillis(asked.getRunAt())));
-    }).filter(Objects::nonNull).toList();
-    writes.changed(tx, events);
-    writes.mayBeClaimable(tx, locked.stream().map(JobRow::queue).toList());
-    return events.size();
+    });
   }
 
   /** Asked before, since a refusal after it would undo the others too, and again each time. */

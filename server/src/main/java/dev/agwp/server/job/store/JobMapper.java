@@ -15,6 +15,9 @@ public interface JobMapper {
   /** The jobs that were stored; none for one whose unique key is taken. */
   List<JobRow> enqueue(@Param("rows") List<NewJob> jobs);
 
+  /** On PostgreSQL alone. @param alone whether to wait until no other transaction has the lock; else only for one that has it alone */
+  int lockUniqueKeys(@Param("alone") boolean alone);
+
   JobRow findLiveByUniqueKey(@Param("queue") String queue, @Param("uniqueKey") String uniqueKey);
 
   /** @param dueAtMin before which none is looked for, here and in {@link #millisUntilDue} */

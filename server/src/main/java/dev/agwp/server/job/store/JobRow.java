@@ -126,6 +126,10 @@ public record JobRow(
     return JobOptions.read(options).deadLetterOf() != null;
   }
 
+  public boolean comesAfterOthers() {
+    return JobOptions.read(options).after() != null;
+  }
+
   public boolean isQueued() {
     return state.equals("queued");
   }

@@ -2,13 +2,16 @@
 <!DOCTYPE mapper PUBLIC "-//mybatis.org//DTD Mapper 3.0//EN" "https://mybatis.org/dtd/mybatis-3-mapper.dtd">
 <mapper namespace="dev.agwp.server.job.graph.DependencyMapper">
 
-  <!-- Locks them too: each ends either before the statement add reads it, or after, when its trigger finds what was added (ADR-0050). -->
+  <!--
+    Locks them too: each ends either before the statement add reads it, or after, when its trigger finds what was added (ADR-0050). In the order of
+    lockFound; without the sum the database would walk all jobs to have it.
+  -->
   <select id="link" resultType="dev.agwp.server.job.store.JobQueueRow" affectData="true" flushCache="true">
     with locked as materialized (
       select seq as locked_seq
         from job
        where job_id <include refid="dialect.is_among_names"/>
-       order by job_id
+       order by seq + 0 desc
       <include refid="dialect.lock_row"/>
     )
     update job

@@ -86,6 +86,11 @@
     returning <include refid="columns"/>
   </select>
 
+  <!-- The number is "agwpkeys" in ASCII. -->
+  <select id="lockUniqueKeys" resultType="int" affectData="true" flushCache="true" databaseId="postgresql">
+    select count(case when #{alone} then pg_advisory_xact_lock(7018709869002062195) else pg_advisory_xact_lock_shared(7018709869002062195) end)
+  </select>
+
   <select id="findLiveByUniqueKey" resultType="dev.agwp.server.job.store.JobRow">
     select <include refid="columns"/>
       from job

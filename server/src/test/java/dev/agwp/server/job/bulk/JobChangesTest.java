@@ -44,6 +44,32 @@ final class JobChangesTest {
     assertThat(api.claim("w")).hasSize(1);
   }
 
+  @Test
+  void a_step_that_takes_long_ends_early_and_the_next_goes_on_behind_it() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection older = database.connect(); Connection newer = database.connect()) {
+      Api api = database.serve();
+      for (String repo : List.of("older", "newer")) {
+        String paths = "\"repo\": \"" + repo + "\", \"holder\": \"h\", \"paths\": [\"a\"]";
+        api.post("/v1/leases", "{" + paths + "}").ok();
+        api.post("/v1/integrations", "{" + paths + ", \"fencing_tokens\": [1], \"change_digest\": \"sha256:" + "a".repeat(64)
+            + "\", \"validation\": {\"queue\": \"q\"}}").ok();
+      }
+      done(api, "cancel", "\"queue\": \"q\"");
+      older.createStatement().execute("begin; select from lease_repo where repo = 'older' for update");
+      newer.createStatement().execute("begin; select from lease_repo where repo = 'newer' for update");
+
+      String path = "/v1/job-changes/" + api.post("/v1/job-changes", "{\"change\": \"retry\", \"queue\": \"q\"}").ok().get("job_change_id").asText();
+      await().until(() -> database.number("select count(*) from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock' "
+          + "and query like '%lease_repo%' and query_start < now() - interval '0.6 seconds'") > 0);
+      newer.createStatement().execute("rollback");
+
+      await().until(() -> api.get(path).ok().get("changed").asInt() == 1);
+      older.createStatement().execute("rollback");
+      JsonNode done = await().until(() -> api.get(path).ok(), change -> change.has("finished_at"));
+      assertThat(done.toString()).contains("\"found\":2", "\"changed\":2", "\"refused\":0");
+    }
+  }
+
   @EveryDatabase
   void claims_are_taken_back_and_queued_jobs_moved(TestDatabase database) {
     Api api = database.serve();

@@ -143,22 +143,19 @@ final class DependenciesTest {
   }
 
   @Test
-  void a_call_locks_the_jobs_that_it_names_in_the_order_of_their_ids_so_that_no_two_wait_for_each_other() throws SQLException {
+  void a_call_locks_the_jobs_that_it_names_newest_first_so_that_no_two_wait_for_each_other() throws SQLException {
     try (TestDatabase database = TestDatabase.postgresql(); Connection other = database.connect(); Statement locks = other.createStatement()) {
       Api api = database.serve();
-      api.aQueuedJob();
-      api.aQueuedJob();
-      List<String> ids = database.rows("select job_id from job order by job_id");
-      String first = ids.get(0);
-      String last = ids.get(1);
+      String older = api.aQueuedJob();
+      String newer = api.aQueuedJob();
       other.setAutoCommit(false);
-      locks.execute("select from job where job_id = '" + first + "' for update");
+      locks.execute("select from job where job_id = '" + newer + "' for update");
 
-      CompletableFuture<Api.Answer> call = api.postLater("/v1/jobs/batch", "{\"jobs\": [" + job("a", last) + ", " + job("b", first) + "]}");
+      CompletableFuture<Api.Answer> call = api.postLater("/v1/jobs/batch", "{\"jobs\": [" + job("a", older) + ", " + job("b", newer) + "]}");
       await().until(() -> database.number("select count(*) from pg_stat_activity where datname = current_database() "
           + "and wait_event = 'transactionid' and query like '%set linked%'") == 1);
 
-      assertThatNoException().isThrownBy(() -> locks.execute("select from job where job_id = '" + last + "' for update nowait"));
+      assertThatNoException().isThrownBy(() -> locks.execute("select from job where job_id = '" + older + "' for update nowait"));
       other.commit();
       call.join().ok();
     }
