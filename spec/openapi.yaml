@@ -1340,7 +1340,7 @@ paths:
         same `webhook-id`.
 
         An event that is not answered with 2xx within 10 seconds is sent again after a second, then after twice as long each time up to an hour, and
-        those behind it wait; for longer where `Retry-After` asks for that in seconds, an hour at most. 410 pauses the webhook. A redirect is not
+        those behind it wait; for longer where `Retry-After` asks for that, an hour at most. 410 pauses the webhook. A redirect is not
         followed. Any call of this operation ends the wait.
       x-error-codes:
         unauthenticated: The call carries no credential where one is required, or one that is not valid.

@@ -2,6 +2,8 @@
 
 # tag::async_worker
 import asyncio
+import contextlib
+import os
 import signal
 import sys
 
@@ -13,11 +15,12 @@ async def check(job: agwp.ClaimedJob) -> agwp.Outcome:
     try:
         status = await process.wait()
     except asyncio.CancelledError:
-        process.kill()
+        with contextlib.suppress(ProcessLookupError):
+            os.killpg(process.pid, signal.SIGKILL)
         raise
-    if status < 0:
-        return agwp.Outcome.retry("killed", f"by signal {-status}")
-    return agwp.Outcome.passed() if status == 0 else agwp.Outcome.failed(f"exit status {status}")
+    if status not in (0, 1):
+        return agwp.Outcome.retry("no_verdict", f"exit status {status}")
+    return agwp.Outcome.passed() if status == 0 else agwp.Outcome.failed("the file is empty, or there is none")
 
 
 async def main() -> None:

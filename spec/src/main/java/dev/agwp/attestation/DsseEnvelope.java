@@ -82,6 +82,17 @@ public final class DsseEnvelope {
     return Statement.parse(payload);
   }
 
+  /**
+   * The {@code result} of its statement's predicate, which {@link Statement#JOB_PREDICATE} and {@link Statement#TEST_RESULT_PREDICATE} have:
+   * {@code PASSED}, or another word such as {@code FAILED}, which is signed all the same. Null where it has none.
+   *
+   * @throws MalformedAttestation as {@link #statement}
+   */
+  public String result() {
+    statement();
+    return StrictJson.object(WHAT, payload).at("/predicate/result").textValue();
+  }
+
   /** Whether one of the signatures is valid by this key. Their {@code keyid} decides nothing: whoever writes an envelope chooses it. */
   public boolean isSignedBy(VerificationKey key) {
     byte[] signed = preAuthenticationEncoding(payloadType, payload);

@@ -62,7 +62,7 @@ final class ExamplesTest {
     Path publicKey = Files.writeString(folder.resolve("key.pub"), pem("PUBLIC KEY", pair.getPublic()));
     String digest = "sha256:" + "ab".repeat(32);
     byte[] statement = ("{\"_type\":\"https://in-toto.io/Statement/v1\",\"subject\":[{\"digest\":{\"sha256\":\"" + "ab".repeat(32)
-        + "\"}}],\"predicateType\":\"https://example.com/checks\"}").getBytes(StandardCharsets.UTF_8);
+        + "\"}}],\"predicateType\":\"https://example.com/checks\",\"predicate\":{\"result\":\"PASSED\"}}").getBytes(StandardCharsets.UTF_8);
     try (HostedServer server = HostedServer.start(folder); AgwpClient client = AgwpClient.builder(server.uri()).build()) {
       String jobId = client.enqueueJob(new EnqueueJobRequest().queue("validate").subjectDigest(digest)).getJobId();
       try (Worker worker = Worker.builder(client, "w", List.of("validate")).handler(job -> SignedEvidenceExample.passed(statement, privateKey))) {

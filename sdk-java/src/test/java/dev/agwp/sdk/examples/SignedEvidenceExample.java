@@ -27,7 +27,7 @@ final class SignedEvidenceExample {
     // tag::verify
     DsseEnvelope envelope = DsseEnvelope.parse(client.getAttestation(jobId));
     VerificationKey key = VerificationKey.ofPem(Files.readString(publicKeyFile));
-    return envelope.isSignedBy(key) && envelope.statement().subjectDigests().contains(digest);
+    return envelope.isSignedBy(key) && envelope.statement().subjectDigests().contains(digest) && "PASSED".equals(envelope.result());
     // end::verify
   }
 }

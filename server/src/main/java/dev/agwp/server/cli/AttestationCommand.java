@@ -48,9 +48,11 @@ public final class AttestationCommand implements Runnable {
       @Option(names = "--subject", paramLabel = "sha256:HEX", description = "The digest it must be about.") String subject,
       @Option(names = "--job", paramLabel = "ID",
           description = "The job it must be about. In an archive, whose lines are not signed, one that names no job passes: "
-              + "give --subject too.") String jobId) {
+              + "give --subject too.") String jobId,
+      @Option(names = "--passed", description = "Its result must be PASSED. Without this one of FAILED is verified too.") boolean passed) {
     List<VerificationKey> signers = new ArrayList<>();
     Statement statement;
+    String result;
     try {
       DsseEnvelope envelope = DsseEnvelope.parse(Archive.isFile(file) ? archived(file, jobId) : bytes(file));
       for (Path keyFile : keyFiles) {
@@ -60,6 +62,7 @@ public final class AttestationCommand implements Runnable {
         }
       }
       statement = envelope.statement();
+      result = envelope.result();
     } catch (MalformedAttestation malformed) {
       return not(malformed.getMessage());
     }
@@ -73,7 +76,10 @@ public final class AttestationCommand implements Runnable {
     if (jobId != null && !jobId.equals(statement.jobId()) && (statement.jobId() != null || !Archive.isFile(file))) {
       return not("it is about the job " + statement.jobId() + ", not about " + jobId);
     }
-    tell(statement, signers);
+    if (passed && !"PASSED".equals(result)) {
+      return not(result == null ? "its predicate has no result" : "its result is " + result + ", not PASSED");
+    }
+    tell(statement, result, signers);
     return VERIFIED;
   }
 
@@ -101,7 +107,7 @@ public final class AttestationCommand implements Runnable {
     throw new ParameterException(command.commandLine(), "there is no attestation of the job " + jobId + " in " + file);
   }
 
-  private void tell(Statement statement, List<VerificationKey> signers) {
+  private void tell(Statement statement, String result, List<VerificationKey> signers) {
     PrintWriter out = command.commandLine().getOut();
     out.println("verified");
     signers.forEach(key -> out.println("key        " + key.id() + " (" + key.kind() + ")"));
@@ -111,6 +117,7 @@ public final class AttestationCommand implements Runnable {
     line(out, "job        ", statement.jobId());
     line(out, "attempt    ", statement.fencingToken());
     line(out, "principal  ", statement.principal());
+    line(out, "result     ", result);
   }
 
   /** What is not said is not printed, and what a file says need not be printable. */

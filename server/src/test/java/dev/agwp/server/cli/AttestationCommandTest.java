@@ -72,6 +72,20 @@ final class AttestationCommandTest {
   }
 
   @Test
+  void a_signed_failure_is_verified_and_says_so_unless_it_is_to_have_passed() throws IOException {
+    String statement =
+        Signer.statement("[{\"digest\":{\"sha256\":\"" + HEX + "\"}}]", "{\"job_id\":\"j1\",\"fencing_token\":2,\"result\":\"FAILED\"}");
+    String failed = file("failed.json", signer.signed(statement));
+    String passed = file("passed.json", signer.signed(statement.replace("FAILED", "PASSED")));
+    String silent = file("silent.json", signer.signed(statement.replace("result", "other")));
+
+    assertThat(verify(failed, "--key", key(signer)).out().lines()).startsWith("verified").endsWith("result     FAILED");
+    not(verify(failed, "--key", key(signer), "--passed"), "its result is FAILED, not PASSED");
+    not(verify(silent, "--key", key(signer), "--passed"), "has no result");
+    assertThat(verify(passed, "--key", key(signer), "--passed").status()).isZero();
+  }
+
+  @Test
   void wrong_usage_ends_with_2() throws IOException {
     String envelope = file("envelope.json", signer.signed(Signer.statement(HEX, "j1", 2)));
 
