@@ -4292,7 +4292,8 @@ components:
             - $ref: '#/components/schemas/MissedRuns'
           description: |
             What becomes of runs that are more than a minute late, since no server was there: `skip` leaves them out, `one` enqueues one job for all
-            of them, `all` one for each of the last 24 hours, and one at least.
+            of them, `all` one for each of the last 24 hours, and one at least. With `all` too there is one job for what was missed before a change
+            of `cron` or `time_zone`.
             Defaults to `one`; of a schedule that there is it is left as it was when not given.
           x-server-default: one
           x-protobuf-index: 4

@@ -165,8 +165,8 @@ public final class Server {
         .method(method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body.toString()));
     latest = send(request.build());
     for (int tries = 1; passing.contains(latest.statusCode()) && tries < TRIES_MAX; tries++) {
-      // A proxy may name a date, or a day.
-      pause(latest.headers().firstValue("Retry-After").filter(wait -> wait.matches("[0-9]{1,2}")).map(Long::parseLong).orElse(1L));
+      // A proxy may name a date.
+      pause(latest.headers().firstValue("Retry-After").filter(wait -> wait.matches("[0-9]{1,18}")).map(Long::parseLong).orElse(1L));
       latest = send(request.build());
     }
     return message();
