@@ -25,6 +25,11 @@ tests:
       - {series: agwp_audit_unsealed_age_seconds, values: 2x60}
       - {series: agwp_database_oldest_transaction_age_seconds, values: 60x60}
       - {series: agwp_retention_overdue_seconds, values: 3700x60}
+      # One for a day with five hours left, and one for a year with twenty days.
+      - {series: 'agwp_tls_not_before_timestamp_seconds{instance="a"}', values: -65400x60}
+      - {series: 'agwp_tls_not_after_timestamp_seconds{instance="a"}', values: 21000x60}
+      - {series: 'agwp_tls_not_before_timestamp_seconds{instance="b"}', values: -29808000x60}
+      - {series: 'agwp_tls_not_after_timestamp_seconds{instance="b"}', values: 1728000x60}
     promql_expr_test:
       - expr: ALERTS{alertstate="firing"}
         eval_time: 50m
@@ -46,6 +51,8 @@ tests:
       - {series: agwp_audit_unsealed_age_seconds, values: 90x60}
       - {series: agwp_database_oldest_transaction_age_seconds, values: 4000x60}
       - {series: agwp_retention_overdue_seconds, values: 8000x60}
+      - {series: agwp_tls_not_before_timestamp_seconds, values: -72000x60}
+      - {series: agwp_tls_not_after_timestamp_seconds, values: 14400x60}
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 50m
@@ -59,6 +66,7 @@ tests:
           - {labels: '{alertname="AgwpAuditNotSealed"}', value: 1}
           - {labels: '{alertname="AgwpOldTransaction"}', value: 1}
           - {labels: '{alertname="AgwpRetentionBehind"}', value: 1}
+          - {labels: '{alertname="AgwpCertificateEnds"}', value: 1}
   - name: the database goes away, and nobody calls
     interval: 1m
     input_series:

@@ -112,3 +112,15 @@ groups:
         annotations:
           summary: 'A job should have been removed {{ $value | humanizeDuration }} ago.'
           runbook: server/docs/alerts.md#agwpretentionbehind
+
+      - alert: AgwpCertificateEnds
+        # In the last sixth of its life, when whoever renews it should have done so, and two weeks ahead at most.
+        expr: >-
+          min(agwp_tls_not_after_timestamp_seconds - time()
+            < clamp_max((agwp_tls_not_after_timestamp_seconds - agwp_tls_not_before_timestamp_seconds) / 6, 14 * 86400))
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The certificate of a server has {{ $value | humanizeDuration }} left.'
+          runbook: server/docs/alerts.md#agwpcertificateends

@@ -118,6 +118,7 @@ public final class HttpListener {
     } else {
       listener.setSecure(true);
       listener.setSSLEngineConfig(tls);
+      tls.measure(metrics);
     }
     server.addListener(listener);
     ServerConfiguration configuration = server.getServerConfiguration();

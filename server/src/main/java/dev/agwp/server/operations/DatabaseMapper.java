@@ -26,6 +26,15 @@ public interface DatabaseMapper {
   /** How many schedules, and of so many of the newest jobs, wait since they were written at a time that is further ahead of the clock than this. */
   int writtenAhead(@Param("aheadMs") long aheadMs, @Param("jobsMax") int jobsMax);
 
+  /** The files of those that were applied, the oldest first. */
+  List<String> migrations();
+
+  /** The names of those that are in force. */
+  List<String> indexesAndTriggers();
+
+  /** The first fault of the file, or "ok". On SQLite alone. */
+  String quickCheck();
+
   /** On PostgreSQL alone. */
   SetUp setUp();
 }

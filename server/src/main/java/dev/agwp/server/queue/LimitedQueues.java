@@ -26,6 +26,7 @@ public final class LimitedQueues implements AutoCloseable {
   private final Database database;
   private final QueueSignals signals;
   private final Set<String> names = ConcurrentHashMap.newKeySet();
+  private final QueueLocks locks = new QueueLocks();
   private final RepeatedWork repeated = new RepeatedWork("agwp-limited-queues", EVERY_MS, last -> look());
   private long looks;
   private int lastRead;
@@ -48,6 +49,7 @@ public final class LimitedQueues implements AutoCloseable {
         names.addAll(all);
         lastRead = all.size();
       }
+      locks.freed(database).forEach(signals::mayBeClaimable);
     } catch (ApiException | PersistenceException databaseFailed) {
       LOG.debug("could not look for limited queues, trying again: {}", databaseFailed.getMessage());
     }
@@ -66,9 +68,13 @@ public final class LimitedQueues implements AutoCloseable {
     }
   }
 
-  /** Lets nobody else claim from limited ones of them until the transaction ends. Called once in it: two that took them one by one could meet. */
-  public void lock(Transaction tx, Collection<String> queues) {
-    QueueMapper.of(tx).lock(queues);
+  /**
+   * Lets nobody else claim from limited ones of them until the transaction ends. Called once in it: two that took them one by one could meet.
+   *
+   * @return those that somebody has held for too long to be waited for; nothing may be claimed from them
+   */
+  public List<String> lock(Transaction tx, Collection<String> queues) {
+    return locks.lock(tx, queues);
   }
 
   /**

@@ -25,6 +25,9 @@ public interface QueueMapper {
 
   List<String> lock(@Param("names") Collection<String> names);
 
+  /** @return those that another transaction holds */
+  List<String> lockUnlessHeld(@Param("names") Collection<String> names);
+
   /** Nothing where the queue has no rate_limit. */
   int addClaims(@Param("queue") String queue, @Param("jobs") long jobs);
 

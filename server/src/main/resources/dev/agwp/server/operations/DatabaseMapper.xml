@@ -30,7 +30,10 @@
     select null
   </select>
 
-  <!-- Not those that wait themselves, nor autovacuum, which has no user and gives way. A prepared transaction has the process id 0. -->
+  <!--
+    Not those that wait themselves, nor autovacuum, which has no user and gives way. A prepared transaction has the process id 0. For the row of a
+    queue nobody is seen to wait: servers give that up.
+  -->
   <select id="blockers" resultType="string" databaseId="postgresql">
     select distinct blocker || coalesce(' (' || nullif(application_name, '') || ')', '')
       from (select unnest(pg_blocking_pids(pid)) as blocker
@@ -47,7 +50,9 @@
                and relkind = 'r'
                and locktype = 'relation'
                and granted
-               and mode in ('ShareLock', 'ShareRowExclusiveLock', 'ExclusiveLock', 'AccessExclusiveLock')) as in_the_way
+               and (mode in ('ShareLock', 'ShareRowExclusiveLock', 'ExclusiveLock', 'AccessExclusiveLock')
+                    or relname = 'queue' and mode in ('RowShareLock', 'RowExclusiveLock')
+                       and pid in (select pid from pg_stat_activity where xact_start &lt; clock_timestamp() - interval '5 seconds'))) as in_the_way
       left join pg_stat_activity on pid = blocker
      where cardinality(pg_blocking_pids(blocker)) = 0
        and (blocker = 0 or usesysid is not null)
@@ -90,6 +95,26 @@
                 from (select state, updated_at from job order by seq desc limit #{jobsMax}) as newest
                where state in ('queued', 'claimed')
                  and updated_at &gt; <include refid="dialect.now_ms"/> + #{aheadMs})
+  </select>
+
+  <select id="migrations" resultType="string">
+    select script from schema_history where success and type = 'SQL' order by installed_rank
+  </select>
+
+  <!-- Of the schema that has the jobs, wherever that is in the search path. -->
+  <select id="indexesAndTriggers" resultType="string" databaseId="postgresql">
+    with ours as (select oid, relname from pg_class where relnamespace = (select relnamespace from pg_class where oid = to_regclass('job')))
+    select cast(relname as text) from pg_index join ours on ours.oid = indexrelid where indisvalid
+     union all
+    select cast(tgname as text) from pg_trigger join ours on ours.oid = tgrelid where tgenabled in ('O', 'A')
+  </select>
+
+  <select id="indexesAndTriggers" resultType="string" databaseId="sqlite">
+    select name from sqlite_schema where type in ('index', 'trigger')
+  </select>
+
+  <select id="quickCheck" resultType="string" databaseId="sqlite">
+    select quick_check from pragma_quick_check limit 1
   </select>
 
   <select id="setUp" resultType="dev.agwp.server.operations.SetUp" databaseId="postgresql">

@@ -9,10 +9,12 @@
     retry_delay, retry_delay_max, non_retryable_reasons, max_attempts, dead_letter_queue, retry_jitter_percent
   </sql>
 
-  <!-- A queue exists from its first job, or from when it is said what its jobs must carry. -->
+  <!-- A queue exists from its first job, or from when it is said what its jobs must carry. A conflict would wait for who changes the row. -->
   <insert id="ensure">
     insert into queue (name, created_at)
-    values <foreach collection="names" item="name" separator=", ">(#{name}, <include refid="dialect.now_ms"/>)</foreach>
+    select column1, <include refid="dialect.now_ms"/>
+      from (values <foreach collection="names" item="name" separator=", ">(#{name})</foreach>) as given
+     where (select name from queue where name = column1) is null
         on conflict (name) do nothing
   </insert>
 
@@ -61,6 +63,13 @@
      where name in <foreach collection="names" item="name" open="(" separator=", " close=")">#{name}</foreach>
      order by name
     <include refid="dialect.lock_row"/>
+  </select>
+
+  <select id="lockUnlessHeld" resultType="string" affectData="true" flushCache="true">
+    select name
+      from queue as asked
+     where name in <foreach collection="names" item="name" open="(" separator=", " close=")">#{name}</foreach>
+       and (select name from queue where queue.name = asked.name <include refid="dialect.skip_locked"/>) is null
   </select>
 
   <insert id="addClaims">

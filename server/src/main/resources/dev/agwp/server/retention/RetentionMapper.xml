@@ -83,10 +83,10 @@
                       limit 1), 0)
   </select>
 
-  <!-- The state of an integration is that of its job, which therefore stays. So does one that has ended anew since it was found. -->
+  <!-- The state of an integration is that of its job, which therefore stays. So does one that has ended anew since it was found, or is held. -->
   <select id="remove" resultType="string" affectData="true" flushCache="true">
     delete from job
-     where seq <include refid="dialect.is_among_ids"/>
+     where seq in (select seq from job where seq <include refid="dialect.is_among_ids"/> <include refid="dialect.skip_locked"/>)
        and state = #{shelf.state}
        and finished_at &lt;= #{shelf.endedUntil}
        and not exists (select 1 from integration where integration.job_id = job.job_id)

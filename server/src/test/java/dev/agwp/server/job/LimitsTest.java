@@ -9,6 +9,9 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.testing.Thorough;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -41,6 +44,28 @@ final class LimitsTest {
     assertThat(next).containsExactly(jobs.get(2));
     limit(api, "\"concurrency_limit\": 0");
     assertThat(ids(api.claim("w2", TEN))).as("once there is no limit").containsExactly(jobs.get(3));
+  }
+
+  @Test
+  void a_queue_whose_row_somebody_holds_is_waited_for_once_and_then_holds_up_no_other() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Statement typed = prompt.createStatement()) {
+      Api first = database.serve();
+      limit(first, "\"concurrency_limit\": 2");
+      String running = first.aClaimedJob("w");
+      String ofOther = first.post("/v1/jobs", "{\"queue\": \"r\"}").ok().get("job_id").asText();
+      typed.execute("begin; update queue set paused = false where name = 'q'");
+      Api api = database.serve();
+
+      String ofHeld = api.aQueuedJob();
+      Api.Answer claimed = api.post("/v1/jobs/claim", "{\"queues\": [\"q\", \"r\"], \"worker\": \"w\", " + TEN + "}");
+
+      assertThat(ids(claimed.ok().get("jobs"))).containsExactly(ofOther);
+      // One that waited for the row would be refused.
+      assertThat(api.call("complete", running, "w", "\"claim_next\": {\"queues\": [\"q\"]}").ok().has("next_job")).isFalse();
+      CompletableFuture<Api.Answer> waits = api.postLater("/v1/jobs/claim", "{\"queues\": [\"q\"], \"worker\": \"w\", " + Api.SOON + "}");
+      typed.execute("rollback");
+      assertThat(ids(waits.join().ok().get("jobs"))).containsExactly(ofHeld);
+    }
   }
 
   @EveryDatabase

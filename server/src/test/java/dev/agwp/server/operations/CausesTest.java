@@ -7,10 +7,14 @@ import static org.awaitility.Awaitility.await;
 import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.AgwpCommand.Running;
 import dev.agwp.server.testing.Api;
+import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -74,7 +78,7 @@ final class CausesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"lock table job", "select from job for update"})
+  @ValueSource(strings = {"lock table job", "select from job for update", "update queue set paused = false"})
   void the_doctor_names_the_session_that_calls_wait_for(String lock) throws SQLException {
     try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Statement typed = prompt.createStatement()) {
       Api api = database.serve();
@@ -84,11 +88,39 @@ final class CausesTest {
 
       await().atMost(WITHIN).untilAsserted(() -> {
         api.postLater("/v1/jobs/" + jobId + "/cancel", "{}");
-        assertThat(here("doctor", "--server", "http://127.0.0.1:1", "--db", database.url()).out())
-            .containsPattern("fault +locks +calls must wait for the session " + pid + " \\(prompt\\)\\.");
+        assertThat(doctor(database)).containsPattern("fault +locks +calls must wait for the session " + pid + " \\(prompt\\)\\.");
       });
       typed.execute("rollback");
     }
+  }
+
+  @EveryDatabase
+  void the_doctor_names_indexes_and_triggers_that_are_not_in_force_and_where_their_statements_are(TestDatabase database) {
+    assertThat(doctor(database)).containsPattern("ok +schema");
+
+    database.change("drop index job_unique_key");
+    database.change(database.isPostgresql() ? "alter table job disable trigger job_ended" : "drop trigger job_ended");
+
+    assertThat(doctor(database))
+        .containsPattern("fault +schema .*: job_ended \\(\\w+/0012_counts_expand.sql\\), job_unique_key \\(\\w+/0001_jobs.sql\\)\\.");
+  }
+
+  @Test
+  void the_doctor_finds_a_page_of_the_file_that_is_overwritten() throws IOException {
+    try (TestDatabase database = TestDatabase.sqlite()) {
+      assertThat(doctor(database)).containsPattern("ok +file +is whole");
+      long place = database.number("select (rootpage - 1) * page_size from sqlite_schema, pragma_page_size where name = 'attestation'");
+
+      try (FileChannel file = FileChannel.open(Path.of(database.url().substring("jdbc:sqlite:".length())), StandardOpenOption.WRITE)) {
+        file.write(ByteBuffer.allocate(100), place);
+      }
+
+      assertThat(doctor(database)).containsPattern("fault +file +is damaged");
+    }
+  }
+
+  private static String doctor(TestDatabase database) {
+    return here("doctor", "--server", "http://127.0.0.1:1", "--db", database.url()).out();
   }
 
   @Test

@@ -18,6 +18,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -61,6 +64,22 @@ final class EndedJobsTest {
     assertThat(database.rows("select job_id from attestation")).containsExactly(young);
     assertThat(AuditRows.events(database)).last().satisfies(event -> assertThat(event.values().toString())
         .contains("jobs_removed", "jobs=1 kept_seconds=86400"));
+  }
+
+  @Test
+  void a_job_whose_row_somebody_holds_stays_and_keeps_no_other() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Statement typed = prompt.createStatement()) {
+      Api api = database.serve();
+      String held = completed(api);
+      String free = completed(api);
+      twoDaysPass(database, held, free);
+      typed.execute("begin; select from job where job_id = '" + held + "' for update");
+
+      database.serve(SUCCEEDED_FOR_A_DAY);
+
+      await().until(() -> status(api, free) == 404);
+      assertThat(status(api, held)).isEqualTo(200);
+    }
   }
 
   @EveryDatabase

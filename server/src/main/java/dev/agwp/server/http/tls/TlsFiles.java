@@ -1,6 +1,8 @@
 package dev.agwp.server.http.tls;
 
 import dev.agwp.server.background.Background;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -16,6 +18,7 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -47,6 +50,8 @@ public final class TlsFiles extends SSLEngineConfigurator implements AutoCloseab
   private List<byte[]> seen;
   private String told;
   private volatile SSLContext current;
+  /** Of the certificates that are shown. */
+  private volatile X509Certificate endsFirst;
 
   /**
    * Where they are.
@@ -61,7 +66,7 @@ public final class TlsFiles extends SSLEngineConfigurator implements AutoCloseab
   private TlsFiles(Options options) throws IOException {
     this.options = options;
     seen = contents();
-    current = context(seen);
+    use(seen);
     long everyMs = options.looksEvery().toMillis();
     Background.every(everyMs, clock, this::lookAgain);
   }
@@ -69,6 +74,14 @@ public final class TlsFiles extends SSLEngineConfigurator implements AutoCloseab
   /** @throws IOException when a file cannot be read or used; the message says which and why */
   public static TlsFiles open(Options options) throws IOException {
     return new TlsFiles(options);
+  }
+
+  /** Has the metrics tell from when until when what is shown is valid. */
+  public void measure(MeterRegistry metrics) {
+    Gauge.builder("agwp.tls.not.before.timestamp", () -> endsFirst.getNotBefore().toInstant().getEpochSecond()).baseUnit("seconds")
+        .description("When the certificate began that ends first of those that are shown").register(metrics);
+    Gauge.builder("agwp.tls.not.after.timestamp", () -> endsFirst.getNotAfter().toInstant().getEpochSecond()).baseUnit("seconds")
+        .description("When the first of the certificates that are shown ends").register(metrics);
   }
 
   @Override
@@ -114,7 +127,7 @@ public final class TlsFiles extends SSLEngineConfigurator implements AutoCloseab
       }
       // Once for each content, good or not: a pair is written as two files, and is whole with the second.
       seen = now;
-      current = context(now);
+      use(now);
       LOG.info("the TLS files have changed and are used from now on: {}", options.certificate());
     } catch (IOException unusable) {
       if (!unusable.getMessage().equals(told)) {
@@ -129,8 +142,13 @@ public final class TlsFiles extends SSLEngineConfigurator implements AutoCloseab
         options.clientCa() == null ? new byte[0] : PemFiles.read(options.clientCa()));
   }
 
-  private SSLContext context(List<byte[]> contents) throws IOException {
+  private void use(List<byte[]> contents) throws IOException {
     Certificate[] chain = PemFiles.certificates(options.certificate(), contents.get(0));
+    current = context(chain, contents);
+    endsFirst = Arrays.stream(chain).map(X509Certificate.class::cast).min(Comparator.comparing(X509Certificate::getNotAfter)).orElseThrow();
+  }
+
+  private SSLContext context(Certificate[] chain, List<byte[]> contents) throws IOException {
     PrivateKey key = key(contents.get(1), chain[0]);
     try {
       SSLContext context = SSLContext.getInstance("TLS");

@@ -23,6 +23,7 @@ import dev.agwp.server.storage.Transaction;
 import dev.agwp.spec.audit.Event;
 import dev.agwp.spec.audit.Event.Field;
 import dev.agwp.spec.audit.EventKind;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -130,10 +131,15 @@ public final class JobWrites {
     List<SettledJob> settled = byWish.isEmpty() ? List.of() : settle(tx, SETTLED_PER_CLAIM_MAX);
     // Asked once: a queue that turns out to be limited meanwhile is not locked.
     List<List<String>> counted = byWish.values().stream().map(alike -> alike.get(0).queues()).filter(limited::isAmong).toList();
-    if (!counted.isEmpty()) {
-      limited.lock(tx, counted.stream().flatMap(List::stream).toList());
+    List<String> held = counted.isEmpty() ? List.of() : limited.lock(tx, counted.stream().flatMap(List::stream).toList());
+    for (List<Claiming> alike : byWish.values()) {
+      List<String> queues = alike.get(0).queues();
+      if (counted.contains(queues)) {
+        claimLimited(tx, queues.stream().filter(queue -> !held.contains(queue)).toList(), alike, claimed);
+      } else {
+        claimUnlimited(tx, alike, claimed);
+      }
     }
-    byWish.values().forEach(alike -> claimAlike(tx, alike, counted.contains(alike.get(0).queues()), claimed));
     return settled;
   }
 
@@ -144,14 +150,10 @@ public final class JobWrites {
         .collect(groupingBy(request -> List.of(request.queues(), request.maxJobs()), LinkedHashMap::new, toList()));
   }
 
-  private void claimAlike(Transaction tx, List<Claiming> requests, boolean areCounted, Map<JobCall, List<JobRow>> claimed) {
-    if (areCounted) {
-      claimLimited(tx, requests, claimed);
-    } else {
-      List<JobRow> jobs = claimFirst(JobMapper.of(tx), requests);
-      bookmarks.claimed(requests.get(0).queues(), jobs);
-      give(tx, requests, jobs, claimed);
-    }
+  private void claimUnlimited(Transaction tx, List<Claiming> requests, Map<JobCall, List<JobRow>> claimed) {
+    List<JobRow> jobs = claimFirst(JobMapper.of(tx), requests);
+    bookmarks.claimed(requests.get(0).queues(), jobs);
+    give(tx, requests, jobs, claimed);
   }
 
   private List<JobRow> claimFirst(JobMapper jobs, List<Claiming> requests) {
@@ -166,12 +168,12 @@ public final class JobWrites {
   }
 
   /** Jobs that are too many together stand in each other's way, but not in that of those behind them: who got none looks there. */
-  private void claimLimited(Transaction tx, List<Claiming> requests, Map<JobCall, List<JobRow>> claimed) {
+  private void claimLimited(Transaction tx, List<String> queues, List<Claiming> requests, Map<JobCall, List<JobRow>> claimed) {
     List<Claiming> left = requests;
     List<JobRow> jobs;
     do {
       int maxJobs = left.get(0).maxJobs();
-      jobs = JobMapper.of(tx).claimLimited(left.get(0).queues(), left, maxJobs, left.size() * maxJobs);
+      jobs = queues.isEmpty() ? new ArrayList<>() : JobMapper.of(tx).claimLimited(queues, left, maxJobs, left.size() * maxJobs);
       give(tx, left, jobs, claimed);
       limited.claimed(tx, jobs.stream().map(JobRow::queue).toList());
       left = left.stream().filter(request -> claimed.get(request).isEmpty()).toList();

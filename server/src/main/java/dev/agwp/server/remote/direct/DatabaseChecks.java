@@ -3,6 +3,7 @@ package dev.agwp.server.remote.direct;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.cli.DatabaseOption;
 import dev.agwp.server.cli.Table;
+import dev.agwp.server.operations.Damage;
 import dev.agwp.server.operations.DatabaseMapper;
 import dev.agwp.server.operations.SetUp;
 import dev.agwp.server.operations.SizeRow;
@@ -24,6 +25,8 @@ final class DatabaseChecks {
   private static final Duration AHEAD_MAX = Duration.ofMinutes(1);
   private static final int NEWEST_JOBS = 100_000;
   private static final int MIB = 1024 * 1024;
+  private static final int CHECKED_MIB_MAX = 1024;
+  private static final String WHEN_DAMAGED = "See \"When the database is damaged\" in recovery.md.";
 
   private DatabaseChecks() {}
 
@@ -38,8 +41,10 @@ final class DatabaseChecks {
       List<SizeRow> tables = database.read(tx -> tx.mapper(DatabaseMapper.class).sizes());
       Double oldest = database.read(tx -> tx.mapper(DatabaseMapper.class).oldestTransactionAgeSeconds());
       Integer free = database.read(tx -> tx.mapper(DatabaseMapper.class).freeConnections());
+      long mebibytes = tables.stream().mapToLong(SizeRow::bytes).sum() / MIB;
       return Stream.of(
-          Stream.of(schema(database), room(database, tables), deadRows(tables), transactions(oldest), pool(free, database.connectionsMax())),
+          Stream.of(schema(database), room(database, mebibytes), deadRows(tables), transactions(oldest), pool(free, database.connectionsMax())),
+          database.hasReplicas() ? Stream.<JsonNode>empty() : Stream.of(file(database, mebibytes)),
           SetUp.warnings(database).stream().map(warning -> Finding.warning("set-up", warning)),
           database.isCurrent() ? rows(database).stream() : Stream.<JsonNode>empty()).flatMap(findings -> findings).toList();
     } catch (CannotOpenDatabase | ApiException | PersistenceException unreadable) {
@@ -48,8 +53,22 @@ final class DatabaseChecks {
   }
 
   private static JsonNode schema(Database database) {
-    return database.isCurrent() ? Finding.ok("schema", "is that of this release")
-        : Finding.warning("schema", "is not that of this release. A server brings an older one up to date as it starts, and works on a newer one.");
+    if (!database.isCurrent()) {
+      return Finding.warning("schema",
+          "is not that of this release. A server brings an older one up to date as it starts, and works on a newer one.");
+    }
+    String missing = Damage.missing(database).entrySet().stream().map(each -> each.getKey() + " (" + each.getValue() + ")")
+        .collect(Collectors.joining(", "));
+    return missing.isEmpty() ? Finding.ok("schema", "is that of this release")
+        : Finding.fault("schema", "these indexes or triggers are gone, disabled or invalid: " + missing + ". " + WHEN_DAMAGED);
+  }
+
+  private static JsonNode file(Database database, long mebibytes) {
+    if (mebibytes > CHECKED_MIB_MAX) {
+      return Finding.ok("file", "is not checked, since it is large; sqlite3 does it, with: pragma quick_check");
+    }
+    return Damage.ofFile(database).map(found -> Finding.fault("file", "is damaged: " + Table.printable(found) + ". " + WHEN_DAMAGED))
+        .orElse(Finding.ok("file", "is whole"));
   }
 
   /** What a move of the database, or a clock that was wrong, has left. */
@@ -69,8 +88,8 @@ final class DatabaseChecks {
     }
   }
 
-  private static JsonNode room(Database database, List<SizeRow> tables) {
-    String size = "the database takes " + tables.stream().mapToLong(SizeRow::bytes).sum() / MIB + " MiB";
+  private static JsonNode room(Database database, long mebibytes) {
+    String size = "the database takes " + mebibytes + " MiB";
     try {
       database.checkRoom();
       return Finding.ok("disk", size);

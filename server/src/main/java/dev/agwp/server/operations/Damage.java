@@ -1,0 +1,56 @@
+package dev.agwp.server.operations;
+
+import dev.agwp.server.storage.Database;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.apache.ibatis.exceptions.PersistenceException;
+import org.sqlite.SQLiteErrorCode;
+
+/** What was done to a database beside its servers, which go on with it: slowly, with wrong counts, or until they come to the place. */
+public final class Damage {
+  private static final Pattern CREATED = Pattern.compile("(?m)^\\s*create (?:unique )?(?:index|trigger) (\\w+)");
+
+  private Damage() {}
+
+  /**
+   * The indexes and triggers that are gone, switched off or not valid, each with the migration that has its statement.
+   *
+   * @param database whose schema is that of this release
+   */
+  public static Map<String, String> missing(Database database) {
+    Map<String, String> missing = new TreeMap<>();
+    for (String script : database.read(tx -> tx.mapper(DatabaseMapper.class).migrations())) {
+      String file = (database.hasReplicas() ? "postgresql/" : "sqlite/") + script;
+      CREATED.matcher(text(file)).results().forEach(created -> missing.put(created.group(1), file));
+    }
+    database.read(tx -> tx.mapper(DatabaseMapper.class).indexesAndTriggers()).forEach(missing::remove);
+    return missing;
+  }
+
+  private static String text(String migration) {
+    try (InputStream sql = Database.class.getResourceAsStream("migrations/" + migration)) {
+      return sql == null ? "" : new String(sql.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  /** The first thing that SQLite finds wrong with its file, all of which it reads for that. */
+  public static Optional<String> ofFile(Database database) {
+    try {
+      return Optional.of(database.read(tx -> tx.mapper(DatabaseMapper.class).quickCheck())).filter(found -> !found.equals("ok"));
+    } catch (PersistenceException failed) {
+      if (failed.getCause() instanceof SQLException cause && cause.getErrorCode() == SQLiteErrorCode.SQLITE_CORRUPT.code) {
+        return Optional.of(cause.getMessage());
+      }
+      throw failed;
+    }
+  }
+}
