@@ -140,7 +140,9 @@ class AsyncWorker:
 
     async def _task(self, job: ClaimedJob) -> Union[Outcome, SystemExit]:
         try:
-            return await self._handler(job)
+            returned: Union[Awaitable[Outcome], Outcome] = self._handler(job)
+            # A plain function has done its work by now: that is not to be done again.
+            return returned if isinstance(returned, Outcome) else await returned
         except SystemExit as ended:
             # As argparse raises it. Out of a task it would end the loop, and all other jobs with it.
             return ended

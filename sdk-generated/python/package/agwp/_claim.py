@@ -7,7 +7,7 @@ import logging
 import re
 import threading
 import time
-from typing import Any, Callable, Dict, List, Optional
+from typing import Any, Callable, Dict, List, NoReturn, Optional
 
 from agwp._client import Client, transport_of
 from agwp._connection import Alarm
@@ -167,6 +167,9 @@ class Claim:
     def _run_out(self) -> None:
         self._lose("its lease ran out while the server could not be reached")
 
+    def __reduce__(self) -> NoReturn:
+        raise TypeError("a claim cannot be copied or go to another process: pass job.payload or job.job, which can")
+
     def _lose(self, why: str) -> None:
         with self._lock:
             # A heartbeat that was under way when the claim ended finds it ended: that is no loss.
@@ -182,6 +185,9 @@ class ClaimedJob:
 
     def __init__(self, claim: Claim) -> None:
         self._claim = claim
+
+    def __repr__(self) -> str:
+        return f"ClaimedJob({self.id!r}, fencing_token={self.fencing_token})"
 
     @property
     def job(self) -> Job:

@@ -25,7 +25,7 @@ def cut(text: str) -> str:
 
 class Outcome:
     """How an attempt ended: with a verdict (:meth:`passed`, :meth:`failed`), which completes the job, or without one (:meth:`retry`,
-    :meth:`dead`), which fails the attempt. Each raises ``ValueError`` when an argument is out of its range.
+    :meth:`dead`), which fails the attempt. Each raises ``ValueError`` when an argument is out of its range. Two that report the same are equal.
     """
 
     def __init__(self, completion: Optional[CompleteJobRequest], failure: Optional[FailJobRequest]) -> None:
@@ -110,8 +110,21 @@ class Outcome:
             return self._completion.summary
         return None if self._failure is None else self._failure.message
 
+    @property
+    def reason(self) -> Optional[str]:
+        """The word for programs of :meth:`retry` and :meth:`dead`; None with a verdict."""
+        return None if self._failure is None else self._failure.reason
+
+    def __eq__(self, other: object) -> bool:
+        return request_of(self) == request_of(other) if isinstance(other, Outcome) else NotImplemented
+
+    def __hash__(self) -> int:
+        return hash((self.verdict, self.reason, self.text))
+
     def __repr__(self) -> str:
-        return f"Outcome({self.verdict}, {self.text!r})"
+        if self._failure is None:
+            return f"Outcome({self.verdict}, {self.text!r})"
+        return f"Outcome({'dead' if self._failure.terminal else 'retry'}, {self.reason!r}, {self.text!r})"
 
 
 def request_of(outcome: Outcome) -> Union[CompleteJobRequest, FailJobRequest]:

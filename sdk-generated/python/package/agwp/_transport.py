@@ -120,6 +120,10 @@ class Transport:
                     continue
                 forget_variables(failed, of_caller)
                 raise (_lost_claim(failed.error) if call.of_holder else failed.error) from failed.__cause__
+            except BaseException as foreign:
+                # As a time limit of Celery or gevent, or Ctrl-C.
+                forget_variables(foreign, of_caller)
+                raise
 
     def _try(self, call: Call[Any], target: str, body: Optional[bytes], within: float, breaker: Optional[Breaker]) -> bytes:
         timeout = urllib3.Timeout(connect=min(self._connect_timeout, within), read=within)

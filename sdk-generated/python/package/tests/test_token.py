@@ -5,6 +5,9 @@ from __future__ import annotations
 import asyncio
 import contextvars
 import logging
+import signal
+import socket
+import threading
 import traceback
 import unittest
 from typing import Any, Callable, List, Optional
@@ -48,6 +51,30 @@ class TokenTest(unittest.TestCase):
                     while before is not None:
                         self.assertNotIn(SECRET, repr([list(frame.f_locals.values()) for frame, _ in traceback.walk_tb(before.__traceback__)]))
                         before = before.__context__
+
+    def test_nor_when_another_breaks_the_call_off(self) -> None:
+        class TimeLimit(Exception):
+            pass
+
+        def time_is_up(*_: object) -> None:
+            raise TimeLimit()
+
+        def signal_once_asked(listener: socket.socket) -> None:
+            with listener.accept()[0] as connection:
+                connection.recv(1)
+                signal.pthread_kill(threading.main_thread().ident or 0, signal.SIGUSR1)
+                ended.wait()
+
+        ended = threading.Event()
+        self.addCleanup(ended.set)
+        self.addCleanup(signal.signal, signal.SIGUSR1, signal.signal(signal.SIGUSR1, time_is_up))
+        with socket.create_server(("127.0.0.1", 0)) as listener, agwp.Client(f"http://127.0.0.1:{listener.getsockname()[1]}", token=SECRET) as client:
+            threading.Thread(target=signal_once_asked, args=(listener,), daemon=True).start()
+            try:
+                client.get_job("j1")
+                self.fail("the call was answered")
+            except TimeLimit as error:
+                self.assertNotIn(SECRET, repr([list(frame.f_locals.values()) for frame, _ in traceback.walk_tb(error.__traceback__)]))
 
     def test_the_source_of_the_token_sees_the_context_of_the_task_that_calls(self) -> None:
         user = contextvars.ContextVar("user", default="nobody")

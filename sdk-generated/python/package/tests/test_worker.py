@@ -523,6 +523,19 @@ class AsyncWorkerTest(unittest.IsolatedAsyncioTestCase):
     async def hear(self, word: str) -> Any:
         return await asyncio.get_running_loop().run_in_executor(None, self.heard.await_word, word)
 
+    def test_what_a_plain_function_returns_is_reported(self) -> None:
+        job_id = a_job(self.client, self.queue, max_attempts=1)
+        plain: Any = lambda job: PASSED
+
+        async def main() -> None:
+            async with self.worker(plain) as worker:
+                running = asyncio.ensure_future(worker.run())
+                await self.hear("reported")
+            await running
+
+        asyncio.run(main())
+        self.assertEqual("succeeded", self.client.get_job(job_id).state)
+
     def test_when_the_loop_ends_a_handler_cleans_up_and_its_claim_is_handed_back(self) -> None:
         job_id = a_job(self.client, self.queue, max_attempts=1)
         cleaned: List[str] = []

@@ -11,15 +11,16 @@ export type Failure = Omit<FailJobRequest, 'worker' | 'fencingToken'>;
 
 /**
  * How an attempt ended: with a verdict (`passed`, `failed`), which completes the job, or without one (`retry`, `dead`), which fails the
- * attempt.
+ * attempt. Two that report the same are deeply equal.
  */
 export class Outcome {
-  readonly #completion: Completion | undefined;
-  readonly #failure: Failure | undefined;
+  // Not #private: whatever compares or prints objects would find all outcomes alike.
+  private readonly completes: Completion | undefined;
+  private readonly fails: Failure | undefined;
 
   private constructor(completion?: Completion, failure?: Failure) {
-    this.#completion = completion;
-    this.#failure = failure;
+    this.completes = completion;
+    this.fails = failure;
   }
 
   /** The validation ran to its end and found nothing wrong. @param summary for people, at most 4096 characters */
@@ -74,29 +75,34 @@ export class Outcome {
 
   /** `passed`, `failed`, or `none` without a verdict. */
   get verdict(): 'passed' | 'failed' | 'none' {
-    return this.#completion?.outcome ?? 'none';
+    return this.completes?.outcome ?? 'none';
   }
 
   /** What is said of it, for people; undefined when nothing is. */
   get text(): string | undefined {
-    return this.#completion === undefined ? this.#failure?.message : this.#completion.summary;
+    return this.completes === undefined ? this.fails?.message : this.completes.summary;
+  }
+
+  /** The word for programs of `retry` and `dead`; undefined with a verdict. */
+  get reason(): string | undefined {
+    return this.fails?.reason;
   }
 
   /** @internal */
   completion(): Completion | undefined {
-    return this.#completion;
+    return this.completes;
   }
 
   /** @internal */
   failure(): Failure {
-    return this.#failure ?? {};
+    return this.fails ?? {};
   }
 
   #with(more: Partial<Completion>): Outcome {
-    if (this.#completion === undefined) {
+    if (this.completes === undefined) {
       throw new TypeError('only passed and failed carry a result, a log URL or an attestation');
     }
-    return new Outcome({ ...this.#completion, ...more });
+    return new Outcome({ ...this.completes, ...more });
   }
 }
 

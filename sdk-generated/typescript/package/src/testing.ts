@@ -18,7 +18,7 @@ const STOP_MS_MAX = 15_000;
  *
  * It is the jar that the environment variable `AGWP_SERVER_JAR` names, run by the Java of `JAVA_HOME` or the `PATH`; else the program
  * `agwp-server` on the `PATH`. A start takes seconds, so let tests share one, each with queues of its own. Close it, or declare it with
- * `await using`: until then the process of the tests does not end by itself.
+ * `await using`: else the process of the tests does not end by itself, and where a runner ends that, as Vitest does, the server runs on.
  */
 export class TestServer {
   /** Where it is reached, for example `http://127.0.0.1:41873`. */

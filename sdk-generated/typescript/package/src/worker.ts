@@ -100,7 +100,7 @@ const OPTIONS: Message<WorkerOptions> = {
   } satisfies Record<keyof WorkerOptions, true>) as (keyof WorkerOptions)[],
 };
 
-/** A job this worker holds. */
+/** A job this worker holds. It cannot be copied: give another thread its `payload` or `job`, and make the `Outcome` here, of what comes back. */
 export class ClaimedJob {
   readonly #claim: Claim;
 
@@ -162,6 +162,11 @@ export class ClaimedJob {
     }
     // The server would refuse each heartbeat, and the claim would be lost by it.
     this.#claim.progress(percent, message && inCharacters(message));
+  }
+
+  /** @internal */
+  [Symbol.for('nodejs.util.inspect.custom')](): string {
+    return `ClaimedJob { id: '${this.id}', fencingToken: ${this.fencingToken} }`;
   }
 }
 

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { test } from 'node:test';
+import { inspect, isDeepStrictEqual } from 'node:util';
 import { Outcome, UnfencedServer } from '@agwp/sdk';
 import type { ClaimedJob } from '@agwp/sdk';
 import { aClient, answerJson, aQueue, aStub, aWorker, eventually, FaultProxy, untilAborted } from './support.js';
@@ -54,6 +55,21 @@ test('each_outcome_ends_the_job_as_the_contract_says', async (t) => {
   }
   await eventually('all is heard', () => heard.reported.length >= 7);
   assert.ok(heard.handlerFailed.some((thrown) => thrown instanceof TypeError));
+});
+
+test('outcomes_are_deeply_equal_only_where_they_report_the_same', () => {
+  const all = () => [Outcome.passed('a'), Outcome.failed('a'), Outcome.passed('a').withResult({ n: 1 }), Outcome.retry('a'), Outcome.dead('a')];
+
+  all().forEach((one, i) => all().forEach((other, k) => assert.equal(isDeepStrictEqual(one, other), i === k, `${i} and ${k}`)));
+});
+
+test('a_claimed_job_is_printed_with_its_id_and_token', async (t) => {
+  const queue = aQueue();
+  const jobId = await aJob(queue);
+
+  aWorker(t, aClient(), { queues: [queue], handler: (job) => Outcome.passed(inspect(job)) });
+
+  assert.equal((await inState(jobId, 'succeeded')).summary, `ClaimedJob { id: '${jobId}', fencingToken: 1 }`);
 });
 
 test('a_handler_that_closes_its_worker_at_once_has_its_outcome_reported', async (t) => {

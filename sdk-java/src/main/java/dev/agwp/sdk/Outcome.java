@@ -7,6 +7,7 @@ import dev.agwp.sdk.model.FailJobRequest;
 import dev.agwp.sdk.model.JobOutcome;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -104,6 +105,24 @@ public final class Outcome {
   /** The word for programs of {@link #retry} and {@link #giveUp}; null with a verdict. */
   public @Nullable String reason() {
     return failure == null ? null : failure.getReason();
+  }
+
+  /** Whether it reports the same. */
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Outcome that && Objects.equals(completion, that.completion) && Objects.equals(failure, that.failure);
+  }
+
+  @Override
+  public int hashCode() {
+    // Of nothing that can be added later.
+    return Objects.hash(verdictWord(), reason(), text());
+  }
+
+  @Override
+  public String toString() {
+    String kind = failure == null ? verdictWord() : (Boolean.TRUE.equals(failure.getTerminal()) ? "giveUp " : "retry ") + reason();
+    return "Outcome[" + kind + (text() == null ? "" : ": " + text()) + "]";
   }
 
   /** The beginning of a text that is not longer than the contract takes. */
