@@ -12,7 +12,8 @@ from test_worker import Running
 
 
 def outcomes() -> list[Outcome]:
-    return [Outcome.passed("a"), Outcome.failed("a"), Outcome.passed("b"), Outcome.passed("a", result={"n": 1}), Outcome.retry("a"), Outcome.dead("a")]
+    verdicts = [Outcome.passed("a"), Outcome.failed("a"), Outcome.passed("b"), Outcome.passed("a", result={"n": 1})]
+    return [*verdicts, Outcome.retry("a"), Outcome.dead("a")]
 
 
 class OutcomeTest(unittest.TestCase):

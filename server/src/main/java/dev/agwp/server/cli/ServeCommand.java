@@ -241,10 +241,10 @@ public final class ServeCommand implements Callable<Integer> {
           webhooks, compress, telemetry.otlpEndpoint(command.commandLine()), origins()));
       probes = healthPort == null ? null : server.serveProbes(healthPort);
     } catch (CannotOpenDatabase | BadAccessOptions | IOException refused) {
-      command.commandLine().getErr().println("Could not start: " + refused.getMessage());
+      telemetry.tellLast(command.commandLine(), "Could not start: " + refused.getMessage());
       return COULD_NOT_START;
     } catch (ConfigurationException refused) {
-      command.commandLine().getErr().println("Could not start: a variable OTEL_* cannot be used: " + refused.getMessage());
+      telemetry.tellLast(command.commandLine(), "Could not start: a variable OTEL_* cannot be used: " + refused.getMessage());
       return COULD_NOT_START;
     }
     LogBuffer log = TelemetryOptions.bufferLog();

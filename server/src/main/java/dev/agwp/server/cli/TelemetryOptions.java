@@ -87,4 +87,13 @@ final class TelemetryOptions {
     LoggerContext log = (LoggerContext) LoggerFactory.getILoggerFactory();
     return (OutputStreamAppender<ILoggingEvent>) log.getLogger(Logger.ROOT_LOGGER_NAME).getAppender("stderr");
   }
+
+  /** Tells why the server ends. Where the log is JSON its reader takes nothing else. */
+  void tellLast(CommandLine command, String why) {
+    if (logFormat == LogFormat.json) {
+      LoggerFactory.getLogger(ServeCommand.class).error(why);
+    } else {
+      command.getErr().println(why);
+    }
+  }
 }

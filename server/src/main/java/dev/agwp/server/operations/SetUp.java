@@ -15,8 +15,11 @@ import org.slf4j.LoggerFactory;
  * How a database is set up, where that keeps a server from what it promises.
  *
  * @param countsArePublished whether logical replication has a table of ours that it cannot delete from
+ * @param notGranted the tables to which this role lacks a right; null for none
+ * @param withRowSecurity those of which it may not see all rows; null for none
  */
-public record SetUp(boolean readOnly, String encoding, boolean commitsWait, boolean vacuums, boolean countsArePublished) {
+public record SetUp(boolean readOnly, String encoding, boolean commitsWait, boolean vacuums, boolean countsArePublished, String notGranted,
+    String withRowSecurity) {
   private static final Logger LOG = LoggerFactory.getLogger(SetUp.class);
   private static final Path MOUNTS = Path.of("/proc/self/mounts");
 
@@ -62,6 +65,14 @@ public record SetUp(boolean readOnly, String encoding, boolean commitsWait, bool
     }
     if (countsArePublished) {
       warnings.add("a publication keeps counts from being added up, so they grow. Run: alter table job_ended_change replica identity full");
+    }
+    if (notGranted != null) {
+      warnings.add("this role lacks rights to " + notGranted + ", so calls of a server that has it fail. "
+          + "See \"Your PostgreSQL\" in operating.md for the grants.");
+    }
+    if (withRowSecurity != null) {
+      warnings.add("row level security is on for " + withRowSecurity + ". What it hides counts as not there: jobs, tokens, evidence for the archive. "
+          + "Disable it, or give the role bypassrls.");
     }
     return warnings;
   }

@@ -244,9 +244,9 @@ enum DatabaseKind {
     return "53300".equals(state(cause));
   }
 
-  /** A password that was changed, a role that may not log in, or pg_hba.conf. */
+  /** A password that was changed, a role that may not log in or connect, or pg_hba.conf. */
   static boolean refusesLogin(SQLException cause) {
-    return state(cause).startsWith("28");
+    return state(cause).startsWith("28") || state(cause).equals("42501");
   }
 
   /** Whether the database undid the transaction and it can simply be begun again. */

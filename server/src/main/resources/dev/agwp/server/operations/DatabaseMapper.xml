@@ -62,7 +62,11 @@
     select cast(least(
              cast(current_setting('max_connections') as integer) - cast(current_setting('superuser_reserved_connections') as integer)
                - (select sum(numbackends) from pg_stat_database),
-             nullif(datconnlimit, -1) - pg_stat_get_db_numbackends(oid)) as integer)
+             nullif(datconnlimit, -1) - pg_stat_get_db_numbackends(oid),
+             (select nullif(rolconnlimit, -1) - (select count(*) from pg_stat_activity where usename = rolname)
+                from pg_roles
+               where rolname = session_user
+                 and not rolsuper)) as integer)
       from pg_database
      where datname = current_database()
   </select>
@@ -118,13 +122,27 @@
   </select>
 
   <select id="setUp" resultType="dev.agwp.server.operations.SetUp" databaseId="postgresql">
+    with ours as materialized (
+      select oid, relname, relkind
+        from pg_class
+       where relnamespace = (select relnamespace from pg_class where oid = to_regclass('job'))
+         and relowner = (select relowner from pg_class where oid = to_regclass('job'))
+         and relkind in ('r', 'v')
+    )
     select current_setting('transaction_read_only') = 'on' as read_only,
            current_setting('server_encoding') as encoding,
            current_setting('synchronous_commit') &lt;&gt; 'off' as commits_wait,
            current_setting('autovacuum') = 'on' and current_setting('track_counts') = 'on' as vacuums,
            exists (select from pg_publication_tables, pg_class
                     where schemaname = current_schema() and tablename = 'job_ended_change'
-                      and oid = to_regclass('job_ended_change') and relreplident = 'd') as counts_are_published
+                      and oid = to_regclass('job_ended_change') and relreplident = 'd') as counts_are_published,
+           (select string_agg(relname, ', ' order by relname)
+              from ours
+             where not (has_table_privilege(oid, 'select')
+                        and (relkind = 'v' or relname = 'schema_history' or has_table_privilege(oid, 'insert')
+                             and (relname like 'audit%' or has_table_privilege(oid, 'update') and has_table_privilege(oid, 'delete'))))
+           ) as not_granted,
+           (select string_agg(relname, ', ' order by relname) from ours where relkind = 'r' and row_security_active(oid)) as with_row_security
   </select>
 
 </mapper>

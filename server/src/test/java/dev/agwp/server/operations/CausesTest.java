@@ -77,6 +77,24 @@ final class CausesTest {
     }
   }
 
+  @Test
+  void so_it_is_where_its_role_may_connect_no_more() throws IOException {
+    String role = "r" + UUID.randomUUID().toString().replace("-", "");
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      database.change("create role " + role + " login in role pg_read_all_data, pg_write_all_data");
+      try (Running server = new AgwpCommand(folder).start("serve", "--port", "0", "--db", database.url().replaceFirst("user=\\w+", "user=" + role))) {
+        Api api = Api.at(server.address());
+        database.change("revoke connect on database " + database.rows("select current_database()").get(0) + " from public");
+
+        await().atMost(WITHIN).until(() -> {
+          boolean wasRefused = Files.readString(server.log()).contains("permission denied for database");
+          return api.get("/readyz").status() == 200 && wasRefused;
+        });
+        api.aQueuedJob();
+      }
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"lock table job", "select from job for update", "update queue set paused = false"})
   void the_doctor_names_the_session_that_calls_wait_for(String lock) throws SQLException {

@@ -8,15 +8,20 @@ import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.Scope;
 import dev.agwp.server.job.search.SearchIndexes;
+import dev.agwp.server.operations.DatabaseMapper;
 import dev.agwp.server.operations.SetUp;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.TestDatabase;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import org.apache.ibatis.session.SqlSession;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Test;
@@ -166,6 +171,25 @@ final class PostgresSetUpTest {
       assertThat(warnings(usual.url() + "&options=-c%20synchronous_commit=on")).isEmpty();
       assertThat(warnings(database.url())).hasSize(5).asString()
           .contains("read-only", "LATIN1", "synchronous_commit", "track_counts", "replica identity full");
+    }
+  }
+
+  @Test
+  void a_role_that_owns_nothing_needs_the_grants_of_the_docs_and_is_told_what_it_lacks() throws IOException {
+    String role = "r" + UUID.randomUUID().toString().replace("-", "");
+    String grants =
+        Files.readString(Path.of("docs/operating.md")).replaceAll("(?s).*```sql\n(grant .*?)```.*", "$1").replace("to agwp", "to " + role);
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      String url = database.url().replaceFirst("user=\\w+", "user=" + role) + "&options=-c%20synchronous_commit=on";
+      database.change("create role " + role + " login connection limit 30; " + grants + "; create table of_an_upgrade (n int)");
+      assertThat(warnings(url)).isEmpty();
+
+      database.change("revoke delete on late_job from " + role + "; alter table access_token enable row level security");
+
+      assertThat(warnings(url)).hasSize(2).asString().contains("lacks rights to late_job,", "row level security is on for access_token.");
+      try (Database opened = AgwpDatabase.openToRead(url)) {
+        assertThat(opened.<Integer>read(tx -> tx.mapper(DatabaseMapper.class).freeConnections())).isLessThan(30);
+      }
     }
   }
 

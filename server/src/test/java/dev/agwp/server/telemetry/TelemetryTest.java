@@ -68,6 +68,13 @@ final class TelemetryTest {
   }
 
   @Test
+  void the_reason_why_it_could_not_start_is_a_line_of_the_log() {
+    String said = new AgwpCommand(folder).run("serve", "--log-format", "json", "--db", "jdbc:postgresql://127.0.0.1:1/none").output();
+
+    assertThat(said.lines()).allMatch(line -> line.startsWith("{\"")).anyMatch(line -> line.contains("\"message\":\"Could not start: "));
+  }
+
+  @Test
   void each_attempt_of_a_job_shows_in_the_trace_of_its_producer() {
     String jobId = enqueueWithHeader(traceparent);
     api.claim("w1");

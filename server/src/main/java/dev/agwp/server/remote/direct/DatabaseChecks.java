@@ -109,7 +109,7 @@ final class DatabaseChecks {
   private static JsonNode pool(Integer free, int ofAServer) {
     return free == null || free >= ofAServer ? Finding.ok("pool", "there are connections for one more server")
         : Finding.warning("pool", Math.max(free, 0) + " connections are free beside those of this command, and a server takes " + ofAServer
-            + ". Raise max_connections or the connection limit of the database, or end what pg_stat_activity shows idle.");
+            + ". Raise max_connections or the connection limit of the database or the role, or end what pg_stat_activity shows idle.");
   }
 
   /** @param oldestSeconds null where there is none */
