@@ -115,10 +115,10 @@ class Transport:
                     follow_by(answer, lambda following: cast(Page, self.carry(call.asking_for(following), breaker)))
                 return answer
             except _Failed as failed:
+                forget_variables(failed, of_caller)
                 may_repeat = failed.not_done or (failed.maybe_done and repeat)
                 if tries < tries_max and may_repeat and self._pause(tries, retry_after(failed.error), breaker):
                     continue
-                forget_variables(failed, of_caller)
                 raise (_lost_claim(failed.error) if call.of_holder else failed.error) from failed.__cause__
             except BaseException as foreign:
                 # As a time limit of Celery or gevent, or Ctrl-C.

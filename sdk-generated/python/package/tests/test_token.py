@@ -27,6 +27,20 @@ def every_word_of(error: BaseException) -> str:
     return "".join(traceback.format_exception(type(error), error, error.__traceback__)) + repr(error)
 
 
+def every_variable_of(error: Optional[BaseException]) -> str:
+    if error is None:
+        return ""
+    return repr([list(frame.f_locals.values()) for frame, _ in traceback.walk_tb(error.__traceback__)]) + every_variable_of(error.__context__)
+
+
+class TimeLimit(BaseException):
+    pass
+
+
+def time_is_up(*_: object) -> None:
+    raise TimeLimit()
+
+
 class TokenTest(unittest.TestCase):
     def raised(self, call: Callable[[], Any]) -> BaseException:
         with self.assertRaises(Exception) as raised:
@@ -47,18 +61,11 @@ class TokenTest(unittest.TestCase):
                     try:
                         client.get_job("j1")
                     except agwp.AgwpError as error:  # Not assertRaises, which forgets variables itself.
-                        before: Optional[BaseException] = error
-                    while before is not None:
-                        self.assertNotIn(SECRET, repr([list(frame.f_locals.values()) for frame, _ in traceback.walk_tb(before.__traceback__)]))
-                        before = before.__context__
+                        self.assertNotIn(SECRET, every_variable_of(error))
+                    else:
+                        self.fail("the call was answered")
 
     def test_nor_when_another_breaks_the_call_off(self) -> None:
-        class TimeLimit(Exception):
-            pass
-
-        def time_is_up(*_: object) -> None:
-            raise TimeLimit()
-
         def signal_once_asked(listener: socket.socket) -> None:
             with listener.accept()[0] as connection:
                 connection.recv(1)
@@ -74,7 +81,22 @@ class TokenTest(unittest.TestCase):
                 client.get_job("j1")
                 self.fail("the call was answered")
             except TimeLimit as error:
-                self.assertNotIn(SECRET, repr([list(frame.f_locals.values()) for frame, _ in traceback.walk_tb(error.__traceback__)]))
+                self.assertNotIn(SECRET, every_variable_of(error))
+
+    def test_nor_when_that_is_between_two_tries(self) -> None:
+        def token() -> str:
+            # Each try sets it anew, so it ends in the first pause that is longer.
+            signal.setitimer(signal.ITIMER_REAL, 0.2)
+            return SECRET
+
+        self.addCleanup(signal.signal, signal.SIGALRM, signal.signal(signal.SIGALRM, time_is_up))
+        self.addCleanup(signal.setitimer, signal.ITIMER_REAL, 0)
+        with agwp.Client("http://127.0.0.1:1", token=token, tries_max=100) as client:
+            try:
+                client.get_job("j1")
+                self.fail("the call was answered")
+            except TimeLimit as error:
+                self.assertNotIn(SECRET, every_variable_of(error))
 
     def test_the_source_of_the_token_sees_the_context_of_the_task_that_calls(self) -> None:
         user = contextvars.ContextVar("user", default="nobody")

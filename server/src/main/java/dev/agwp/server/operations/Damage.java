@@ -1,10 +1,7 @@
 package dev.agwp.server.operations;
 
 import dev.agwp.server.storage.Database;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.agwp.server.storage.Migrations;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Optional;
@@ -28,18 +25,10 @@ public final class Damage {
     Map<String, String> missing = new TreeMap<>();
     for (String script : database.read(tx -> tx.mapper(DatabaseMapper.class).migrations())) {
       String file = (database.hasReplicas() ? "postgresql/" : "sqlite/") + script;
-      CREATED.matcher(text(file)).results().forEach(created -> missing.put(created.group(1), file));
+      CREATED.matcher(Migrations.text(file)).results().forEach(created -> missing.put(created.group(1), file));
     }
     database.read(tx -> tx.mapper(DatabaseMapper.class).indexesAndTriggers()).forEach(missing::remove);
     return missing;
-  }
-
-  private static String text(String migration) {
-    try (InputStream sql = Database.class.getResourceAsStream("migrations/" + migration)) {
-      return sql == null ? "" : new String(sql.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
   }
 
   /** The first thing that SQLite finds wrong with its file, all of which it reads for that. */

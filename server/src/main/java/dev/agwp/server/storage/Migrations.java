@@ -30,7 +30,7 @@ import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.flywaydb.database.postgresql.PostgreSQLConfigurationExtension;
 
 /** Brings the schema up to date as the server starts; replicas that start at once take turns. */
-final class Migrations {
+public final class Migrations {
   /** The last file of each folder. */
   static final String NEWEST = "0032";
   /** What there is of an SQLite file without tables. */
@@ -113,7 +113,8 @@ final class Migrations {
     }
   }
 
-  private static String text(String file) {
+  /** @param file in the folder of migrations, as {@code sqlite/0001_jobs.sql} */
+  public static String text(String file) {
     try (InputStream sql = Resources.getResourceAsStream(FOLDER + file)) {
       return new String(sql.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException missing) {

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What somebody does to the database of a running server is named, by its log, by /readyz or by the doctor. */
@@ -58,39 +59,24 @@ final class CausesTest {
     }
   }
 
-  @Test
-  void a_login_that_is_refused_is_logged_and_the_server_is_ready_while_it_has_connections() throws IOException {
-    String role = "r" + UUID.randomUUID().toString().replace("-", "");
-    try (TestDatabase database = TestDatabase.postgresql()) {
-      database.change("create role " + role + " login superuser");
-      try (Running server = new AgwpCommand(folder).start("serve", "--port", "0", "--db", database.url().replaceFirst("user=\\w+", "user=" + role))) {
-        Api api = Api.at(server.address());
-        database.change("alter role " + role + " nologin");
-
-        await().atMost(WITHIN)
-            .until(() -> api.get("/readyz").status() == 200 && Files.readString(server.log()).contains("is not permitted to log in"));
-        api.aQueuedJob();
-
-        database.rows("select pg_terminate_backend(pid) from pg_stat_activity where usename = '" + role + "'");
-        await().atMost(WITHIN).until(() -> api.get("/readyz").text().contains("the database refuses the login of this server"));
-      }
-    }
-  }
-
-  @Test
-  void so_it_is_where_its_role_may_connect_no_more() throws IOException {
+  @ParameterizedTest
+  @CsvSource({"alter role %s nologin, is not permitted to log in", "revoke connect on database %2$s from public, permission denied for database"})
+  void a_login_that_is_refused_is_logged_and_the_server_is_ready_while_it_has_connections(String refuse, String logged) throws IOException {
     String role = "r" + UUID.randomUUID().toString().replace("-", "");
     try (TestDatabase database = TestDatabase.postgresql()) {
       database.change("create role " + role + " login in role pg_read_all_data, pg_write_all_data");
       try (Running server = new AgwpCommand(folder).start("serve", "--port", "0", "--db", database.url().replaceFirst("user=\\w+", "user=" + role))) {
         Api api = Api.at(server.address());
-        database.change("revoke connect on database " + database.rows("select current_database()").get(0) + " from public");
+        database.change(refuse.formatted(role, database.rows("select current_database()").get(0)));
 
         await().atMost(WITHIN).until(() -> {
-          boolean wasRefused = Files.readString(server.log()).contains("permission denied for database");
+          boolean wasRefused = Files.readString(server.log()).contains(logged);
           return api.get("/readyz").status() == 200 && wasRefused;
         });
         api.aQueuedJob();
+
+        database.rows("select pg_terminate_backend(pid) from pg_stat_activity where usename = '" + role + "'");
+        await().atMost(WITHIN).until(() -> api.get("/readyz").text().contains("the database refuses the login of this server"));
       }
     }
   }
