@@ -32,9 +32,6 @@ survivors:
     - line: file.lines() > 0
       change: boundary
       why: The archive gets a file without lines, which its readers take.
-    - line: turn.rest();
-      change: removed call
-      why: After a failure it tries again sooner. The turn then ends by itself, and others wait that long.
     - line: remove(before.seq());
       change: removed call
       why: What a server that died had cut and not removed then goes with the next cut.
@@ -147,7 +144,6 @@ survivors:
       why: The archive gets a file without lines, which its readers take.
     - line: turn.rest();
       change: removed call
-      times: 2
       why: It then looks more often than it need, and finds nothing.
     - line: return told;
       change: with ""
@@ -180,7 +176,7 @@ survivors:
       change: with 0
       times: 2
       why: Nobody reads how many rows were changed.
-    - line: archive == null ?
+    - line: archive() == null ?
       change: negated
       why: It says whether the next turn is in a minute or an hour, and no test waits for that.
     - line: everyMs - TimeUnit

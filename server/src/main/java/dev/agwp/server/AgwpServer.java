@@ -126,7 +126,7 @@ public final class AgwpServer implements RunningServer {
         counter(metrics, "agwp.jobs.removed", "Ended jobs that this server removed"));
     gauges(metrics);
     oldRecords = new OldRecords(database, options.retention(), archive);
-    cutLog = new CutLog(database, options.retention().audit(), options.audit().key(), options.audit().otherKeys(), archive);
+    cutLog = new CutLog(database, options.retention(), options.audit().key(), options.audit().otherKeys(), archive);
     checkpoints = options.audit().folder() == null ? null
         : new CheckpointFiles(database, options.audit().key(), options.audit().folder());
     endedCounts = new EndedCounts(database);

@@ -7,6 +7,7 @@ import dev.agwp.server.archive.Archive;
 import dev.agwp.server.archive.ArchiveLines;
 import dev.agwp.server.audit.VerifyLog;
 import dev.agwp.server.retention.CutLog;
+import dev.agwp.server.retention.Retention;
 import dev.agwp.spec.audit.CheckpointKey;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -76,7 +77,8 @@ final class CutInServer implements InServer.Played {
   private void turn(Step step, Held replica) throws Exception {
     switch (step.call()) {
       case "begin" -> {
-        CutLog log = new CutLog(server.database(), Duration.ofDays(1), key, List.of(), archive);
+        Retention forADay = new Retention(null, null, null, null, null, null, Duration.ofDays(1), null);
+        CutLog log = new CutLog(server.database(), forADay, key, List.of(), archive);
         replicas.put(step.by(), new Held(() -> Spy.call(log, "cutSome", Instant.ofEpochMilli(step.of()))).with(oneAtATime(REMOVE)));
         goesOnTo(REMOVE, replicas.get(step.by()));
       }

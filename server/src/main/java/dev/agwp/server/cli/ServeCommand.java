@@ -191,6 +191,11 @@ public final class ServeCommand implements Callable<Integer> {
           + "JSON lines. What cannot be written stays (default: nothing is written).")
   private Path archive;
 
+  @Option(names = "--no-archive",
+      description = "Remove without an archive, though a server of this database has had --archive. Without either option a server of such a "
+          + "database removes nothing, and warns.")
+  private boolean noArchive;
+
   @Option(names = "--compress",
       description = "Store attestations and the audit log compressed from now on. Servers before 1.7.0 cannot read that: give it once none runs "
           + "on this database, and none will again (default: store them as they are).")
@@ -237,7 +242,8 @@ public final class ServeCommand implements Callable<Integer> {
     try {
       server = wiring.start(new ServerOptions(host, port, db.url(), requireFencing, access(), limits(),
           CallLimits.ofTime(callTimeout), tls(), audit,
-          new Retention(retainSucceeded, retainDead, retainCancelled, retainAttestations, retainLeases, retainIntegrations, retainAudit, archive),
+          new Retention(retainSucceeded, retainDead, retainCancelled, retainAttestations, retainLeases, retainIntegrations, retainAudit, archive,
+              noArchive),
           webhooks, compress, telemetry.otlpEndpoint(command.commandLine()), origins()));
       probes = healthPort == null ? null : server.serveProbes(healthPort);
     } catch (CannotOpenDatabase | BadAccessOptions | IOException refused) {
@@ -294,6 +300,9 @@ public final class ServeCommand implements Callable<Integer> {
     }
     if (archive != null && archive.toString().isEmpty()) {
       throw new ParameterException(command.commandLine(), "--archive must name a folder, got nothing");
+    }
+    if (archive != null && noArchive) {
+      throw new ParameterException(command.commandLine(), "--archive and --no-archive contradict each other: give one of them");
     }
     if ((tlsCert == null) != (tlsKey == null) || tlsClientCa != null && tlsCert == null) {
       throw new ParameterException(command.commandLine(), "--tls-cert and --tls-key go together, and --tls-client-ca needs both");

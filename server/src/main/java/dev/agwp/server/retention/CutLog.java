@@ -42,18 +42,18 @@ public final class CutLog implements AutoCloseable {
   /**
    * It begins with {@link #start}.
    *
-   * @param kept how long events are kept; null for ever
+   * @param retention says how long events are kept
    * @param key signs for what is cut
    * @param otherKeys may have signed for what was cut before, too
    * @param archive where the events are written before; null for nowhere
    */
-  public CutLog(Database database, Duration kept, CheckpointKey key, List<CheckpointKey> otherKeys, Archive archive) {
+  public CutLog(Database database, Retention retention, CheckpointKey key, List<CheckpointKey> otherKeys, Archive archive) {
     this.database = database;
-    this.kept = kept;
+    this.kept = retention.audit();
     this.key = key;
     this.otherKeys = otherKeys;
     this.archive = archive;
-    this.turn = Turn.eachMinute(database, archive);
+    this.turn = Turn.eachMinute(database, retention);
   }
 
   public void start() {
@@ -78,8 +78,8 @@ public final class CutLog implements AutoCloseable {
       }
       turn.release();
     } catch (ApiException | PersistenceException | IOException | IllegalStateException failed) {
-      turn.rest();
-      LOG.warn("could not cut the audit log, trying again in a minute: {}", failed.getMessage());
+      long minutes = turn.restAfterFailure().toMinutes();
+      LOG.warn("could not cut the audit log, trying again in {} min: {}", minutes, failed.getMessage());
     }
   }
 

@@ -66,7 +66,7 @@ public final class EndedJobs implements AutoCloseable {
     this.retention = retention;
     this.archive = archive;
     this.removed = removed;
-    this.turn = Turn.eachMinute(database, archive);
+    this.turn = Turn.eachMinute(database, retention);
     this.overdue = new Overdue(database, retention);
   }
 
@@ -141,6 +141,7 @@ public final class EndedJobs implements AutoCloseable {
     if (!turn.isTime()) {
       return false;
     }
+    turn.tellOfArchive();
     shrinks = true;
     List<Shelf> kept = database.read(retention::shelves);
     if (kept.isEmpty()) {

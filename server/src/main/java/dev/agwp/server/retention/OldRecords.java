@@ -74,7 +74,7 @@ public final class OldRecords implements AutoCloseable {
     this.database = database;
     this.retention = retention;
     this.archive = archive;
-    this.turn = Turn.eachHour(database);
+    this.turn = Turn.eachHour(database, retention);
   }
 
   public void start() {
@@ -108,8 +108,8 @@ public final class OldRecords implements AutoCloseable {
       }
       turn.release();
     } catch (ApiException | PersistenceException | IOException failed) {
-      turn.rest();
-      LOG.warn("could not remove old attestations, leases or integrations, trying again in a minute: {}", failed.getMessage());
+      long minutes = turn.restAfterFailure().toMinutes();
+      LOG.warn("could not remove old attestations, leases or integrations, trying again in {} min: {}", minutes, failed.getMessage());
     }
   }
 

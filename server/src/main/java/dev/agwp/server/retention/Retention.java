@@ -14,10 +14,17 @@ import java.util.List;
  * @param integrations after their jobs ended, or after they came where they have none
  * @param audit events of the audit log
  * @param archive where all that is removed is written before; null for nowhere
+ * @param unarchived whether to remove without an archive though a server of the database has had one (ADR-0066)
  */
 public record Retention(Duration succeeded, Duration dead, Duration cancelled, Duration attestations, Duration leases, Duration integrations,
-    Duration audit, Path archive) {
+    Duration audit, Path archive, boolean unarchived) {
   public static final Retention FOR_EVER = new Retention(null, null, null, null, null, null, null, null);
+
+  /** Without an archive it removes only where no server has had one. */
+  public Retention(Duration succeeded, Duration dead, Duration cancelled, Duration attestations, Duration leases, Duration integrations,
+      Duration audit, Path archive) {
+    this(succeeded, dead, cancelled, attestations, leases, integrations, audit, archive, false);
+  }
 
   /** The ended jobs that are not kept for ever, by this or by their queues. */
   List<Shelf> shelves(Transaction tx) {

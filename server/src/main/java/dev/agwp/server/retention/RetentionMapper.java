@@ -16,6 +16,11 @@ public interface RetentionMapper {
 
   int keepTurn(@Param("forMs") long forMs);
 
+  /** Whether any server of this database has had an archive. */
+  boolean isArchived();
+
+  int noteArchived();
+
   /** What has to be looked through; null for ever. */
   List<Shelf> shelves(@Param("succeeded") Long succeededSeconds, @Param("dead") Long deadSeconds, @Param("cancelled") Long cancelledSeconds,
       @Param("attestations") Long attestationsSeconds);

@@ -1,14 +1,14 @@
 package dev.agwp.server.retention;
 
-import dev.agwp.server.archive.Archive;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.Database;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.apache.ibatis.exceptions.PersistenceException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Who of the replicas removes something: one at a time, and not all the time. */
+/** Who of the replicas removes something: one at a time, not all the time, and none without an archive where another has had one. */
 final class Turn {
   private static final Logger LOG = LoggerFactory.getLogger(Turn.class);
   /** From when on another replica takes over from one that died. */
@@ -20,24 +20,27 @@ final class Turn {
   private static final long HOUR_MS = 3_600_000;
 
   private final Database database;
+  private final Retention retention;
   private final long everyMs;
+  private long afterFailureMs = MINUTE_MS;
   private long nextNanos = System.nanoTime();
   private long takenNanos;
   private long keptNanos;
   private boolean mine;
 
-  private Turn(Database database, long everyMs) {
+  private Turn(Database database, Retention retention, long everyMs) {
     this.database = database;
+    this.retention = retention;
     this.everyMs = everyMs;
   }
 
   /** Once a minute; with an archive once an hour, so that there are not a thousand files a day. */
-  static Turn eachMinute(Database database, Archive archive) {
-    return archive == null ? new Turn(database, MINUTE_MS) : eachHour(database);
+  static Turn eachMinute(Database database, Retention retention) {
+    return new Turn(database, retention, retention.archive() == null ? MINUTE_MS : HOUR_MS);
   }
 
-  static Turn eachHour(Database database) {
-    return new Turn(database, HOUR_MS);
+  static Turn eachHour(Database database, Retention retention) {
+    return new Turn(database, retention, HOUR_MS);
   }
 
   /** Asked between turns. Who still has it was broken off by a failure that nobody foresaw, and rests now. */
@@ -48,8 +51,25 @@ final class Turn {
     return System.nanoTime() - nextNanos >= 0;
   }
 
-  /** False while another has it, here or on another replica; then it is soon time again. */
+  /** Tells servers without an archive of this one's, if it has one. Again and again, since a backup from before may have been restored. */
+  void tellOfArchive() {
+    if (retention.archive() != null && !isArchived()) {
+      database.inTransaction(tx -> RetentionMapper.of(tx).noteArchived());
+    }
+  }
+
+  private boolean isArchived() {
+    return database.read(tx -> RetentionMapper.of(tx).isArchived());
+  }
+
+  /** False while another has it, here or on another replica; then it is soon time again. And false for who would pass by an archive. */
   boolean take() {
+    if (retention.archive() == null && !retention.unarchived() && isArchived()) {
+      waitFor(HOUR_MS);
+      LOG.warn("this server removes nothing: it has no archive, and a server of its database has had one. Start it with --archive FOLDER, or with "
+          + "--no-archive if what is removed is to be gone for good");
+      return false;
+    }
     // On SQLite it is a turn that a server had when it was killed.
     boolean taken = database.inTransaction(tx -> RetentionMapper.of(tx).takeTurn(MS)) != 0 || !database.hasReplicas();
     if (!taken) {
@@ -78,6 +98,7 @@ final class Turn {
     // Soon where it took longer than that, but not before who else waits for the turn has asked for it again.
     waitFor(Math.max(2 * TAKEN_FOR_MS, everyMs - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - takenNanos)));
     giveBack();
+    afterFailureMs = MINUTE_MS;
   }
 
   private void giveBack() {
@@ -95,5 +116,14 @@ final class Turn {
     } catch (ApiException | PersistenceException databaseAway) {
       LOG.debug("the turn ends by itself: {}", databaseAway.getMessage());
     }
+  }
+
+  /** Twice as long each time, up to the usual time between turns: each try may write the same to the archive once more. @return how long */
+  Duration restAfterFailure() {
+    long ms = afterFailureMs;
+    afterFailureMs = Math.min(2 * ms, everyMs);
+    rest();
+    waitFor(ms);
+    return Duration.ofMillis(ms);
   }
 }

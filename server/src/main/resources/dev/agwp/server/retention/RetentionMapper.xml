@@ -15,6 +15,14 @@
        set until_ms = <include refid="dialect.now_ms"/> + #{forMs}
   </update>
 
+  <select id="isArchived" resultType="boolean">
+    select count(*) > 0 from retention_turn where archived
+  </select>
+
+  <update id="noteArchived">
+    update retention_turn set archived = true
+  </update>
+
   <sql id="policy_of_queue">select concat(retain_succeeded, ',', retain_dead, ',', retain_cancelled, ',', retain_attestations) from queue</sql>
 
   <select id="policy" resultType="string">

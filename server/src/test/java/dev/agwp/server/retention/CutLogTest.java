@@ -50,7 +50,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 final class CutLogTest {
   private static final Duration MOMENT = Duration.ofSeconds(1);
-  private static final Retention FOR_A_MOMENT = new Retention(null, null, null, null, null, null, MOMENT, null);
+  private static final Retention FOR_A_MOMENT = new Retention(null, null, null, null, null, null, MOMENT, null, true);
   private static final Instant LATER = Instant.parse("2100-01-01T00:00:00Z");
   private static final int MORE_THAN_A_PAGE = 5_010;
 

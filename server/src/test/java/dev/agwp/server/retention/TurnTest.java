@@ -3,56 +3,67 @@ package dev.agwp.server.retention;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.spi.ILoggingEvent;
 import dev.agwp.server.AgwpDatabase;
+import dev.agwp.server.cli.AuditOptions;
+import dev.agwp.server.lease.Leases;
 import dev.agwp.server.storage.Database;
+import dev.agwp.server.testing.AgwpCommand;
+import dev.agwp.server.testing.AgwpCommand.Running;
+import dev.agwp.server.testing.Api;
+import dev.agwp.server.testing.EveryDatabase;
+import dev.agwp.server.testing.LogLines;
+import dev.agwp.server.testing.Signer;
 import dev.agwp.server.testing.TestDatabase;
-import org.junit.jupiter.api.Test;
+import dev.agwp.spec.audit.CheckpointKey;
+import java.nio.file.Path;
+import java.security.KeyPairGenerator;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
 
-/** One at a time removes what is old, of all replicas. */
+/** Who may remove something, and when. */
 final class TurnTest {
-  @Test
-  void while_one_has_the_turn_no_other_gets_it_or_can_give_it_back() {
-    try (TestDatabase file = TestDatabase.postgresql(); Database database = AgwpDatabase.open(file.url())) {
-      Turn first = Turn.eachMinute(database, null);
-      Turn second = Turn.eachMinute(database, null);
-      assertThat(first.isTime()).isTrue();
-      assertThat(first.take()).isTrue();
+  private static final Duration MOMENT = Duration.ofSeconds(1);
 
-      second.rest();
-      assertThat(second.isTime()).isFalse();
-      assertThat(second.take()).isFalse();
+  @TempDir
+  private Path folder;
 
-      Turn third = Turn.eachMinute(database, null);
-      assertThat(third.take()).isFalse();
-      assertThat(third.isTime()).as("it does not ask again at once").isFalse();
+  @EveryDatabase
+  void a_server_without_an_archive_removes_nothing_where_one_has_had_an_archive_until_it_is_told_to(TestDatabase database) throws Exception {
+    Api archives = database.serve(new Retention(null, null, null, null, null, null, null, folder.resolve("archive")));
+    archives.cancel(archives.aQueuedJob()).ok();
+    Leases leases = new Leases(archives, "repo");
+    Leases.expire(database, leases.given("alice", "a"));
+    await().until(() -> database.number("select count(*) from retention_turn where archived") == 1);
+    archives.server().close();
+    database.change("update job set created_at = 1000, finished_at = 1000");
+    byte[] secret = KeyPairGenerator.getInstance("Ed25519").generateKeyPair().getPrivate().getEncoded();
+    AuditOptions signed = new AuditOptions(CheckpointKey.ofPrivate(Signer.pem("PRIVATE KEY", secret)), null);
 
-      first.release();
-      assertThat(second.take()).isTrue();
-      assertThat(first.isTime()).isFalse();
-      second.rest();
-      assertThat(first.take()).isTrue();
+    try (LogLines log = LogLines.of(Turn.class)) {
+      Api forgot = database.serve(signed, new Retention(null, null, MOMENT, null, MOMENT, null, Duration.ZERO, null));
+      await().untilAsserted(() -> assertThat(log.lines()).filteredOn(line -> line.getFormattedMessage().contains("--no-archive"))
+          .extracting(ILoggingEvent::getThreadName).contains("agwp-retention", "agwp-old-records", "agwp-audit-cut"));
+      forgot.server().close();
+    }
+    assertThat(database.rows("select (select count(*) from job), (select count(*) from lease), (select count(*) from audit_cut)"))
+        .containsExactly("1|1|0");
+
+    try (Running told = new AgwpCommand(folder).start("serve", "--port=0", "--db", database.url(), "--retain-cancelled=1d", "--no-archive")) {
+      await().until(() -> database.number("select count(*) from job") == 0);
     }
   }
 
-  @Test
-  void on_sqlite_a_turn_that_was_never_given_back_keeps_nobody() {
-    try (TestDatabase file = TestDatabase.sqlite(); Database database = AgwpDatabase.open(file.url())) {
-      Turn.eachMinute(database, null).take();
+  @EveryDatabase
+  void who_fails_again_and_again_tries_ever_more_rarely_so_that_the_archive_does_not_fill_with_copies(TestDatabase database) {
+    try (Database opened = AgwpDatabase.open(database.url())) {
+      Turn turn = Turn.eachHour(opened, Retention.FOR_EVER);
 
-      assertThat(Turn.eachMinute(database, null).take()).isTrue();
-    }
-  }
-
-  @Test
-  void who_begins_anew_while_it_has_the_turn_rests_and_gives_it_back() {
-    try (TestDatabase file = TestDatabase.postgresql(); Database database = AgwpDatabase.open(file.url())) {
-      Turn brokenOff = Turn.eachMinute(database, null);
-      assertThat(brokenOff.take()).isTrue();
-
-      assertThat(brokenOff.isTime()).isFalse();
-
-      Turn other = Turn.eachMinute(database, null);
-      await().until(other::take);
+      assertThat(Stream.generate(turn::restAfterFailure).limit(8).map(Duration::toMinutes)).containsExactly(1L, 2L, 4L, 8L, 16L, 32L, 60L, 60L);
+      assertThat(turn.isTime()).isFalse();
+      turn.release();
+      assertThat(turn.restAfterFailure()).as("after a turn that went well").hasMinutes(1);
     }
   }
 }
