@@ -67,6 +67,19 @@ tests:
           - {labels: '{alertname="AgwpOldTransaction"}', value: 1}
           - {labels: '{alertname="AgwpRetentionBehind"}', value: 1}
           - {labels: '{alertname="AgwpCertificateEnds"}', value: 1}
+  - name: a certificate for a year has two weeks and half an hour left
+    interval: 1m
+    input_series:
+      - {series: agwp_tls_not_before_timestamp_seconds, values: -30324600x60}
+      - {series: agwp_tls_not_after_timestamp_seconds, values: 1211400x60}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertname="AgwpCertificateEnds"})
+        eval_time: 29m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertname="AgwpCertificateEnds", alertstate="firing"})
+        eval_time: 37m
+        exp_samples:
+          - {labels: '{alertname="AgwpCertificateEnds"}', value: 1}
   - name: the database goes away, and nobody calls
     interval: 1m
     input_series:

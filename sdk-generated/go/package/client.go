@@ -18,6 +18,11 @@ type Client struct {
 	options   clientOptions
 }
 
+// String names its server, without a user or a password.
+func (c *Client) String() string {
+	return "client of " + shown(c.transport.server)
+}
+
 type clientOptions struct {
 	requestTimeout time.Duration
 	connectTimeout time.Duration

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"net"
 	"net/http"
 	"strings"
@@ -464,4 +465,8 @@ func Test_every_operation_works_on_a_real_server(t *testing.T) {
 	if len(events) > 1 {
 		t.Errorf("1 event was asked for, got %d", len(events))
 	}
+}
+
+func Test_a_client_is_printed_without_the_password_of_its_URL(t *testing.T) {
+	equal(t, "printed", fmt.Sprintf("%s", aClient(t, "http://ada:secret@127.0.0.1:1")), "client of http://127.0.0.1:1")
 }

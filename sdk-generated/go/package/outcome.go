@@ -1,7 +1,10 @@
 package agwp
 
 import (
+	"fmt"
+	"log/slog"
 	"math"
+	"reflect"
 	"strings"
 	"time"
 	"unicode/utf16"
@@ -11,12 +14,18 @@ import (
 const textCharsMax = 4096
 
 // Outcome is how an attempt ended: with a [Verdict] ([Passed], [Failed]), which completes the job, or without one ([Retry], [RetryAfter],
-// [Dead]), which fails the attempt.
+// [Dead]), which fails the attempt. Compare two with Equal, as go-cmp does, or with [reflect.DeepEqual], and not with ==.
 type Outcome interface {
 	// Word is passed, failed, or none without a verdict.
 	Word() string
 	// Text is what is said of it, for people; empty when nothing is.
 	Text() string
+	// Reason is the word for programs of [Retry], [RetryAfter] and [Dead]; empty with a verdict.
+	Reason() string
+	// Equal says whether both report the same.
+	Equal(other Outcome) bool
+	// String tells its kind and its words, for people, as Dead("bad_payload", "no path").
+	String() string
 
 	report() (completion *CompleteJobRequest, failure *FailJobRequest)
 }
@@ -66,6 +75,29 @@ func (v Verdict) Text() string {
 	return orEmpty(v.request.Summary)
 }
 
+// Reason is empty.
+func (v Verdict) Reason() string {
+	return ""
+}
+
+// Equal says whether both report the same.
+func (v Verdict) Equal(other Outcome) bool {
+	return reflect.DeepEqual(v, other)
+}
+
+// String is as Passed("3 lines"), without what was added.
+func (v Verdict) String() string {
+	if v.request.Outcome == JobOutcomePassed {
+		return fmt.Sprintf("Passed(%q)", v.Text())
+	}
+	return fmt.Sprintf("Failed(%q)", v.Text())
+}
+
+// LogValue is its String, where a log in JSON would have nothing.
+func (v Verdict) LogValue() slog.Value {
+	return slog.StringValue(v.String())
+}
+
 func (v Verdict) report() (*CompleteJobRequest, *FailJobRequest) {
 	return &v.request, nil
 }
@@ -82,7 +114,7 @@ func Retry(reason, message string) Outcome {
 
 // RetryAfter is as [Retry], with the time until the next attempt instead of the server's backoff: 0 to a year, rounded up to whole seconds.
 func RetryAfter(reason, message string, delay time.Duration) Outcome {
-	seconds := int32(min(math.MaxInt32, (delay+time.Second-1)/time.Second))
+	seconds := int32((min(delay, math.MaxInt32*time.Second) + time.Second - 1) / time.Second)
 	return noVerdict{FailJobRequest{Reason: &reason, Message: orAbsent(message), RetryDelaySeconds: &seconds}}
 }
 
@@ -99,8 +131,39 @@ func (n noVerdict) Text() string {
 	return orEmpty(n.request.Message)
 }
 
+func (n noVerdict) Reason() string {
+	return orEmpty(n.request.Reason)
+}
+
+func (n noVerdict) Equal(other Outcome) bool {
+	return reflect.DeepEqual(n, other)
+}
+
+func (n noVerdict) String() string {
+	switch {
+	case n.request.Terminal != nil:
+		return fmt.Sprintf("Dead(%q, %q)", n.Reason(), n.Text())
+	case n.request.RetryDelaySeconds != nil:
+		return fmt.Sprintf("RetryAfter(%q, %q, %ds)", n.Reason(), n.Text(), *n.request.RetryDelaySeconds)
+	}
+	return fmt.Sprintf("Retry(%q, %q)", n.Reason(), n.Text())
+}
+
+func (n noVerdict) LogValue() slog.Value {
+	return slog.StringValue(n.String())
+}
+
 func (n noVerdict) report() (*CompleteJobRequest, *FailJobRequest) {
 	return nil, &n.request
+}
+
+// inPlaceOf is what is reported when the server has refused an outcome. A job that was to end dead is not tried again for that.
+func inPlaceOf(outcome Outcome, refusal error) Outcome {
+	why := cut("the outcome was refused: " + refusal.Error())
+	if _, failure := outcome.report(); failure != nil && failure.Terminal != nil {
+		return Dead("outcome_refused", why)
+	}
+	return Retry("outcome_refused", why)
 }
 
 func orAbsent(text string) *string {

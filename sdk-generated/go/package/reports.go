@@ -73,7 +73,7 @@ func (r *reports) report(ctx context.Context, c *claim, outcome *Outcome, next *
 	}
 	// The outcome itself was refused, for example a summary that is too long. Silence would leave the job to its lease.
 	slog.Warn("agwp: the outcome was refused", "job_id", c.job.JobId, "error", refused)
-	*outcome = Retry("outcome_refused", cut("the outcome was refused: "+refused.Error()))
+	*outcome = inPlaceOf(*outcome, refused)
 	if result, answer, refused = r.send(ctx, c, *outcome, next); refused == nil {
 		return result, answer
 	}

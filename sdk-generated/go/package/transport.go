@@ -15,6 +15,7 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"syscall"
 	"time"
 )
 
@@ -25,6 +26,7 @@ const (
 	idleConnectionsMax = 100
 
 	notReached  = "the connection was refused, or the host is not known; check the URL, and that the server runs"
+	noFiles     = "this process may open no more files, and so no connection; close some, or raise ulimit -n"
 	notTrusted  = "its certificate is not trusted, or is for another host; check the URL, or give the client the CA file of its authority"
 	broke       = "the connection broke; if it always does, check whether the URL needs http or https, and any proxy before the server"
 	checkTheURL = "; check that the URL names an AGWP server, and any proxy before it"
@@ -235,6 +237,8 @@ func why(ctx context.Context, err error) string {
 	var untrusted *tls.CertificateVerificationError
 	var noToken *tokenError
 	switch {
+	case notSent(err) && errors.Is(err, syscall.EMFILE):
+		return noFiles
 	case notSent(err):
 		return fmt.Sprintf("%s (%v)", notReached, err)
 	case errors.As(err, &untrusted):

@@ -2,6 +2,7 @@ package agwp
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -38,7 +39,7 @@ var (
 type Handler func(ctx context.Context, job *ClaimedJob) (Outcome, error)
 
 // Listener hears what a worker does, for logs and progress lines. Each function may be nil; they are called on the worker's goroutines: be
-// quick, and expect several calls at once.
+// quick, expect several calls at once, and do not panic, which ends the program.
 type Listener struct {
 	// Claimed hears that a job was claimed and its handler begins.
 	Claimed func(job Job)
@@ -209,6 +210,10 @@ func (w *Worker) Run(ctx context.Context) error {
 	}
 	defer close(w.ended)
 	defer context.AfterFunc(ctx, w.stopClaiming)()
+	if ctx.Err() != nil {
+		// That function runs on another goroutine, and might come after the first claim.
+		w.stopClaiming()
+	}
 
 	kept := context.WithoutCancel(ctx)
 	handling, stop := context.WithCancelCause(kept)
@@ -473,6 +478,10 @@ func (w *Worker) handle(handling context.Context, c *claim) (outcome Outcome) {
 	}
 	if outcome == nil {
 		return Retry("no_outcome", "the handler returned no outcome")
+	}
+	// A result is written by the handler's code too, and may panic: here, and not in a call that it shares. An error is told when it is sent.
+	if completion, _ := outcome.report(); completion != nil && completion.Result != nil {
+		_, _ = json.Marshal(completion.Result)
 	}
 	return outcome
 }

@@ -131,6 +131,9 @@ func Test_what_a_handler_does_wrong_fails_the_attempt(t *testing.T) {
 			runtime.Goexit()
 			return nil, nil
 		}, "handler_failed", "the handler ended its goroutine, as t.Fatal does"},
+		"a result that panics as it is written": {func(context.Context, *agwp.ClaimedJob) (agwp.Outcome, error) {
+			return agwp.Passed("").WithResult(agwp.Object{"x": panicking{}}), nil
+		}, "handler_failed", "panic: no JSON"},
 		"no outcome": {func(context.Context, *agwp.ClaimedJob) (agwp.Outcome, error) {
 			return nil, nil
 		}, "no_outcome", "the handler returned no outcome"},
@@ -528,4 +531,18 @@ func Test_a_handler_that_outlasts_the_close_finds_its_claim_lost(t *testing.T) {
 	w.Close()
 
 	await(t, "the claim is lost", job.IsLost)
+}
+
+func Test_a_worker_whose_context_has_ended_claims_nothing(t *testing.T) {
+	t.Parallel()
+	client, queue := aClient(t, server(t)), aQueue()
+	job := aJob(t, client, queue)
+	ended, end := context.WithCancel(context.Background())
+	end()
+
+	for range 20 {
+		equal(t, "error", must(agwp.NewWorker(client, "w", []string{queue}, passes))(t).Run(ended), nil)
+	}
+
+	equal(t, "attempts", theJob(t, client, job.JobId).Attempts, 0)
 }

@@ -132,3 +132,10 @@ def request_of(outcome: Outcome) -> Union[CompleteJobRequest, FailJobRequest]:
     request = outcome._completion or outcome._failure  # pyright: ignore[reportPrivateUsage]  # Hidden from users, not from its own module.
     assert request is not None
     return request
+
+
+def in_place_of(outcome: Outcome, refusal: Exception) -> Outcome:
+    """What is reported when the server has refused an outcome. A job that was to end dead is not tried again for that."""
+    request = request_of(outcome)
+    make = Outcome.dead if isinstance(request, FailJobRequest) and request.terminal else Outcome.retry
+    return make("outcome_refused", cut(f"the outcome was refused: {refusal}"))

@@ -26,7 +26,7 @@ from agwp._generated.messages import (
     JobFailure,
     ReleaseJobRequest,
 )
-from agwp._outcome import Outcome, cut, request_of
+from agwp._outcome import Outcome, in_place_of, request_of
 from agwp._shared import SharedCalls
 from agwp._states import JobState
 
@@ -96,7 +96,7 @@ class Reports:
             return Report(Result.UNKNOWN, outcome, None)
         except AgwpError as refused:
             # For example a result that is too large. Silence would leave the job to its lease.
-            outcome = Outcome.retry("outcome_refused", cut(f"the outcome was refused: {refused}"))
+            outcome = in_place_of(outcome, refused)
         try:
             return self._send(claim, outcome, claim_next)
         except AgwpError as refused_too:

@@ -185,6 +185,7 @@ class WorkerTest(unittest.TestCase):
             (lambda job: agwp.Outcome.passed(result={"x": "y" * 300_000}), "queued", "outcome_refused"),
             (lambda job: agwp.Outcome.retry("later", "m", delay_seconds=600), "queued", "later"),
             (lambda job: agwp.Outcome.dead("never", "m"), "dead", "never"),
+            (lambda job: agwp.Outcome.dead("never", "no \0"), "dead", "outcome_refused"),
         ):
             queue = a_queue()
             job_id = a_job(self.client, queue)

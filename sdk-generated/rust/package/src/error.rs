@@ -68,6 +68,15 @@ fn within_an_answer() -> u16 {
 pub struct NoAnswer {
     detail: String,
     cause: Option<Arc<dyn std::error::Error + Send + Sync>>,
+    of_token_source: Option<Arc<dyn std::error::Error + Send + Sync>>,
+}
+
+impl NoAnswer {
+    /// The error of the client's `token_source`, where that is why. It may hold a token, so it is not the `source()`, which reports print.
+    #[must_use]
+    pub fn token_source_error(&self) -> Option<&(dyn std::error::Error + Send + Sync + 'static)> {
+        self.of_token_source.as_deref()
+    }
 }
 
 impl Error {
@@ -100,7 +109,11 @@ impl Error {
     }
 
     pub(crate) fn no_answer(detail: String, cause: Option<BoxError>) -> Self {
-        Self::NoAnswer(NoAnswer { detail, cause: cause.map(Arc::from) })
+        Self::NoAnswer(NoAnswer { detail, cause: cause.map(Arc::from), of_token_source: None })
+    }
+
+    pub(crate) fn no_token(detail: String, of_source: Option<BoxError>) -> Self {
+        Self::NoAnswer(NoAnswer { detail, cause: None, of_token_source: of_source.map(Arc::from) })
     }
 
     /// How long to wait at least before the call is made again.
@@ -165,7 +178,7 @@ impl fmt::Display for NoAnswer {
     }
 }
 
-/// Without the cause: what the source of a token says may hold one.
+/// Without its causes: what the source of a token says may hold one.
 impl fmt::Debug for NoAnswer {
     fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
         to.debug_struct("NoAnswer").field("detail", &self.detail).finish_non_exhaustive()

@@ -21,7 +21,7 @@ pub(crate) enum Token {
     Source(Arc<dyn Fn() -> BoxFuture<'static, Result<String, BoxError>> + Send + Sync>),
 }
 
-/// Why there is no token. What a source says may hold one, so it is the cause and not part of the text.
+/// Why there is no token. What a source says may hold one, so it is kept apart from the text.
 pub(crate) struct NoToken(pub(crate) String, pub(crate) Option<BoxError>);
 
 impl Token {

@@ -109,7 +109,10 @@ impl Transport {
             request = request.header(CONTENT_LENGTH, 0);
         }
         if let Some(token) = &self.token {
-            let header = token.header().await.map_err(|NoToken(why, cause)| self.unanswered(Fate::Final, &why, cause))?;
+            let header = token.header().await.map_err(|NoToken(why, of_source)| Failure {
+                error: Error::no_token(format!("no answer from {}: {why}", self.server), of_source),
+                fate: Fate::Final,
+            })?;
             request = request.header(AUTHORIZATION, header);
         }
         let request = request.body(Full::new(call.body.clone().unwrap_or_default())).expect("the address and the headers are checked");

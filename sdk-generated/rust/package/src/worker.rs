@@ -159,7 +159,7 @@ where
     })
 }
 
-/// Down to an error of this crate, which says all that may be told: its cause may hold a token, and whoever may read the job reads this.
+/// Down to an error of this crate, whose text has all that its causes would add.
 fn with_causes(error: &BoxError) -> String {
     let told = causes(&**error).position(<dyn std::error::Error>::is::<Error>).map_or(usize::MAX, |ours| ours + 1);
     causes(&**error).take(told).map(ToString::to_string).collect::<Vec<_>>().join(": ")

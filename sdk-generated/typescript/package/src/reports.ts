@@ -72,7 +72,8 @@ export class Reports {
         return { result: 'unknown' };
       }
       // The outcome itself was refused, for example a summary that is too long. Silence would leave the job to its lease.
-      const instead = Outcome.retry('outcome_refused', clipped(`the outcome was refused: ${messageOf(refused)}`));
+      const why = clipped(`the outcome was refused: ${messageOf(refused)}`);
+      const instead = outcome.failure().terminal ? Outcome.dead('outcome_refused', why) : Outcome.retry('outcome_refused', why);
       return { ...(await this.#fail(claim, { ...instead.failure(), claimNext })), instead };
     }
   }

@@ -435,7 +435,7 @@ export class Worker {
     try {
       // The next job follows from this one, and is not to find what this has put into an AsyncLocalStorage.
       const outcome: unknown = await new AsyncResource('agwp-job').runInAsyncScope(() => this.#handler(new ClaimedJob(claim)));
-      return outcome instanceof Outcome ? outcome : Outcome.retry('no_outcome', 'the handler returned no Outcome');
+      return outcome instanceof Outcome ? outcome : Outcome.retry('no_outcome', `the handler returned no Outcome (${typeof outcome})`);
     } catch (thrown) {
       // The worker's boundary: whatever a handler throws ends its attempt, never the worker, and never in silence.
       if (!claim.signal.aborted) {

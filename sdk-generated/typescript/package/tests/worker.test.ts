@@ -46,7 +46,7 @@ test('each_outcome_ends_the_job_as_the_contract_says', async (t) => {
   assert.equal((await inState(ids['dead']!, 'dead')).lastError?.reason, 'never');
   for (const [name, reason, message] of [
     ['retry', 'later', 'm'],
-    ['nothing', 'no_outcome', 'the handler returned no Outcome'],
+    ['nothing', 'no_outcome', 'the handler returned no Outcome (undefined)'],
     ['throws', 'handler_failed', 'TypeError: no such thing'],
     ['throwsAnObject', 'handler_failed', 'no \ufffd \ufffd thing'],
   ] as const) {
@@ -292,6 +292,17 @@ test('an_outcome_the_server_refuses_ends_the_attempt_and_says_why', async (t) =>
   assert.equal(error?.reason, 'outcome_refused');
   assert.match(error?.message ?? '', /summary/);
   assert.equal((await eventually('it is heard', () => heard.reported[0])).verdict, 'none');
+});
+
+test('a_job_that_is_to_end_dead_in_words_that_the_server_refuses_is_not_tried_again', async (t) => {
+  const queue = aQueue();
+  const id = await aJob(queue);
+
+  const { heard } = aWorker(t, aClient(), { queues: [queue], handler: () => Outcome.dead('never', 'x'.repeat(5000)) });
+
+  await eventually('it is heard', () => heard.reported[0]);
+  const job = await aClient().getJob(id);
+  assert.deepEqual([job.state, job.lastError?.reason], ['dead', 'outcome_refused']);
 });
 
 test('an_outcome_that_cannot_be_written_ends_the_attempt_and_says_why', async (t) => {

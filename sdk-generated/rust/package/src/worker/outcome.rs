@@ -1,7 +1,7 @@
 use std::time::Duration;
 
-use crate::Object;
 use crate::models::{Attestation, CompleteJobRequest, FailJobRequest, JobOutcome};
+use crate::{Error, Object};
 
 /// The longest summary or message that the contract takes, in characters.
 pub(super) const TEXT_CHARS_MAX: usize = 4096;
@@ -9,7 +9,7 @@ pub(super) const TEXT_CHARS_MAX: usize = 4096;
 /// How an attempt ended: with a verdict, which completes the job, or without one, which fails the attempt.
 ///
 /// A summary and a message are for people, at most 4096 characters, and may be empty. A reason is a word for programs, 1 to 256 characters. An
-/// outcome that the server refuses fails the attempt with the reason `outcome_refused`.
+/// outcome that the server refuses fails the attempt with the reason `outcome_refused`, and after [`dead`](Self::dead) the job.
 #[derive(Clone, Debug, PartialEq)]
 #[must_use = "a handler returns its outcome"]
 pub struct Outcome(pub(super) Report);
@@ -67,6 +67,22 @@ impl Outcome {
     pub fn text(&self) -> &str {
         let (Report::Completion(CompleteJobRequest { summary: text, .. }) | Report::Failure(FailJobRequest { message: text, .. })) = &self.0;
         text.as_deref().unwrap_or_default()
+    }
+
+    /// The word for programs; `None` with a verdict.
+    #[must_use]
+    pub fn reason(&self) -> Option<&str> {
+        match &self.0 {
+            Report::Completion(_) => None,
+            Report::Failure(request) => request.reason.as_deref(),
+        }
+    }
+
+    /// What is reported in its place when the server has refused it.
+    pub(super) fn refused(&self, error: &Error) -> Self {
+        let terminal = matches!(&self.0, Report::Failure(request) if request.terminal == Some(true));
+        let why = format!("the outcome was refused: {error}");
+        if terminal { Self::dead("outcome_refused", cut(&why)) } else { Self::retry("outcome_refused", cut(&why)) }
     }
 }
 

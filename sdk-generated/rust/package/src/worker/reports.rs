@@ -6,7 +6,7 @@ use ring::digest::{SHA256, digest};
 use tokio::time::{Instant, sleep};
 
 use super::claim::Claim;
-use super::outcome::{Outcome, Report, cut};
+use super::outcome::{Outcome, Report};
 use super::shared::{Shareable, SharedCalls};
 use crate::models::{ClaimNext, CompleteJobRequest, FailJobRequest, Job, JobCompletion, JobFailure, JobState, ReleaseJobRequest};
 use crate::transport::up_to;
@@ -57,7 +57,7 @@ impl Reports {
         };
         // The outcome itself was refused, for example a summary that is too long. Silence would leave the job to its lease.
         tracing::warn!(job_id, %error, "the outcome was refused");
-        *outcome = Outcome::retry("outcome_refused", cut(&format!("the outcome was refused: {error}")));
+        *outcome = outcome.refused(&error);
         self.send(claim, outcome.clone(), next).await.unwrap_or_else(|error| {
             tracing::warn!(job_id, %error, "that an outcome was refused was refused too");
             Fate::Unknown

@@ -44,7 +44,7 @@ async fn a_changed_token_file_is_used_from_the_next_request_on() {
 }
 
 #[tokio::test]
-async fn the_source_of_a_token_is_asked_and_its_failure_is_the_cause() {
+async fn the_source_of_a_token_is_asked_and_its_failure_is_told_only_to_who_asks_for_it() {
     let proxy = Proxy::with(&[]);
     let giving = Client::builder(&proxy.url).token_source(|| async { Ok("given".into()) }).build().unwrap();
     let failing = Client::builder(&proxy.url).token_source(|| async { Err("the vault is sealed".into()) }).build().unwrap();
@@ -53,7 +53,8 @@ async fn the_source_of_a_token_is_asked_and_its_failure_is_the_cause() {
     let error = failing.list_queues().await.unwrap_err();
 
     assert_eq!(tokens(&proxy), ["given"]);
-    assert_eq!(std::error::Error::source(&error).unwrap().to_string(), "the vault is sealed");
+    assert!(std::error::Error::source(&error).is_none(), "anyhow and its like print all sources");
+    assert!(matches!(error, Error::NoAnswer(why) if why.token_source_error().unwrap().to_string() == "the vault is sealed"));
 }
 
 #[tokio::test]

@@ -200,6 +200,21 @@ async fn of_an_outcome_that_was_refused_the_listener_hears_the_failure() {
     worker.build().unwrap().run_until(handler, heard).await.unwrap();
 }
 
+#[tokio::test]
+async fn a_job_that_is_to_end_dead_in_words_that_the_server_refuses_is_not_tried_again() {
+    let job = a_job().await;
+    let (worker, mut events) = a_worker(&client(), &job);
+    let handler = |_| async { Handled::Ok(Outcome::dead("never", "x".repeat(5_000))) };
+    let heard = async {
+        let event = end_of_attempt(&mut events).await;
+        assert!(matches!(&event, Event::Reported(_, outcome) if outcome.reason() == Some("outcome_refused")), "{event:?}");
+    };
+
+    worker.build().unwrap().run_until(handler, heard).await.unwrap();
+
+    assert_eq!(client().get_job(&job.job_id).await.unwrap().state, JobState::Dead);
+}
+
 #[test]
 fn a_server_with_a_wrong_port_or_a_password_is_refused_and_no_password_shown() {
     for server in ["http://h:99999", "http://h:80x", "http://u:secret@h", "http://u:se#secret@h"] {

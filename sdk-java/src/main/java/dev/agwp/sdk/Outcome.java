@@ -125,6 +125,13 @@ public final class Outcome {
     return "Outcome[" + kind + (text() == null ? "" : ": " + text()) + "]";
   }
 
+  /** What is reported in its place when the server has refused it. A job that was given up is not tried again for that. */
+  Outcome refused(@Nullable String why) {
+    String message = cut("the outcome was refused: " + why);
+    boolean givesUp = failure != null && Boolean.TRUE.equals(failure.getTerminal());
+    return givesUp ? giveUp("outcome_refused", message) : retry("outcome_refused", message, null);
+  }
+
   /** The beginning of a text that is not longer than the contract takes. */
   static String cut(String text) {
     if (text.length() <= TEXT_CHARS_MAX) {

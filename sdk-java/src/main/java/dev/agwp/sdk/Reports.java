@@ -66,7 +66,7 @@ final class Reports {
       return reportAsIs(claim, outcome, next);
     } catch (AgwpException refused) {
       // The outcome itself was refused, for example a summary that is too long. Silence would leave the job to its lease.
-      return reportRefusal(claim, Outcome.retry("outcome_refused", Outcome.cut("the outcome was refused: " + refused.getMessage()), null), next);
+      return reportRefusal(claim, outcome.refused(refused.getMessage()), next);
     } finally {
       claim.end();
     }

@@ -173,6 +173,17 @@ final class WorkerTest {
   }
 
   @Test
+  void a_job_that_is_given_up_in_words_that_the_server_refuses_is_not_tried_again() {
+    String jobId = enqueue();
+
+    run(worker(60, job -> Outcome.giveUp("never", "x".repeat(5000))));
+
+    Job job = await().until(() -> producer.getJob(jobId), failed -> failed.getLastError() != null);
+    assertThat(job.getLastError().getReason()).isEqualTo("outcome_refused");
+    assertThat(job.getState()).isEqualTo("dead");
+  }
+
+  @Test
   void a_draining_worker_hands_its_claims_back() {
     String jobId = enqueue();
     Worker worker = worker(60, job -> {

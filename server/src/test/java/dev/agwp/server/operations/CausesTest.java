@@ -1,5 +1,6 @@
 package dev.agwp.server.operations;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static dev.agwp.server.testing.AgwpCommand.here;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -107,6 +108,21 @@ final class CausesTest {
 
     assertThat(doctor(database))
         .containsPattern("fault +schema .*: job_ended \\(\\w+/0012_counts_expand.sql\\), job_unique_key \\(\\w+/0001_jobs.sql\\)\\.");
+  }
+
+  @Test
+  void the_doctor_names_an_index_that_is_there_though_it_could_not_be_built() {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      Api api = database.serve();
+      api.aQueuedJob();
+      api.aQueuedJob();
+      database.change("drop index job_unique_key");
+
+      assertThatThrownBy(() -> database.change("create unique index concurrently job_unique_key on job (queue)")).hasStackTraceContaining("duplicated");
+
+      assertThat(database.rows("select relname from pg_class where relname = 'job_unique_key'")).hasSize(1);
+      assertThat(doctor(database)).containsPattern("fault +schema .*: job_unique_key ");
+    }
   }
 
   @Test
