@@ -135,7 +135,7 @@ public final class AgwpServer implements RunningServer {
     jobChanges = new JobChanges(database, writes);
     blockedJobs = new BlockedJobs(database, writes);
     deliveries = new Deliveries(database, options.webhooks(), metrics);
-    scheduledRuns = new ScheduledRuns(database, jobs.enqueue());
+    scheduledRuns = new ScheduledRuns(database, jobs.enqueue(), telemetry::traceOfRun);
     health = new HealthResource(database);
     List<Object> resources = new ArrayList<>(List.of(
         authentication,

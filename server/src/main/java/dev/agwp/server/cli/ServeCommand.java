@@ -250,7 +250,10 @@ public final class ServeCommand implements Callable<Integer> {
       telemetry.tellLast(command.commandLine(), "Could not start: " + refused.getMessage());
       return COULD_NOT_START;
     } catch (ConfigurationException refused) {
-      telemetry.tellLast(command.commandLine(), "Could not start: a variable OTEL_* cannot be used: " + refused.getMessage());
+      // Of a number that is out of its range only the cause tells.
+      String why = (refused.getCause() instanceof IllegalArgumentException range && refused.getMessage().startsWith("Unexpected") ? range : refused)
+          .getMessage();
+      telemetry.tellLast(command.commandLine(), "Could not start: a variable OTEL_* cannot be used: " + why);
       return COULD_NOT_START;
     }
     LogBuffer log = TelemetryOptions.bufferLog();

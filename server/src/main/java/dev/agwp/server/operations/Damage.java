@@ -7,12 +7,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.ibatis.exceptions.PersistenceException;
 import org.sqlite.SQLiteErrorCode;
 
 /** What was done to a database beside its servers, which go on with it: slowly, with wrong counts, or until they come to the place. */
 public final class Damage {
   private static final Pattern CREATED = Pattern.compile("(?m)^\\s*create (?:unique )?(?:index|trigger) (\\w+)");
+  private static final Pattern TABLE = Pattern.compile("(?ms)^create table (\\w+) \\((.*?)^\\)");
+  private static final Pattern UNIQUE_COLUMN = Pattern.compile("(?m)^ +(\\w+) .* unique,?$");
 
   private Damage() {}
 
@@ -25,10 +28,20 @@ public final class Damage {
     Map<String, String> missing = new TreeMap<>();
     for (String script : database.read(tx -> tx.mapper(DatabaseMapper.class).migrations())) {
       String file = (database.hasReplicas() ? "postgresql/" : "sqlite/") + script;
-      CREATED.matcher(Migrations.text(file)).results().forEach(created -> missing.put(created.group(1), file));
+      String statements = Migrations.text(file);
+      CREATED.matcher(statements).results().forEach(created -> missing.put(created.group(1), file));
+      if (database.hasReplicas()) {
+        TABLE.matcher(statements).results().flatMap(table -> keys(table.group(1), table.group(2))).forEach(key -> missing.put(key, file));
+      }
     }
     database.read(tx -> tx.mapper(DatabaseMapper.class).indexesAndTriggers()).forEach(missing::remove);
     return missing;
+  }
+
+  /** The indexes of a table's keys, as PostgreSQL names them. SQLite cannot lose these. */
+  private static Stream<String> keys(String table, String columns) {
+    return Stream.concat(columns.contains("primary key") ? Stream.of(table + "_pkey") : Stream.empty(),
+        UNIQUE_COLUMN.matcher(columns).results().map(column -> table + "_" + column.group(1) + "_key"));
   }
 
   /** The first thing that SQLite finds wrong with its file, all of which it reads for that. */

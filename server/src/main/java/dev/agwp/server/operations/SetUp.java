@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * How a database is set up, where that keeps a server from what it promises.
  *
  * @param countsArePublished whether logical replication has a table of ours that it cannot delete from
- * @param notGranted the tables to which this role lacks a right; null for none
+ * @param notGranted the tables and sequences to which this role lacks a right; null for none
  * @param withRowSecurity those of which it may not see all rows; null for none
  */
 public record SetUp(boolean readOnly, String encoding, boolean commitsWait, boolean vacuums, boolean countsArePublished, String notGranted,

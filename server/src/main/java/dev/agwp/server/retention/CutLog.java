@@ -73,7 +73,7 @@ public final class CutLog implements AutoCloseable {
       // One time for the whole turn: on a busy server some event has always just got old, and nobody else would have a turn again.
       Instant until = now().minus(kept);
       boolean more = true;
-      while (more && !repeated.isStopping()) {
+      while (more && !repeated.isStopping() && turn.mayRemove()) {
         more = cutSome(until);
       }
       turn.release();

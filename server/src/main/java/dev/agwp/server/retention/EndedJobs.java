@@ -100,7 +100,7 @@ public final class EndedJobs implements AutoCloseable {
         overdue.lookEachMinute();
         if (found.isEmpty()) {
           find();
-        } else if (isStillWanted(found.peek().shelf())) {
+        } else if (isStillWanted(found.peek().shelf()) && turn.mayRemove()) {
           gone += remove(found.peek());
           found.remove();
         } else {

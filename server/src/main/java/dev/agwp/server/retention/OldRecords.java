@@ -173,6 +173,9 @@ public final class OldRecords implements AutoCloseable {
         write(name, some);
       }
       for (Old<R> old : some) {
+        if (!turn.mayRemove()) {
+          return;
+        }
         turn.keep();
         database.inTransaction(old::remove);
       }

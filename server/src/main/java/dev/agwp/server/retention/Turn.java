@@ -62,9 +62,14 @@ final class Turn {
     return database.read(tx -> RetentionMapper.of(tx).isArchived());
   }
 
-  /** False while another has it, here or on another replica; then it is soon time again. And false for who would pass by an archive. */
+  /** Whether this server would pass by no archive. To be asked between removals too: the first server with one may have started since. */
+  boolean mayRemove() {
+    return retention.archive() != null || retention.unarchived() || !isArchived();
+  }
+
+  /** False while another has it, here or on another replica; then it is soon time again. And false unless it {@link #mayRemove}. */
   boolean take() {
-    if (retention.archive() == null && !retention.unarchived() && isArchived()) {
+    if (!mayRemove()) {
       waitFor(HOUR_MS);
       LOG.warn("this server removes nothing: it has no archive, and a server of its database has had one. Start it with --archive FOLDER, or with "
           + "--no-archive if what is removed is to be gone for good");

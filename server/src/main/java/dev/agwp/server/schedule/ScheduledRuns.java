@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.apache.ibatis.exceptions.PersistenceException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,15 +36,18 @@ public final class ScheduledRuns implements AutoCloseable {
   private final Database database;
   private final RepeatedFailure failure = new RepeatedFailure(ScheduledRuns.class, "enqueue jobs of schedules");
   private final EnqueueJob enqueue;
+  private final UnaryOperator<String> traceOfRun;
   private final Set<String> unknownZones = new HashSet<>();
   /** By name, for one look: until the next they may have been mended. */
   private final Set<String> unreadable = new HashSet<>();
   private final Set<String> toldUnreadable = new HashSet<>();
   private final RepeatedWork repeated = new RepeatedWork("agwp-schedules", LOOK_EVERY_MS, last -> runDue());
 
-  public ScheduledRuns(Database database, EnqueueJob enqueue) {
+  /** @param traceOfRun begins a trace, by the name of the schedule: its {@code traceparent}, or null for none */
+  public ScheduledRuns(Database database, EnqueueJob enqueue, UnaryOperator<String> traceOfRun) {
     this.database = database;
     this.enqueue = enqueue;
+    this.traceOfRun = traceOfRun;
   }
 
   public void start() {
@@ -123,7 +127,7 @@ public final class ScheduledRuns implements AutoCloseable {
   }
 
   private ScheduleRow enqueue(Transaction tx, ScheduleRow schedule, EnqueueJobRequest request, List<NewJob> enqueued) {
-    Caller caller = new Caller(schedule.principal(), Set.of(), NamePatterns.ALL);
+    Caller caller = new Caller(schedule.principal(), Set.of(), NamePatterns.ALL, null, traceOfRun.apply(schedule.name()));
     NewJob job = enqueue.newJob(caller, request, "job.");
     if (!enqueue.store(tx, job)) {
       return schedule;

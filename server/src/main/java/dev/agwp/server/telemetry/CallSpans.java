@@ -19,7 +19,6 @@ import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.api.trace.Tracer;
-import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
 import io.opentelemetry.context.Context;
 import jakarta.annotation.Priority;
 import jakarta.ws.rs.Priorities;
@@ -27,7 +26,6 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
-import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -71,9 +69,9 @@ final class CallSpans implements ContainerRequestFilter, ContainerResponseFilter
         .setAttribute(JobSpans.JOB_ID, call.jobId())
         .startSpan();
     request.setProperty(SPAN, span);
-    if (!Span.fromContext(parent).getSpanContext().isValid()) {
+    if (!Span.fromContext(parent).getSpanContext().isValid() && span.getSpanContext().isValid()) {
       // As if the caller had named it: so its jobs, and the lines of the log, have this trace.
-      W3CTraceContextPropagator.getInstance().inject(Context.root().with(span), request.getHeaders(), MultivaluedMap::putSingle);
+      request.getHeaders().putSingle(TraceContext.HEADER, Traceparents.of(span));
     }
   }
 

@@ -1,6 +1,8 @@
 package dev.agwp.server.telemetry;
 
 import dev.agwp.spec.Contract;
+import io.opentelemetry.api.trace.Span;
+import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.sdk.OpenTelemetrySdk;
 import io.opentelemetry.sdk.autoconfigure.AutoConfiguredOpenTelemetrySdk;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
@@ -43,6 +45,7 @@ final class OtlpExport {
         .addPropertiesCustomizer(OtlpExport::defaults)
         .addPropertiesCustomizer(given -> fixed(given, endpoint))
         .addPropertiesCustomizer(OtlpExport::withoutBadHeaders)
+        .addPropertiesCustomizer(OtlpExport::withoutBadEndpoints)
         .addResourceCustomizer((given, settings) -> server.merge(given))
         .disableShutdownHook()
         .build()
@@ -92,6 +95,30 @@ final class OtlpExport {
     return off;
   }
 
+  /** As {@link #withoutBadHeaders}, of an address that the JDK cannot send to: it would be in the log with its password. */
+  private static Map<String, String> withoutBadEndpoints(ConfigProperties given) {
+    Map<String, String> off = new HashMap<>();
+    for (String signal : List.of("traces", "metrics", "logs")) {
+      String address = given.getString("otel.exporter.otlp." + signal + ".endpoint");
+      String exporter = "otel." + signal + ".exporter";
+      if (address != null && !"none".equals(given.getString(exporter)) && !isAddress(address)) {
+        LOG.error("no {} are sent: OTEL_EXPORTER_OTLP_{}_ENDPOINT must be as http://collector:4318/v1/{}, without a _ in its host", signal,
+            signal.toUpperCase(Locale.ROOT), signal);
+        off.put(exporter, "none");
+      }
+    }
+    return off;
+  }
+
+  private static boolean isAddress(String address) {
+    try {
+      HttpRequest.newBuilder(URI.create(address));
+      return true;
+    } catch (IllegalArgumentException repeatsIt) {
+      return false;
+    }
+  }
+
   private static boolean areHeaders(ConfigProperties given, String name) {
     try {
       given.getMap(name).forEach((header, value) -> HttpRequest.newBuilder().header(header, URLDecoder.decode(value, StandardCharsets.UTF_8)));
@@ -105,9 +132,19 @@ final class OtlpExport {
     return new CallSpans(contract, sdk.getTracer(SCOPE), sdk.getMeter(SCOPE));
   }
 
+  /** As {@link Telemetry#traceOfRun}. */
+  String traceOfRun(String schedule) {
+    Span span = sdk.getTracer(SCOPE).spanBuilder("run " + schedule).setNoParent().setSpanKind(SpanKind.PRODUCER).startSpan();
+    span.end();
+    return span.getSpanContext().isValid() ? Traceparents.of(span) : null;
+  }
+
   void close() {
     // On another thread: its shutdown has waits of its own, which add up to 10 s.
-    CompletableFuture.runAsync(() -> sdk.shutdown().join(STOP_SECONDS_MAX, TimeUnit.SECONDS))
-        .completeOnTimeout(null, STOP_SECONDS_MAX, TimeUnit.SECONDS).join();
+    boolean isDone = CompletableFuture.supplyAsync(() -> sdk.shutdown().join(STOP_SECONDS_MAX, TimeUnit.SECONDS).isDone())
+        .completeOnTimeout(false, STOP_SECONDS_MAX, TimeUnit.SECONDS).join();
+    if (!isDone) {
+      LOG.warn("the collector has not taken the last spans and metrics within {} s, so they are lost", STOP_SECONDS_MAX);
+    }
   }
 }

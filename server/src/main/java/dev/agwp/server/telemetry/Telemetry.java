@@ -31,6 +31,11 @@ public final class Telemetry implements AutoCloseable {
     return filters;
   }
 
+  /** Begins a trace for a run of a schedule, which no call has asked for. @return its {@code traceparent}; null where no spans are sent */
+  public String traceOfRun(String schedule) {
+    return export == null ? null : export.traceOfRun(schedule);
+  }
+
   /** Sends what is left. */
   @Override
   public void close() {

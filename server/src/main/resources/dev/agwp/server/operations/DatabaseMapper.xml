@@ -127,7 +127,7 @@
         from pg_class
        where relnamespace = (select relnamespace from pg_class where oid = to_regclass('job'))
          and relowner = (select relowner from pg_class where oid = to_regclass('job'))
-         and relkind in ('r', 'v')
+         and (relkind in ('r', 'v') or relname = 'audit_pending_event_id_seq')
     )
     select current_setting('transaction_read_only') = 'on' as read_only,
            current_setting('server_encoding') as encoding,
@@ -138,9 +138,12 @@
                       and oid = to_regclass('job_ended_change') and relreplident = 'd') as counts_are_published,
            (select string_agg(relname, ', ' order by relname)
               from ours
-             where not (has_table_privilege(oid, 'select')
-                        and (relkind = 'v' or relname = 'schema_history' or has_table_privilege(oid, 'insert')
-                             and (relname like 'audit%' or has_table_privilege(oid, 'update') and has_table_privilege(oid, 'delete'))))
+             where not case when relkind = 'S' then has_sequence_privilege(oid, 'usage, update')
+                            when relkind = 'v' or relname = 'schema_history' then has_table_privilege(oid, 'select')
+                            else has_table_privilege(oid, 'select') and has_table_privilege(oid, 'insert')
+                                 and (relname in ('audit_event', 'audit_cut')
+                                      or has_table_privilege(oid, 'update') and has_table_privilege(oid, 'delete'))
+                       end
            ) as not_granted,
            (select string_agg(relname, ', ' order by relname) from ours where relkind = 'r' and row_security_active(oid)) as with_row_security
   </select>

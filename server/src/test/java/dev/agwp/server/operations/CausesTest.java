@@ -1,8 +1,8 @@
 package dev.agwp.server.operations;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static dev.agwp.server.testing.AgwpCommand.here;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.testing.AgwpCommand;
@@ -118,10 +118,20 @@ final class CausesTest {
       api.aQueuedJob();
       database.change("drop index job_unique_key");
 
-      assertThatThrownBy(() -> database.change("create unique index concurrently job_unique_key on job (queue)")).hasStackTraceContaining("duplicated");
+      assertThatThrownBy(() -> database.change("create unique index concurrently job_unique_key on job (queue)"))
+          .hasStackTraceContaining("duplicated");
 
       assertThat(database.rows("select relname from pg_class where relname = 'job_unique_key'")).hasSize(1);
       assertThat(doctor(database)).containsPattern("fault +schema .*: job_unique_key ");
+    }
+  }
+
+  @Test
+  void the_doctor_names_the_keys_that_a_table_has_lost() {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      database.change("alter table job drop constraint job_job_id_key cascade; alter table queue_claims drop constraint queue_claims_pkey");
+
+      assertThat(doctor(database)).containsPattern("fault +schema .*: job_job_id_key \\S+, queue_claims_pkey \\S+\\.");
     }
   }
 

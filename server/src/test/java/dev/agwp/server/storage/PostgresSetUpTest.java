@@ -184,9 +184,11 @@ final class PostgresSetUpTest {
       database.change("create role " + role + " login connection limit 30; " + grants + "; create table of_an_upgrade (n int)");
       assertThat(warnings(url)).isEmpty();
 
-      database.change("revoke delete on late_job from " + role + "; alter table access_token enable row level security");
+      database.change("revoke delete on late_job, audit_pending from " + role + "; revoke usage on audit_pending_event_id_seq from " + role
+          + "; alter table access_token enable row level security");
 
-      assertThat(warnings(url)).hasSize(2).asString().contains("lacks rights to late_job,", "row level security is on for access_token.");
+      assertThat(warnings(url)).hasSize(2).asString()
+          .contains("lacks rights to audit_pending, audit_pending_event_id_seq, late_job,", "row level security is on for access_token.");
       try (Database opened = AgwpDatabase.openToRead(url)) {
         assertThat(opened.<Integer>read(tx -> tx.mapper(DatabaseMapper.class).freeConnections())).isLessThan(30);
       }

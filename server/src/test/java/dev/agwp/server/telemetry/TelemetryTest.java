@@ -107,6 +107,18 @@ final class TelemetryTest {
     List<Span> spans = collector.awaitTrace(given[1], 3);
     assertThat(spans).extracting(Span::getName).containsExactly("POST /v1/jobs", "claim q", "process q");
     assertThat(hex(spans.get(0).getSpanId())).isEqualTo(given[2]);
+    assertThat(given[3]).as("flags that every reader knows").isEqualTo("01");
+  }
+
+  @Test
+  void each_run_of_a_schedule_has_a_trace_in_which_its_attempts_show() {
+    api.patch("/v1/schedules/often", "{\"every_seconds\": 1, \"job\": {\"queue\": \"scheduled\"}}").ok();
+    JsonNode job = api.post("/v1/jobs/claim", "{\"queues\": [\"scheduled\"], \"worker\": \"w\", " + Api.SOON + "}").ok().at("/jobs/0");
+    api.patch("/v1/schedules/often", "{\"paused\": true}").ok();
+    api.call("complete", job.get("job_id").asText(), "w").ok();
+
+    assertThat(collector.awaitTrace(job.get("traceparent").asText().split("-")[1], 3)).extracting(Span::getName)
+        .containsExactlyInAnyOrder("run often", "claim scheduled", "process scheduled");
   }
 
   @Test
@@ -191,7 +203,8 @@ final class TelemetryTest {
       stop(server);
 
       assertThat(Files.readAllLines(server.log()))
-          .anyMatch(line -> line.endsWith("completed in q, attempts 1 request_id=" + requestId + " job_id=" + jobId + " trace_id=" + trace));
+          .anyMatch(line -> line.endsWith("completed in q, attempts 1 request_id=" + requestId + " job_id=" + jobId + " trace_id=" + trace))
+          .anyMatch(line -> line.contains("has not taken the last spans"));
     }
   }
 
@@ -222,12 +235,14 @@ final class TelemetryTest {
     }
   }
 
-  @Test
-  void a_variable_of_opentelemetry_that_cannot_be_used_is_named_at_the_start() {
-    Finished refused = Command.run(command(folder, Map.of("OTEL_TRACES_SAMPLER", "sometimes"), "--otlp-endpoint", collector.endpoint()));
+  @ParameterizedTest
+  @CsvSource({"sometimes, otel.traces.sampler: sometimes", "traceidratio, ratio must be in range"})
+  void a_variable_of_opentelemetry_that_cannot_be_used_is_told_of_at_the_start(String sampler, String told) {
+    Map<String, String> environment = Map.of("OTEL_TRACES_SAMPLER", sampler, "OTEL_TRACES_SAMPLER_ARG", "5");
+    Finished refused = Command.run(command(folder, environment, "--otlp-endpoint", collector.endpoint()));
 
     assertThat(refused.status()).isEqualTo(1);
-    assertThat(refused.output()).contains("OTEL_*", "otel.traces.sampler", "sometimes").doesNotContain("\tat ");
+    assertThat(refused.output()).contains("OTEL_*", told).doesNotContain("\tat ");
   }
 
   @ParameterizedTest
@@ -242,6 +257,18 @@ final class TelemetryTest {
       stop(server);
 
       assertThat(Files.readString(server.log())).contains(variable + " must be name=value").doesNotContain("tulip");
+    }
+  }
+
+  @Test
+  void the_address_of_one_signal_that_cannot_be_sent_to_is_named_and_not_repeated() throws IOException, InterruptedException {
+    Map<String, String> environment = Map.of("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", "http://me:tulip@otel_collector:4318/v1/traces");
+    try (Running server = serve(folder, environment, "--otlp-endpoint", collector.endpoint())) {
+      Api.at(server.address()).aQueuedJob();
+
+      stop(server);
+
+      assertThat(server.log()).content().contains("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT must be").doesNotContain("tulip");
     }
   }
 
