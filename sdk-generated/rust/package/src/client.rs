@@ -103,8 +103,8 @@ impl ClientBuilder {
         self
     }
 
-    /// Says who calls, by a bearer token that is asked for before each request. An error of the source ends that request as [`Error::NoAnswer`], which
-    /// has it as [`token_source_error`](crate::NoAnswer::token_source_error). The source must not block: a worker asks it on the thread of its
+    /// Says who calls, by a bearer token that is asked for before each request. An error of the source ends that request as [`Error::NoAnswer`],
+    /// which has it as [`token_source_error`](crate::NoAnswer::token_source_error). The source must not block: a worker asks it on the thread of its
     /// heartbeats.
     pub fn token_source<F>(mut self, source: impl Fn() -> F + Send + Sync + 'static) -> Self
     where

@@ -16,12 +16,12 @@
   </update>
 
   <select id="isArchived" resultType="boolean">
-    select count(*) > 0 from retention_turn where archived
+    select count(*) > 0 from had_archive where id = 1
   </select>
 
-  <update id="noteArchived">
-    update retention_turn set archived = true
-  </update>
+  <insert id="noteArchived">
+    insert into had_archive (id) values (1) on conflict (id) do nothing
+  </insert>
 
   <sql id="policy_of_queue">select concat(retain_succeeded, ',', retain_dead, ',', retain_cancelled, ',', retain_attestations) from queue</sql>
 

@@ -27,6 +27,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -152,6 +153,15 @@ final class EndedJobsTest {
 
   @EveryDatabase
   void who_takes_back_a_time_that_was_too_short_keeps_what_is_left(TestDatabase database) {
+    removalIsStoppedBy(database, removes -> removes.patch("/v1/queues/q", "{\"retain_succeeded_seconds\": 0}").ok());
+  }
+
+  @EveryDatabase
+  void a_server_without_an_archive_stops_removing_once_another_has_told_of_one(TestDatabase database) {
+    removalIsStoppedBy(database, removes -> database.change("insert into had_archive (id) values (1)"));
+  }
+
+  private static void removalIsStoppedBy(TestDatabase database, Consumer<Api> stop) {
     Api api = database.serve();
     api.aQueuedJob();
     database.change("with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < 20000) "
@@ -162,7 +172,7 @@ final class EndedJobsTest {
     Api removes = database.serve();
     await().until(() -> database.number("select count(*) from job") < 20_000);
 
-    removes.patch("/v1/queues/q", "{\"retain_succeeded_seconds\": 0}").ok();
+    stop.accept(removes);
 
     long left = database.number("select count(*) from job");
     await().until(() -> database.number("select until_ms from retention_turn") <= System.currentTimeMillis());

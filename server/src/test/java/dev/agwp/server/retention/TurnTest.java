@@ -35,7 +35,7 @@ final class TurnTest {
     archives.cancel(archives.aQueuedJob()).ok();
     Leases leases = new Leases(archives, "repo");
     Leases.expire(database, leases.given("alice", "a"));
-    await().until(() -> database.number("select count(*) from retention_turn where archived") == 1);
+    await().until(() -> database.number("select count(*) from had_archive") == 1);
     archives.server().close();
     database.change("update job set created_at = 1000, finished_at = 1000");
     byte[] secret = KeyPairGenerator.getInstance("Ed25519").generateKeyPair().getPrivate().getEncoded();

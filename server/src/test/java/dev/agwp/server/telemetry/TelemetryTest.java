@@ -23,6 +23,10 @@ import java.net.ServerSocket;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -111,14 +115,16 @@ final class TelemetryTest {
   }
 
   @Test
-  void each_run_of_a_schedule_has_a_trace_in_which_its_attempts_show() {
-    api.patch("/v1/schedules/often", "{\"every_seconds\": 1, \"job\": {\"queue\": \"scheduled\"}}").ok();
+  void each_run_of_a_schedule_has_a_trace_in_which_its_attempts_show() throws SQLException {
+    api.patch("/v1/schedules/yearly", "{\"cron\": \"0 0 1 1 *\", \"job\": {\"queue\": \"scheduled\"}}").ok();
+    try (Connection file = DriverManager.getConnection("jdbc:sqlite:" + folderOfShared.resolve("agwp.db")); Statement now = file.createStatement()) {
+      now.execute("update schedule set next_at = " + System.currentTimeMillis());
+    }
     JsonNode job = api.post("/v1/jobs/claim", "{\"queues\": [\"scheduled\"], \"worker\": \"w\", " + Api.SOON + "}").ok().at("/jobs/0");
-    api.patch("/v1/schedules/often", "{\"paused\": true}").ok();
     api.call("complete", job.get("job_id").asText(), "w").ok();
 
     assertThat(collector.awaitTrace(job.get("traceparent").asText().split("-")[1], 3)).extracting(Span::getName)
-        .containsExactlyInAnyOrder("run often", "claim scheduled", "process scheduled");
+        .containsExactlyInAnyOrder("run yearly", "claim scheduled", "process scheduled");
   }
 
   @Test
