@@ -14,18 +14,13 @@ import (
 const textCharsMax = 4096
 
 // Outcome is how an attempt ended: with a [Verdict] ([Passed], [Failed]), which completes the job, or without one ([Retry], [RetryAfter],
-// [Dead]), which fails the attempt. Compare two with Equal, as go-cmp does, or with [reflect.DeepEqual], and not with ==.
+// [Dead]), which fails the attempt. Compare two with go-cmp or [reflect.DeepEqual], not with ==. One is printed as it was made:
+// Dead("bad_payload", "no path").
 type Outcome interface {
 	// Word is passed, failed, or none without a verdict.
 	Word() string
 	// Text is what is said of it, for people; empty when nothing is.
 	Text() string
-	// Reason is the word for programs of [Retry], [RetryAfter] and [Dead]; empty with a verdict.
-	Reason() string
-	// Equal says whether both report the same.
-	Equal(other Outcome) bool
-	// String tells its kind and its words, for people, as Dead("bad_payload", "no path").
-	String() string
 
 	report() (completion *CompleteJobRequest, failure *FailJobRequest)
 }
@@ -75,11 +70,6 @@ func (v Verdict) Text() string {
 	return orEmpty(v.request.Summary)
 }
 
-// Reason is empty.
-func (v Verdict) Reason() string {
-	return ""
-}
-
 // Equal says whether both report the same.
 func (v Verdict) Equal(other Outcome) bool {
 	return reflect.DeepEqual(v, other)
@@ -123,16 +113,20 @@ func Dead(reason, message string) Outcome {
 	return noVerdict{FailJobRequest{Reason: &reason, Message: orAbsent(message), Terminal: Ptr(true)}}
 }
 
+// ReasonOf is the word for programs of [Retry], [RetryAfter] and [Dead]; empty for a verdict.
+func ReasonOf(outcome Outcome) string {
+	if _, failure := outcome.report(); failure != nil {
+		return orEmpty(failure.Reason)
+	}
+	return ""
+}
+
 func (n noVerdict) Word() string {
 	return "none"
 }
 
 func (n noVerdict) Text() string {
 	return orEmpty(n.request.Message)
-}
-
-func (n noVerdict) Reason() string {
-	return orEmpty(n.request.Reason)
 }
 
 func (n noVerdict) Equal(other Outcome) bool {
@@ -142,11 +136,11 @@ func (n noVerdict) Equal(other Outcome) bool {
 func (n noVerdict) String() string {
 	switch {
 	case n.request.Terminal != nil:
-		return fmt.Sprintf("Dead(%q, %q)", n.Reason(), n.Text())
+		return fmt.Sprintf("Dead(%q, %q)", ReasonOf(n), n.Text())
 	case n.request.RetryDelaySeconds != nil:
-		return fmt.Sprintf("RetryAfter(%q, %q, %ds)", n.Reason(), n.Text(), *n.request.RetryDelaySeconds)
+		return fmt.Sprintf("RetryAfter(%q, %q, %ds)", ReasonOf(n), n.Text(), *n.request.RetryDelaySeconds)
 	}
-	return fmt.Sprintf("Retry(%q, %q)", n.Reason(), n.Text())
+	return fmt.Sprintf("Retry(%q, %q)", ReasonOf(n), n.Text())
 }
 
 func (n noVerdict) LogValue() slog.Value {

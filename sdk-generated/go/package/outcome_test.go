@@ -30,7 +30,8 @@ func differentOutcomes() []agwp.Outcome {
 func Test_outcomes_are_equal_only_where_they_report_the_same(t *testing.T) {
 	for i, one := range differentOutcomes() {
 		for j, other := range differentOutcomes() {
-			equal(t, fmt.Sprint(one, " and ", other), one.Equal(other), i == j)
+			// As go-cmp asks.
+			equal(t, fmt.Sprint(one, " and ", other), one.(interface{ Equal(agwp.Outcome) bool }).Equal(other), i == j)
 		}
 	}
 }
