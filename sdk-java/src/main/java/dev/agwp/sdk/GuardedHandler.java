@@ -26,7 +26,7 @@ final class GuardedHandler {
     try {
       LOG.warn("job {}: the handler failed", claim.job().getJobId(), thrown);
       return String.valueOf(thrown.toString());
-    } catch (RuntimeException wordless) {
+    } catch (RuntimeException | StackOverflowError wordless) {
       // Its getMessage() is the handler's code too.
       return thrown.getClass().getName();
     }

@@ -42,7 +42,16 @@ record GuardedListener(WorkerListener listener) implements WorkerListener {
     try {
       telling.run();
     } catch (Throwable thrown) {
+      log(thrown);
+    }
+  }
+
+  private static void log(Throwable thrown) {
+    try {
       LOG.warn("the listener of a worker threw", thrown);
+    } catch (RuntimeException | StackOverflowError wordless) {
+      // Its getMessage() is the listener's code too.
+      LOG.warn("the listener of a worker threw {}", thrown.getClass().getName());
     }
   }
 }

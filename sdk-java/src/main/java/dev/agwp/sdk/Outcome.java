@@ -1,10 +1,10 @@
 package dev.agwp.sdk;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.agwp.sdk.model.Attestation;
 import dev.agwp.sdk.model.CompleteJobRequest;
 import dev.agwp.sdk.model.FailJobRequest;
 import dev.agwp.sdk.model.JobOutcome;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -69,21 +69,21 @@ public final class Outcome {
   }
 
   /**
-   * Adds what was found, for programs: at most 256 KiB as JSON.
+   * Adds what was found, for programs: at most 256 KiB as JSON. It is copied, as it is now.
    *
    * @throws IllegalStateException when there is no verdict
    * @throws IllegalArgumentException when it cannot be written as JSON
    */
   public Outcome withResult(Map<String, @Nullable Object> result) {
     try {
-      // Now, as the handler's own failure: the worker would take it for a server that does not answer.
-      Transport.JSON.writeValueAsBytes(result);
-    } catch (JsonProcessingException unwritable) {
+      // Now, as the handler's own failure: the worker would take it for a server that does not answer. And once, on the handler's thread.
+      byte[] written = Transport.JSON.writeValueAsBytes(new CompleteJobRequest().result(result));
+      verdict().result(ExactDecimals.JSON.readValue(written, CompleteJobRequest.class).getResult());
+      return this;
+    } catch (IOException unwritable) {
       throw new IllegalArgumentException("the result cannot be written as JSON; give maps, lists, texts and numbers: " + unwritable.getMessage(),
           unwritable);
     }
-    verdict().result(result);
-    return this;
   }
 
   /** Adds where the log is, an http or https URL. @throws IllegalStateException when there is no verdict */

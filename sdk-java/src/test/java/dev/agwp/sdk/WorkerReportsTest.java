@@ -10,7 +10,10 @@ import dev.agwp.sdk.testing.FaultProxy;
 import dev.agwp.sdk.testing.FaultProxy.Fault;
 import dev.agwp.sdk.testing.SharedServer;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -18,6 +21,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a worker reports is what its handler found, whatever stands in the way. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -94,17 +99,35 @@ final class WorkerReportsTest {
   }
 
   @Test
-  void neither_a_listener_that_throws_nor_an_exception_without_words_keeps_a_job_claimed() {
+  void a_result_is_reported_as_it_was_when_it_was_given() {
+    String jobId = client.enqueueJob(new EnqueueJobRequest().queue(queue)).getJobId();
+    BigDecimal exact = new BigDecimal("0.12345678901234567890123");
+    Map<String, Object> result = new HashMap<>(Map.of("once", List.of(1, 2).iterator(), "exact", exact));
+    result.put("none", null);
+
+    work(job -> {
+      Outcome outcome = Outcome.passed(null).withResult(result);
+      result.clear();
+      return outcome;
+    });
+
+    assertThat(client.getJob(jobId).getResult()).containsEntry("once", List.of(1, 2)).containsEntry("none", null).containsKey("exact");
+    assertThat(reported.get(0).completion().getResult()).containsEntry("exact", exact);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void neither_a_listener_that_throws_nor_an_exception_without_words_keeps_a_job_claimed(boolean recurses) {
     String jobId = client.enqueueJob(new EnqueueJobRequest().queue(queue)).getJobId();
     WorkerListener throwing = new WorkerListener() {
       @Override
       public void claimed(Job job) {
-        throw new IllegalStateException("deaf");
+        throw new Wordless(recurses);
       }
     };
 
     try (Worker worker = Worker.builder(client, "w", List.of(queue)).listener(throwing).handler(job -> {
-      throw new Wordless();
+      throw new Wordless(recurses);
     })) {
       worker.runOne();
     }
@@ -115,8 +138,17 @@ final class WorkerReportsTest {
   private static final class Wordless extends RuntimeException {
     private static final long serialVersionUID = 1;
 
+    private final boolean recurses;
+
+    Wordless(boolean recurses) {
+      this.recurses = recurses;
+    }
+
     @Override
     public String getMessage() {
+      if (recurses) {
+        return "of " + this;
+      }
       throw new NullPointerException();
     }
   }

@@ -26,6 +26,8 @@ import java.util.stream.Stream;
 final class ProcessTree implements AutoCloseable {
   private static final long TERM_MS = 2_000;
   private static final long KILL_MS = 5_000;
+  /** How long a file descriptor is waited for: without one Java can neither see a process nor end it. */
+  private static final long DESCRIPTOR_MS = 60_000;
   private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
   private static final String SETSID = onPath("setsid");
   private static final String MARK = "AGWP_PROCESS_TREE";
@@ -118,8 +120,18 @@ final class ProcessTree implements AutoCloseable {
 
   /** Adds those that there are now, parents first; whether any of them is new. */
   private boolean lookFor(Set<ProcessHandle> found) {
-    Stream<ProcessHandle> strays = ALL_ARE_SEEN ? ProcessHandle.allProcesses().filter(this::isOfTree) : Stream.empty();
-    return found.addAll(Stream.concat(process.descendants(), strays).toList());
+    long untilNanos = after(DESCRIPTOR_MS);
+    while (true) {
+      try {
+        Stream<ProcessHandle> strays = ALL_ARE_SEEN ? ProcessHandle.allProcesses().filter(this::isOfTree) : Stream.empty();
+        return found.addAll(Stream.concat(process.descendants(), strays).toList());
+      } catch (RuntimeException noDescriptor) {
+        if (System.nanoTime() - untilNanos > 0) {
+          throw noDescriptor;
+        }
+        pause();
+      }
+    }
   }
 
   /** Whether the command leads its group, or its session. */
@@ -158,13 +170,17 @@ final class ProcessTree implements AutoCloseable {
   private static void waitUntilGone(Set<ProcessHandle> all, long untilNanos) {
     for (ProcessHandle handle : all) {
       while (untilNanos - System.nanoTime() > 0 && isRunning(handle)) {
-        uninterrupted(() -> {
-          // Not onExit: of a process that is no child it asks on a thread of its own, for ever where nobody removes the entry.
-          TimeUnit.NANOSECONDS.sleep(LOOK_NANOS);
-          return 0;
-        });
+        // Not onExit: of a process that is no child it asks on a thread of its own, for ever where nobody removes the entry.
+        pause();
       }
     }
+  }
+
+  private static void pause() {
+    uninterrupted(() -> {
+      TimeUnit.NANOSECONDS.sleep(LOOK_NANOS);
+      return 0;
+    });
   }
 
   /** Not so when only its entry is left, until its parent asks how it ended: a first process that never does keeps it for ever. */
