@@ -38,10 +38,12 @@ public final class ScheduledRuns implements AutoCloseable {
   private final EnqueueJob enqueue;
   private final UnaryOperator<String> traceOfRun;
   private final Set<String> unknownZones = new HashSet<>();
-  /** By name, for one look: until the next they may have been mended. */
-  private final Set<String> unreadable = new HashSet<>();
+  /** By name, for one look: until the next they may have been mended, or what they wait for be free. */
+  private final Set<String> leftOut = new HashSet<>();
   private final Set<String> toldUnreadable = new HashSet<>();
   private final RepeatedWork repeated = new RepeatedWork("agwp-schedules", LOOK_EVERY_MS, last -> runDue());
+  /** The name of the one whose job is being stored; null for none. */
+  private String running;
 
   /** @param traceOfRun begins a trace, by the name of the schedule: its {@code traceparent}, or null for none */
   public ScheduledRuns(Database database, EnqueueJob enqueue, UnaryOperator<String> traceOfRun) {
@@ -55,35 +57,52 @@ public final class ScheduledRuns implements AutoCloseable {
   }
 
   private void runDue() {
-    unreadable.clear();
+    leftOut.clear();
     try {
       boolean mayBeMore = true;
       while (mayBeMore && !repeated.isStopping()) {
         // Without room they stay due, and are missed as if no server ran.
         database.checkRoom();
-        List<NewJob> jobs = new ArrayList<>();
-        mayBeMore = database.inTransaction(tx -> run(tx, jobs));
-        jobs.forEach(enqueue::announce);
+        mayBeMore = runSome();
       }
     } catch (ApiException | PersistenceException databaseFailed) {
       failure.log(databaseFailed);
     }
   }
 
+  /** Whether there may be more. One at which it fails, as for a row that somebody holds, is left out, or it would hold up all others. */
+  private boolean runSome() {
+    List<NewJob> jobs = new ArrayList<>();
+    running = null;
+    try {
+      boolean mayBeMore = database.inTransaction(tx -> run(tx, jobs));
+      jobs.forEach(enqueue::announce);
+      return mayBeMore;
+    } catch (ApiException | PersistenceException failed) {
+      if (running == null) {
+        throw failed;
+      }
+      failure.log(failed);
+      return leftOut.add(running);
+    }
+  }
+
   /** One run of each of the first that are due; false when none was. */
   private boolean run(Transaction tx, List<NewJob> enqueued) {
     enqueued.clear();
-    List<String> due = ScheduleMapper.of(tx).due(unknownZones, unreadable, SCHEDULES_MAX);
+    List<String> due = ScheduleMapper.of(tx).due(unknownZones, leftOut, SCHEDULES_MAX);
     if (due.isEmpty()) {
       return false;
     }
     long now = AuditMapper.of(tx).now();
     long chars = 0;
     for (int i = 0; i < due.size() && chars < JOB_CHARS_MAX; i++) {
-      ScheduleRow schedule = ScheduleMapper.of(tx).find(due.get(i));
+      running = due.get(i);
+      ScheduleRow schedule = ScheduleMapper.of(tx).find(running);
       chars += schedule.job().length();
       nextJob(schedule).ifPresent(job -> ScheduleMapper.of(tx).moveOn(run(tx, schedule, job, now, enqueued)));
     }
+    running = null;
     return true;
   }
 
@@ -98,7 +117,7 @@ public final class ScheduledRuns implements AutoCloseable {
     }
     Optional<EnqueueJobRequest> job = schedule.nextJob();
     if (job.isEmpty()) {
-      unreadable.add(schedule.name());
+      leftOut.add(schedule.name());
       if (toldUnreadable.add(schedule.name())) {
         LOG.warn("the job of schedule {} cannot be read, so it does not run; set its job anew, or remove it", schedule.name());
       }

@@ -2,6 +2,7 @@ package dev.agwp.server.storage;
 
 import static dev.agwp.server.problem.ErrorCode.UNAVAILABLE;
 import static dev.agwp.server.storage.DatabaseKind.sqlCause;
+import static dev.agwp.server.storage.Transaction.rollBack;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
@@ -10,6 +11,7 @@ import dev.agwp.server.allowance.Bulkhead;
 import dev.agwp.server.allowance.Deadline;
 import dev.agwp.server.background.RareWarning;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.storage.postgresql.LockWaits;
 import dev.agwp.server.storage.sqlite.DiskReserve;
 import dev.agwp.server.storage.sqlite.FileMapper;
 import dev.agwp.server.storage.sqlite.OneWriter;
@@ -52,7 +54,7 @@ public final class Database implements AutoCloseable {
   private final RareWarning readOnly = new RareWarning(Database.class);
   private final RareWarning noConnection = new RareWarning(Database.class);
   private final AtomicInteger renewals = new AtomicInteger();
-
+  private final LockWaits lockWaits = new LockWaits();
   private final String url;
   /** Until when nobody waits for a connection where none is free: somebody has just waited in vain, and nobody was given one since. */
   private volatile long awayUntilNanos = System.nanoTime();
@@ -146,12 +148,21 @@ public final class Database implements AutoCloseable {
    * @throws UniqueViolation when a unique index refused a row
    */
   public <T> T inTransaction(Function<Transaction, T> work) {
-    for (int tries = 1;; tries++) {
+    return tries(lockWaits.ofTransaction(false), work);
+  }
+
+  /** As {@link #inTransaction}, for the calls of many callers: it gives up soon where a lock may be held for long. */
+  public <T> T inSharedTransaction(Function<Transaction, T> work) {
+    return tries(lockWaits.ofTransaction(true), work);
+  }
+
+  private <T> T tries(LockWaits.Wait wait, Function<Transaction, T> work) {
+    for (int deadlocks = 0;;) {
       try {
-        return writer == null ? once(writePool, work) : writer.afterOthers(() -> once(writePool, work));
+        return writer == null ? once(writePool, work.compose(tx -> tx.begun(wait))) : writer.afterOthers(() -> once(writePool, work));
       } catch (PersistenceException failed) {
         SQLException cause = sqlCause(failed);
-        if (!kind.mayBeTriedAgain(cause) || tries == TRIES_MAX) {
+        if (kind.mayBeTriedAgain(cause) ? ++deadlocks == TRIES_MAX : !wait.goesOn(cause)) {
           throw explained(failed, cause);
         }
       }
@@ -351,15 +362,6 @@ public final class Database implements AutoCloseable {
       }
       warn(cause);
       throw new ApiException(UNAVAILABLE, "the database broke off at the end of the call, which may have been applied; repeat it where that is safe");
-    }
-  }
-
-  private static void rollBack(SqlSession session, Throwable why) {
-    try {
-      session.rollback(true);
-    } catch (PersistenceException connectionLost) {
-      // The database undoes what it has not committed by itself. What failed first says what has happened, and this does not.
-      why.addSuppressed(connectionLost);
     }
   }
 

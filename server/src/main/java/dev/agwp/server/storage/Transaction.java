@@ -1,7 +1,9 @@
 package dev.agwp.server.storage;
 
+import dev.agwp.server.storage.postgresql.LockWaits;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.apache.ibatis.exceptions.PersistenceException;
 import org.apache.ibatis.session.SqlSession;
 
 /** The tables as one transaction sees them. */
@@ -27,6 +29,20 @@ public final class Transaction {
   /** The one of this transaction, from now on with a part in its end. */
   public <P extends Participant> P participant(Class<P> type) {
     return type.cast(participants.computeIfAbsent(type, tables::participant));
+  }
+
+  Transaction begun(LockWaits.Wait wait) {
+    wait.begin(session.getConnection());
+    return this;
+  }
+
+  static void rollBack(SqlSession session, Throwable why) {
+    try {
+      session.rollback(true);
+    } catch (PersistenceException connectionLost) {
+      // The database undoes what it has not committed by itself. What failed first says what has happened, and this does not.
+      why.addSuppressed(connectionLost);
+    }
   }
 
   void beforeCommit() {

@@ -18,6 +18,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.YearMonth;
@@ -302,6 +303,23 @@ final class SchedulesTest {
       comesNow(database, Duration.ZERO);
 
       await().until(() -> depth(api, "q") == 100);
+    }
+  }
+
+  @Test
+  void a_schedule_that_needs_a_row_which_somebody_holds_keeps_no_other_from_running() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Statement typed = prompt.createStatement()) {
+      Api api = database.serve();
+      api.aQueuedJob();
+      set(api, "a", YEARLY, "\"job\": {\"queue\": \"q\", \"concurrency_key\": \"k\"}").ok();
+      set(api, "b", YEARLY, "\"job\": {\"queue\": \"other\"}").ok();
+      typed.execute("begin; update queue set paused = false where name = 'q'");
+
+      comesNow(database, Duration.ZERO);
+
+      await().atMost(Duration.ofSeconds(30)).until(() -> database.number("select count(*) from job where queue = 'other'") == 1);
+      typed.execute("rollback");
+      await().until(() -> database.number("select count(*) from job where queue = 'q'") == 2);
     }
   }
 

@@ -115,7 +115,7 @@ public final class CoalescedCalls {
     Stage[] stage = {Stage.BEGINS};
     Batch batch = new Batch();
     try {
-      database.inTransaction(tx -> {
+      database.inSharedTransaction(tx -> {
         stage[0] = Stage.WRITES;
         batch.write(tx, calls);
         stage[0] = Stage.COMMITS;

@@ -1,0 +1,68 @@
+package dev.agwp.server.storage.postgresql;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.ibatis.exceptions.PersistenceException;
+
+/**
+ * How the transactions of a server wait for locks (ADR-0067). As a rule in the database, each with its connection and all that it has locked. For a
+ * minute after one has waited in vain, as for a row that somebody's prompt holds, they only ask briefly, and wait outside between their tries.
+ */
+public final class LockWaits {
+  private static final String LOCK_NOT_AVAILABLE = "55P03";
+  private static final String BRIEFLY = "set local lock_timeout = '100ms'";
+  private static final long BRIEF_FOR_NANOS = TimeUnit.MINUTES.toNanos(1);
+  /** Of all tries together, as long as the {@code lock_timeout} of a session. */
+  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+  /** Between half of it and all, so that most connections are free though dozens of calls wait. */
+  private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private volatile long briefUntilNanos = System.nanoTime();
+
+  /** @param isShared whether it writes the calls of many, which then do not wait for the lock that one of them needs */
+  public Wait ofTransaction(boolean isShared) {
+    return new Wait(isShared);
+  }
+
+  /** That of one transaction, through all its tries. */
+  public final class Wait {
+    private final long begunNanos = System.nanoTime();
+    private final boolean isBrief = begunNanos - briefUntilNanos < 0;
+    private final boolean isShared;
+
+    private Wait(boolean isShared) {
+      this.isShared = isShared;
+    }
+
+    /** Before the first statement of each try. */
+    public void begin(Connection connection) {
+      if (!isBrief) {
+        return;
+      }
+      try (Statement statement = connection.createStatement()) {
+        statement.execute(BRIEFLY);
+      } catch (SQLException failed) {
+        throw new PersistenceException(failed);
+      }
+    }
+
+    /** Whether a try that failed so is to be followed by another; if so after a pause, which an interrupt ends. @param cause may be null */
+    public boolean goesOn(SQLException cause) {
+      if (cause == null || !LOCK_NOT_AVAILABLE.equals(cause.getSQLState()) || isBrief && isShared) {
+        return false;
+      }
+      long leftNanos = PATIENCE_NANOS - (System.nanoTime() - begunNanos);
+      if (!isBrief || leftNanos <= 0) {
+        // Not after a brief try: a busy server would stay at that for ever.
+        briefUntilNanos = System.nanoTime() + BRIEF_FOR_NANOS;
+        return false;
+      }
+      LockSupport.parkNanos(Math.min(leftNanos, ThreadLocalRandom.current().nextLong(PAUSE_NANOS / 2, PAUSE_NANOS)));
+      return !Thread.currentThread().isInterrupted();
+    }
+  }
+}

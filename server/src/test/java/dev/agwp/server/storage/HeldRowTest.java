@@ -1,0 +1,49 @@
+package dev.agwp.server.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.agwp.server.testing.Api;
+import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.server.testing.Timed;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** ADR-0067: somebody's prompt holds the row of a job, and its callers come again and again. */
+@Timed
+final class HeldRowTest {
+  private static final int MORE_THAN_CONNECTIONS = 15;
+  private static final String OF_SAME_KEY = "{\"queue\": \"held\", \"unique_key\": \"k\"}";
+
+  /** An enqueue waits in the transaction that all calls share, a cancel in one of its own. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void calls_that_need_a_held_row_leave_the_others_their_turn_and_go_on_when_it_is_free(boolean enqueues) throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Statement typed = prompt.createStatement()) {
+      Api api = database.serve();
+      String running = api.aClaimedJob("w");
+      String held = api.post("/v1/jobs", OF_SAME_KEY).ok().get("job_id").asText();
+      typed.execute("begin; update job set priority = 1 where queue = 'held'");
+      api.cancel(held).refused(503, "unavailable");
+
+      List<CompletableFuture<Api.Answer>> waiting = IntStream.range(0, MORE_THAN_CONNECTIONS)
+          .mapToObj(i -> enqueues ? api.postLater("/v1/jobs", OF_SAME_KEY) : api.postLater("/v1/jobs/" + held + "/cancel", "{}")).toList();
+      await().pollInterval(Duration.ofMillis(10))
+          .until(() -> database.number("select count(*) from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'") > 0);
+
+      for (int i = 0; i < 3; i++) {
+        api.call("heartbeat", running, "w").ok();
+      }
+      assertThat(waiting).noneMatch(CompletableFuture::isDone);
+      typed.execute("rollback");
+      waiting.forEach(answer -> answer.join().ok());
+    }
+  }
+}
