@@ -1,10 +1,10 @@
 package dev.agwp.sdk;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.agwp.sdk.model.Attestation;
 import dev.agwp.sdk.model.CompleteJobRequest;
 import dev.agwp.sdk.model.FailJobRequest;
 import dev.agwp.sdk.model.JobOutcome;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -69,21 +69,22 @@ public final class Outcome {
   }
 
   /**
-   * Adds what was found, for programs: at most 256 KiB as JSON. It is copied, as it is now.
+   * Adds what was found, for programs: at most 256 KiB as JSON. It is not copied, and is written more than once, on any thread: give plain
+   * data, no iterator, and leave it as it is once the handler has returned.
    *
    * @throws IllegalStateException when there is no verdict
    * @throws IllegalArgumentException when it cannot be written as JSON
    */
   public Outcome withResult(Map<String, @Nullable Object> result) {
     try {
-      // Now, as the handler's own failure: the worker would take it for a server that does not answer. And once, on the handler's thread.
-      byte[] written = Transport.JSON.writeValueAsBytes(new CompleteJobRequest().result(result));
-      verdict().result(ExactDecimals.JSON.readValue(written, CompleteJobRequest.class).getResult());
-      return this;
-    } catch (IOException unwritable) {
+      // Now, as the handler's own failure: the worker would take it for a server that does not answer.
+      Transport.JSON.writeValueAsBytes(result);
+    } catch (JsonProcessingException unwritable) {
       throw new IllegalArgumentException("the result cannot be written as JSON; give maps, lists, texts and numbers: " + unwritable.getMessage(),
           unwritable);
     }
+    verdict().result(result);
+    return this;
   }
 
   /** Adds where the log is, an http or https URL. @throws IllegalStateException when there is no verdict */
@@ -107,6 +108,11 @@ public final class Outcome {
     return failure == null ? null : failure.getReason();
   }
 
+  /** Whether it ends its job dead, as one of {@link #giveUp} does. */
+  public boolean givesUp() {
+    return failure != null && Boolean.TRUE.equals(failure.getTerminal());
+  }
+
   /** Whether it reports the same. */
   @Override
   public boolean equals(@Nullable Object other) {
@@ -121,15 +127,14 @@ public final class Outcome {
 
   @Override
   public String toString() {
-    String kind = failure == null ? verdictWord() : (Boolean.TRUE.equals(failure.getTerminal()) ? "giveUp " : "retry ") + reason();
+    String kind = failure == null ? verdictWord() : (givesUp() ? "giveUp " : "retry ") + reason();
     return "Outcome[" + kind + (text() == null ? "" : ": " + text()) + "]";
   }
 
   /** What is reported in its place when the server has refused it. A job that was given up is not tried again for that. */
   Outcome refused(@Nullable String why) {
     String message = cut("the outcome was refused: " + why);
-    boolean givesUp = failure != null && Boolean.TRUE.equals(failure.getTerminal());
-    return givesUp ? giveUp("outcome_refused", message) : retry("outcome_refused", message, null);
+    return givesUp() ? giveUp("outcome_refused", message) : retry("outcome_refused", message, null);
   }
 
   /** The beginning of a text that is not longer than the contract takes. */

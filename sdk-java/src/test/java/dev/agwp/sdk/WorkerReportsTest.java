@@ -10,10 +10,7 @@ import dev.agwp.sdk.testing.FaultProxy;
 import dev.agwp.sdk.testing.FaultProxy.Fault;
 import dev.agwp.sdk.testing.SharedServer;
 import java.io.IOException;
-import java.math.BigDecimal;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -96,23 +93,6 @@ final class WorkerReportsTest {
     JobError error = client.getJob(jobId).getLastError();
     assertThat(error.getReason()).isEqualTo("handler_failed");
     assertThat(error.getMessage()).startsWith("java.io.IOException: \ufffd\ufffd").endsWith("\ud83d\ude00").hasSize(4095);
-  }
-
-  @Test
-  void a_result_is_reported_as_it_was_when_it_was_given() {
-    String jobId = client.enqueueJob(new EnqueueJobRequest().queue(queue)).getJobId();
-    BigDecimal exact = new BigDecimal("0.12345678901234567890123");
-    Map<String, Object> result = new HashMap<>(Map.of("once", List.of(1, 2).iterator(), "exact", exact));
-    result.put("none", null);
-
-    work(job -> {
-      Outcome outcome = Outcome.passed(null).withResult(result);
-      result.clear();
-      return outcome;
-    });
-
-    assertThat(client.getJob(jobId).getResult()).containsEntry("once", List.of(1, 2)).containsEntry("none", null).containsKey("exact");
-    assertThat(reported.get(0).completion().getResult()).containsEntry("exact", exact);
   }
 
   @ParameterizedTest

@@ -136,7 +136,7 @@ public final class EnqueueJob {
     AtomicBoolean wasTried = new AtomicBoolean();
     return database.inTurn(tx -> {
       if (mayDeadlock) {
-        JobMapper.of(tx).lockUniqueKeys(wasTried.getAndSet(true));
+        JobMapper.of(tx).lockUniqueKeys(wasTried.getAndSet(true) && !tx.waitsBriefly());
       }
       return work.apply(tx);
     });

@@ -27,7 +27,7 @@ final class QueueLocks {
   List<String> lock(Transaction tx, Collection<String> queues) {
     Map<Boolean, List<String>> byDoubt = queues.stream().distinct().collect(partitioningBy(waitedForInVain::contains));
     // These first: who waits must have taken none out of their order.
-    waitFor(byDoubt.get(false), QueueMapper.of(tx)::lock);
+    waitFor(tx, byDoubt.get(false), QueueMapper.of(tx)::lock);
     return lockUnlessHeld(tx, byDoubt.get(true));
   }
 
@@ -41,20 +41,22 @@ final class QueueLocks {
     if (!held.isEmpty()) {
       throw new ApiException(UNAVAILABLE, "another session of the database holds the queue " + held.get(0) + "; nothing was changed, try again");
     }
-    waitFor(queues, QueueMapper.of(tx)::limit);
+    waitFor(tx, queues, QueueMapper.of(tx)::limit);
   }
 
   private static List<String> lockUnlessHeld(Transaction tx, List<String> queues) {
     return queues.isEmpty() ? queues : QueueMapper.of(tx).lockUnlessHeld(queues);
   }
 
-  private void waitFor(List<String> queues, Consumer<List<String>> statement) {
+  private void waitFor(Transaction tx, List<String> queues, Consumer<List<String>> statement) {
     try {
       if (!queues.isEmpty()) {
         statement.accept(queues);
       }
     } catch (PersistenceException inVain) {
-      waitedForInVain.addAll(queues);
+      if (tx.hasWaitedLong()) {
+        waitedForInVain.addAll(queues);
+      }
       throw inVain;
     }
   }

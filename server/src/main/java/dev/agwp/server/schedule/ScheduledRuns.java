@@ -7,6 +7,7 @@ import dev.agwp.server.job.EnqueueJob;
 import dev.agwp.server.job.store.NewJob;
 import dev.agwp.server.message.EnqueueJobRequest;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.queue.AfterCommit;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.RepeatedFailure;
 import dev.agwp.server.storage.Transaction;
@@ -18,7 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
+import java.util.function.Consumer;
 import org.apache.ibatis.exceptions.PersistenceException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +37,7 @@ public final class ScheduledRuns implements AutoCloseable {
   private final Database database;
   private final RepeatedFailure failure = new RepeatedFailure(ScheduledRuns.class, "enqueue jobs of schedules");
   private final EnqueueJob enqueue;
-  private final UnaryOperator<String> traceOfRun;
+  private final Traces traces;
   private final Set<String> unknownZones = new HashSet<>();
   /** By name, for one look: until the next they may have been mended, or what they wait for be free. */
   private final Set<String> leftOut = new HashSet<>();
@@ -45,11 +46,16 @@ public final class ScheduledRuns implements AutoCloseable {
   /** The name of the one whose job is being stored; null for none. */
   private String running;
 
-  /** @param traceOfRun begins a trace, by the name of the schedule: its {@code traceparent}, or null for none */
-  public ScheduledRuns(Database database, EnqueueJob enqueue, UnaryOperator<String> traceOfRun) {
+  /** Begins the trace of a run. */
+  public interface Traces {
+    /** Its {@code traceparent}, or null for none. @param ifStored runs what it is given once the run is stored */
+    String begin(String schedule, Consumer<Runnable> ifStored);
+  }
+
+  public ScheduledRuns(Database database, EnqueueJob enqueue, Traces traces) {
     this.database = database;
     this.enqueue = enqueue;
-    this.traceOfRun = traceOfRun;
+    this.traces = traces;
   }
 
   public void start() {
@@ -75,7 +81,7 @@ public final class ScheduledRuns implements AutoCloseable {
     List<NewJob> jobs = new ArrayList<>();
     running = null;
     try {
-      boolean mayBeMore = database.inTransaction(tx -> run(tx, jobs));
+      boolean mayBeMore = database.inSharedTransaction(tx -> run(tx, jobs));
       jobs.forEach(enqueue::announce);
       return mayBeMore;
     } catch (ApiException | PersistenceException failed) {
@@ -146,7 +152,8 @@ public final class ScheduledRuns implements AutoCloseable {
   }
 
   private ScheduleRow enqueue(Transaction tx, ScheduleRow schedule, EnqueueJobRequest request, List<NewJob> enqueued) {
-    Caller caller = new Caller(schedule.principal(), Set.of(), NamePatterns.ALL, null, traceOfRun.apply(schedule.name()));
+    String traceparent = traces.begin(schedule.name(), tx.participant(AfterCommit.class)::tell);
+    Caller caller = new Caller(schedule.principal(), Set.of(), NamePatterns.ALL, null, traceparent);
     NewJob job = enqueue.newJob(caller, request, "job.");
     if (!enqueue.store(tx, job)) {
       return schedule;

@@ -148,18 +148,22 @@ public final class Database implements AutoCloseable {
    * @throws UniqueViolation when a unique index refused a row
    */
   public <T> T inTransaction(Function<Transaction, T> work) {
-    return tries(lockWaits.ofTransaction(false), work);
+    return tries(lockWaits.ofTransaction(false), wait -> written(wait, work));
   }
 
   /** As {@link #inTransaction}, for the calls of many callers: it gives up soon where a lock may be held for long. */
   public <T> T inSharedTransaction(Function<Transaction, T> work) {
-    return tries(lockWaits.ofTransaction(true), work);
+    return tries(lockWaits.ofTransaction(true), wait -> written(wait, work));
   }
 
-  private <T> T tries(LockWaits.Wait wait, Function<Transaction, T> work) {
+  private <T> T written(LockWaits.Wait wait, Function<Transaction, T> work) {
+    return writer == null ? once(writePool, work.compose(tx -> tx.begun(wait))) : writer.afterOthers(() -> once(writePool, work));
+  }
+
+  private <T> T tries(LockWaits.Wait wait, Function<LockWaits.Wait, T> oneTry) {
     for (int deadlocks = 0;;) {
       try {
-        return writer == null ? once(writePool, work.compose(tx -> tx.begun(wait))) : writer.afterOthers(() -> once(writePool, work));
+        return oneTry.apply(wait);
       } catch (PersistenceException failed) {
         SQLException cause = sqlCause(failed);
         if (kind.mayBeTriedAgain(cause) ? ++deadlocks == TRIES_MAX : !wait.goesOn(cause)) {
@@ -171,7 +175,7 @@ public final class Database implements AutoCloseable {
 
   /** As {@link #inTransaction}, for a call that may take long, as a batch of jobs. Few do so at once, so that holders do not wait behind them all. */
   public <T> T inTurn(Function<Transaction, T> work) {
-    return turns.within(() -> inTransaction(work));
+    return tries(lockWaits.ofTransaction(false), wait -> turns.within(() -> written(wait, work)));
   }
 
   /**
@@ -198,15 +202,14 @@ public final class Database implements AutoCloseable {
     }
     int excess = read(tx -> tx.mapper(FileMapper.class).excessPages(DiskReserve.BYTES));
     try {
-      return excess > 0 && writer.afterOthers(() -> giveBack(excess)) < excess;
+      return excess > 0 && writer.afterOthers(() -> giveBack(Math.min(excess, SHRUNK_PAGES))) < excess;
     } catch (PersistenceException failed) {
       throw explained(failed, sqlCause(failed));
     }
   }
 
   /** Not by MyBatis, which takes the first step of the statement alone, and with it one page. */
-  private int giveBack(int pagesMax) {
-    int pages = Math.min(pagesMax, SHRUNK_PAGES);
+  private int giveBack(int pages) {
     try (Connection connection = connection(writePool, true); Statement statement = connection.createStatement()) {
       writer.hasBegun();
       statement.executeUpdate("pragma incremental_vacuum(" + pages + ")");

@@ -11,6 +11,8 @@ public final class Transaction {
   private final SqlSession session;
   private final Tables tables;
   private final Map<Class<?>, Participant> participants = new LinkedHashMap<>();
+  /** Null where it only reads, and on SQLite. */
+  private LockWaits.Wait wait;
 
   Transaction(SqlSession session, Tables tables) {
     this.session = session;
@@ -33,7 +35,18 @@ public final class Transaction {
 
   Transaction begun(LockWaits.Wait wait) {
     wait.begin(session.getConnection());
+    this.wait = wait;
     return this;
+  }
+
+  /** Whether it waits only briefly for a lock, and may have been begun again for that. */
+  public boolean waitsBriefly() {
+    return wait != null && wait.isBrief();
+  }
+
+  /** Whether a lock that it does not get has been waited for as long as any is, or nearly. */
+  public boolean hasWaitedLong() {
+    return wait == null || wait.isLong();
   }
 
   static void rollBack(SqlSession session, Throwable why) {

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -133,9 +134,9 @@ final class OtlpExport {
   }
 
   /** As {@link Telemetry#traceOfRun}. */
-  String traceOfRun(String schedule) {
+  String traceOfRun(String schedule, Consumer<Runnable> ifStored) {
     Span span = sdk.getTracer(SCOPE).spanBuilder("run " + schedule).setNoParent().setSpanKind(SpanKind.PRODUCER).startSpan();
-    span.end();
+    ifStored.accept(span::end);
     return span.getSpanContext().isValid() ? Traceparents.of(span) : null;
   }
 

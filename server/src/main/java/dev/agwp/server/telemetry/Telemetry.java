@@ -5,6 +5,7 @@ import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** What a server tells of calls and jobs when it is asked to: spans and metrics by OTLP, and lines of the debug log (ADR-0053). */
 public final class Telemetry implements AutoCloseable {
@@ -31,9 +32,14 @@ public final class Telemetry implements AutoCloseable {
     return filters;
   }
 
-  /** Begins a trace for a run of a schedule, which no call has asked for. @return its {@code traceparent}; null where no spans are sent */
-  public String traceOfRun(String schedule) {
-    return export == null ? null : export.traceOfRun(schedule);
+  /**
+   * Begins a trace for a run of a schedule, which no call has asked for.
+   *
+   * @param ifStored runs what it is given once the run is stored; else nothing is sent
+   * @return its {@code traceparent}; null where no spans are sent
+   */
+  public String traceOfRun(String schedule, Consumer<Runnable> ifStored) {
+    return export == null ? null : export.traceOfRun(schedule, ifStored);
   }
 
   /** Sends what is left. */

@@ -142,7 +142,7 @@
                             when relkind = 'v' or relname = 'schema_history' then has_table_privilege(oid, 'select')
                             else has_table_privilege(oid, 'select') and has_table_privilege(oid, 'insert')
                                  and (relname in ('audit_event', 'audit_cut')
-                                      or has_table_privilege(oid, 'update') and has_table_privilege(oid, 'delete'))
+                                      or has_table_privilege(oid, 'update') and (relname = 'audit_head' or has_table_privilege(oid, 'delete')))
                        end
            ) as not_granted,
            (select string_agg(relname, ', ' order by relname) from ours where relkind = 'r' and row_security_active(oid)) as with_row_security

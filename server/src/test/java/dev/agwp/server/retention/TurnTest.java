@@ -20,14 +20,61 @@ import java.nio.file.Path;
 import java.security.KeyPairGenerator;
 import java.time.Duration;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who may remove something, and when. */
+/** One at a time removes what is old, of all replicas that may. */
 final class TurnTest {
   private static final Duration MOMENT = Duration.ofSeconds(1);
 
   @TempDir
   private Path folder;
+
+  @Test
+  void while_one_has_the_turn_no_other_gets_it_or_can_give_it_back() {
+    try (TestDatabase file = TestDatabase.postgresql(); Database database = AgwpDatabase.open(file.url())) {
+      Turn first = Turn.eachMinute(database, Retention.FOR_EVER);
+      Turn second = Turn.eachMinute(database, Retention.FOR_EVER);
+      assertThat(first.isTime()).isTrue();
+      assertThat(first.take()).isTrue();
+
+      second.rest();
+      assertThat(second.isTime()).isFalse();
+      assertThat(second.take()).isFalse();
+
+      Turn third = Turn.eachMinute(database, Retention.FOR_EVER);
+      assertThat(third.take()).isFalse();
+      assertThat(third.isTime()).as("it does not ask again at once").isFalse();
+
+      first.release();
+      assertThat(second.take()).isTrue();
+      assertThat(first.isTime()).isFalse();
+      second.rest();
+      assertThat(first.take()).isTrue();
+    }
+  }
+
+  @Test
+  void on_sqlite_a_turn_that_was_never_given_back_keeps_nobody() {
+    try (TestDatabase file = TestDatabase.sqlite(); Database database = AgwpDatabase.open(file.url())) {
+      Turn.eachMinute(database, Retention.FOR_EVER).take();
+
+      assertThat(Turn.eachMinute(database, Retention.FOR_EVER).take()).isTrue();
+    }
+  }
+
+  @Test
+  void who_begins_anew_while_it_has_the_turn_rests_and_gives_it_back() {
+    try (TestDatabase file = TestDatabase.postgresql(); Database database = AgwpDatabase.open(file.url())) {
+      Turn brokenOff = Turn.eachMinute(database, Retention.FOR_EVER);
+      assertThat(brokenOff.take()).isTrue();
+
+      assertThat(brokenOff.isTime()).isFalse();
+
+      Turn other = Turn.eachMinute(database, Retention.FOR_EVER);
+      await().until(other::take);
+    }
+  }
 
   @EveryDatabase
   void a_server_without_an_archive_removes_nothing_where_one_has_had_an_archive_until_it_is_told_to(TestDatabase database) throws Exception {

@@ -40,6 +40,7 @@ final class HeldRowTest {
 
       for (int i = 0; i < 3; i++) {
         api.call("heartbeat", running, "w").ok();
+        api.get("/v1/jobs?queue=q").ok();
       }
       assertThat(waiting).noneMatch(CompletableFuture::isDone);
       typed.execute("rollback");

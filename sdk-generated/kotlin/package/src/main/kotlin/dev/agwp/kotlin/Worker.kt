@@ -135,7 +135,8 @@ class Worker(
   }
 
   // What no handler returned is a failure that the runtime made.
-  private fun dev.agwp.sdk.Outcome.inKotlin(): Outcome = outcomes[this] ?: Outcome.Retry(reason().orEmpty(), text())
+  private fun dev.agwp.sdk.Outcome.inKotlin(): Outcome =
+    outcomes[this] ?: if (givesUp()) Outcome.GiveUp(reason().orEmpty(), text()) else Outcome.Retry(reason().orEmpty(), text())
 
   private fun told(failure: Throwable): Throwable =
     when (failure) {

@@ -5,7 +5,7 @@ interface WorkerListener {
   /** A job was claimed and its handler begins. */
   fun claimed(jobId: String) {}
 
-  /** The server has taken the outcome: the handler's, or the [Outcome.Retry] that says what it threw, or why the server refused its own. */
+  /** The server has taken the outcome: the handler's, or one without a verdict that says what it threw, or why the server refused its own. */
   fun reported(jobId: String, outcome: Outcome) {}
 
   /** The claim went back unused, since the worker ends. */

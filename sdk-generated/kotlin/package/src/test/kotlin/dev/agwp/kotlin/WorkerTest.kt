@@ -57,6 +57,15 @@ class WorkerTest {
   }
 
   @Test
+  fun a_job_that_is_given_up_in_words_that_the_server_refuses_is_told_as_given_up() = inTime {
+    val jobId = aJob()
+
+    val outcome = aWorker { Outcome.GiveUp("never", "x".repeat(5000)) }.runOne() as Outcome.GiveUp
+
+    assertEquals(listOf("outcome_refused", "dead"), listOf(outcome.reason, client.getJob(jobId).state))
+  }
+
+  @Test
   fun a_timeout_within_a_handler_fails_the_attempt_and_cancels_nothing_else() = inTime {
     val jobId = aJob()
 

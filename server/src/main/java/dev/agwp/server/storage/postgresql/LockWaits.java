@@ -38,6 +38,15 @@ public final class LockWaits {
       this.isShared = isShared;
     }
 
+    public boolean isBrief() {
+      return isBrief;
+    }
+
+    /** Of brief tries, from the last but one on at the latest. */
+    public boolean isLong() {
+      return !isBrief || System.nanoTime() - begunNanos >= PATIENCE_NANOS - 2 * PAUSE_NANOS;
+    }
+
     /** Before the first statement of each try. */
     public void begin(Connection connection) {
       if (!isBrief) {
