@@ -54,7 +54,7 @@ public final class Database implements AutoCloseable {
   private final RareWarning readOnly = new RareWarning(Database.class);
   private final RareWarning noConnection = new RareWarning(Database.class);
   private final AtomicInteger renewals = new AtomicInteger();
-  private final LockWaits lockWaits = new LockWaits();
+  private final LockWaits lockWaits = new LockWaits(System::nanoTime);
   private final String url;
   /** Until when nobody waits for a connection where none is free: somebody has just waited in vain, and nobody was given one since. */
   private volatile long awayUntilNanos = System.nanoTime();

@@ -1,11 +1,13 @@
 package dev.agwp.server.storage.postgresql;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 import org.apache.ibatis.exceptions.PersistenceException;
 
 /**
@@ -14,14 +16,22 @@ import org.apache.ibatis.exceptions.PersistenceException;
  */
 public final class LockWaits {
   private static final String LOCK_NOT_AVAILABLE = "55P03";
-  private static final String BRIEFLY = "set local lock_timeout = '100ms'";
+  /** It answers the oldest transaction that has written or locked something and is still open. */
+  private static final String BRIEFLY = "select txid_snapshot_xmin(txid_current_snapshot()), set_config('lock_timeout', '100ms', true)";
   private static final long BRIEF_FOR_NANOS = TimeUnit.MINUTES.toNanos(1);
   /** Of all tries together, as long as the {@code lock_timeout} of a session. */
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
   /** Between half of it and all, so that most connections are free though dozens of calls wait. */
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  private volatile long briefUntilNanos = System.nanoTime();
+  private final LongSupplier nanos;
+  private volatile long briefUntilNanos;
+
+  /** @param nanos as {@link System#nanoTime} */
+  public LockWaits(LongSupplier nanos) {
+    this.nanos = nanos;
+    briefUntilNanos = nanos.getAsLong();
+  }
 
   /** @param isShared whether it writes the calls of many, which then do not wait for the lock that one of them needs */
   public Wait ofTransaction(boolean isShared) {
@@ -30,9 +40,12 @@ public final class LockWaits {
 
   /** That of one transaction, through all its tries. */
   public final class Wait {
-    private final long begunNanos = System.nanoTime();
+    private final long begunNanos = nanos.getAsLong();
     private final boolean isBrief = begunNanos - briefUntilNanos < 0;
     private final boolean isShared;
+    /** The oldest open transaction at the first try, 0 before it, and whether that is still so. */
+    private long oldest;
+    private boolean isOldestOpen;
 
     private Wait(boolean isShared) {
       this.isShared = isShared;
@@ -44,7 +57,7 @@ public final class LockWaits {
 
     /** Of brief tries, from the last but one on at the latest. */
     public boolean isLong() {
-      return !isBrief || System.nanoTime() - begunNanos >= PATIENCE_NANOS - 2 * PAUSE_NANOS;
+      return !isBrief || nanos.getAsLong() - begunNanos >= PATIENCE_NANOS - 2 * PAUSE_NANOS;
     }
 
     /** Before the first statement of each try. */
@@ -52,8 +65,10 @@ public final class LockWaits {
       if (!isBrief) {
         return;
       }
-      try (Statement statement = connection.createStatement()) {
-        statement.execute(BRIEFLY);
+      try (Statement statement = connection.createStatement(); ResultSet now = statement.executeQuery(BRIEFLY)) {
+        now.next();
+        isOldestOpen = oldest == now.getLong(1);
+        oldest = oldest == 0 ? now.getLong(1) : oldest;
       } catch (SQLException failed) {
         throw new PersistenceException(failed);
       }
@@ -64,10 +79,12 @@ public final class LockWaits {
       if (cause == null || !LOCK_NOT_AVAILABLE.equals(cause.getSQLState()) || isBrief && isShared) {
         return false;
       }
-      long leftNanos = PATIENCE_NANOS - (System.nanoTime() - begunNanos);
+      long leftNanos = PATIENCE_NANOS - (nanos.getAsLong() - begunNanos);
       if (!isBrief || leftNanos <= 0) {
-        // Not after a brief try: a busy server would stay at that for ever.
-        briefUntilNanos = System.nanoTime() + BRIEF_FOR_NANOS;
+        // Not for who has lost against one transaction after another: a busy server would stay at that for ever.
+        if (!isBrief || isOldestOpen) {
+          briefUntilNanos = nanos.getAsLong() + BRIEF_FOR_NANOS;
+        }
         return false;
       }
       LockSupport.parkNanos(Math.min(leftNanos, ThreadLocalRandom.current().nextLong(PAUSE_NANOS / 2, PAUSE_NANOS)));
