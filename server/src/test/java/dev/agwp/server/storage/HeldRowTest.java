@@ -22,10 +22,10 @@ final class HeldRowTest {
   private static final int MORE_THAN_CONNECTIONS = 15;
   private static final String OF_SAME_KEY = "{\"queue\": \"held\", \"unique_key\": \"k\"}";
 
-  /** An enqueue waits in the transaction that all calls share, a cancel in one of its own. */
+  /** An enqueue waits in the transaction that all calls share, a cancel in one of its own, and one with {@code after} in its turn. */
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void calls_that_need_a_held_row_leave_the_others_their_turn_and_go_on_when_it_is_free(boolean enqueues) throws SQLException {
+  @ValueSource(strings = {"enqueue", "cancel", "after"})
+  void calls_that_need_a_held_row_leave_the_others_their_turn_and_go_on_when_it_is_free(String call) throws SQLException {
     try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Statement typed = prompt.createStatement()) {
       Api api = database.serve();
       String running = api.aClaimedJob("w");
@@ -34,7 +34,11 @@ final class HeldRowTest {
       api.cancel(held).refused(503, "unavailable");
 
       List<CompletableFuture<Api.Answer>> waiting = IntStream.range(0, MORE_THAN_CONNECTIONS)
-          .mapToObj(i -> enqueues ? api.postLater("/v1/jobs", OF_SAME_KEY) : api.postLater("/v1/jobs/" + held + "/cancel", "{}")).toList();
+          .mapToObj(i -> switch (call) {
+            case "enqueue" -> api.postLater("/v1/jobs", OF_SAME_KEY);
+            case "cancel" -> api.postLater("/v1/jobs/" + held + "/cancel", "{}");
+            default -> api.postLater("/v1/jobs", "{\"queue\": \"held\", \"after\": [\"" + held + "\"]}");
+          }).toList();
       await().pollInterval(Duration.ofMillis(10))
           .until(() -> database.number("select count(*) from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'") > 0);
 
