@@ -63,7 +63,7 @@ public final class LimitedQueues implements AutoCloseable {
   public void add(Transaction tx, Collection<String> queues) {
     List<String> unknown = queues.stream().filter(queue -> !names.contains(queue)).distinct().sorted().toList();
     if (!unknown.isEmpty()) {
-      locks.limit(tx, unknown);
+      QueueMapper.of(tx).limit(unknown);
       tx.participant(AfterCommit.class).tell(() -> names.addAll(unknown));
     }
   }

@@ -1,10 +1,8 @@
 package dev.agwp.server.queue;
 
-import static dev.agwp.server.problem.ErrorCode.UNAVAILABLE;
 import static java.util.stream.Collectors.partitioningBy;
 
 import dev.agwp.server.background.RareWarning;
-import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
 import java.util.Collection;
@@ -12,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import org.apache.ibatis.exceptions.PersistenceException;
 
 /**
@@ -27,31 +24,14 @@ final class QueueLocks {
   List<String> lock(Transaction tx, Collection<String> queues) {
     Map<Boolean, List<String>> byDoubt = queues.stream().distinct().collect(partitioningBy(waitedForInVain::contains));
     // These first: who waits must have taken none out of their order.
-    waitFor(tx, byDoubt.get(false), QueueMapper.of(tx)::lock);
-    return lockUnlessHeld(tx, byDoubt.get(true));
+    waitFor(tx, byDoubt.get(false));
+    return byDoubt.get(true).isEmpty() ? List.of() : QueueMapper.of(tx).lockUnlessHeld(byDoubt.get(true));
   }
 
-  /**
-   * Notes in their rows that queues are limited.
-   *
-   * @throws ApiException {@code unavailable} where another transaction still holds one that was waited for in vain
-   */
-  void limit(Transaction tx, List<String> queues) {
-    List<String> held = lockUnlessHeld(tx, queues.stream().filter(waitedForInVain::contains).toList());
-    if (!held.isEmpty()) {
-      throw new ApiException(UNAVAILABLE, "another session of the database holds the queue " + held.get(0) + "; nothing was changed, try again");
-    }
-    waitFor(tx, queues, QueueMapper.of(tx)::limit);
-  }
-
-  private static List<String> lockUnlessHeld(Transaction tx, List<String> queues) {
-    return queues.isEmpty() ? queues : QueueMapper.of(tx).lockUnlessHeld(queues);
-  }
-
-  private void waitFor(Transaction tx, List<String> queues, Consumer<List<String>> statement) {
+  private void waitFor(Transaction tx, List<String> queues) {
     try {
       if (!queues.isEmpty()) {
-        statement.accept(queues);
+        QueueMapper.of(tx).lock(queues);
       }
     } catch (PersistenceException inVain) {
       if (tx.hasWaitedLong()) {
@@ -69,7 +49,7 @@ final class QueueLocks {
     }
     List<String> held = database.inTransaction(tx -> QueueMapper.of(tx).lockUnlessHeld(doubtful));
     if (!held.isEmpty()) {
-      warning.log("another session holds the row of the queue {}, so none of its jobs with a limit go on. agwp-server doctor --db names it", held);
+      warning.log("nothing is claimed from {}: another session holds the row of the queue. agwp-server doctor --db names it", held);
     }
     List<String> free = doubtful.stream().filter(queue -> !held.contains(queue)).toList();
     free.forEach(waitedForInVain::remove);

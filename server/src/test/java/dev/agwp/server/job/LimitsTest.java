@@ -68,25 +68,6 @@ final class LimitsTest {
     }
   }
 
-  @Test
-  void the_first_job_with_a_key_waits_once_for_who_holds_the_row_of_its_queue_and_is_then_refused_at_once() throws SQLException {
-    try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Statement typed = prompt.createStatement()) {
-      Api api = database.serve();
-      api.aQueuedJob();
-      typed.execute("begin; update queue set paused = false where name = 'q'");
-
-      // Its second try, alone, follows on that together with others.
-      Api.Answer refused = api.post("/v1/jobs", "{\"queue\": \"q\", " + key("a") + "}");
-
-      refused.refused(503, "unavailable");
-      assertThat(refused.json().get("detail").asText()).contains("holds the queue q");
-      api.aQueuedJob();
-      typed.execute("rollback");
-      api.aQueuedJob(key("a"));
-      assertThat(database.number("select count(*) from job")).isEqualTo(3);
-    }
-  }
-
   @EveryDatabase
   void a_claim_may_name_as_many_queues_as_any_though_one_is_limited(TestDatabase database) {
     Api api = database.serve();

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** ADR-0067: somebody's prompt holds the row of a job, and its callers come again and again. */
+/** ADR-0067: somebody's prompt holds the rows of a job and its queue, and their callers come again and again. */
 @Timed
 final class HeldRowTest {
   private static final int MORE_THAN_CONNECTIONS = 15;
@@ -24,18 +24,19 @@ final class HeldRowTest {
 
   /** An enqueue waits in the transaction that all calls share, a cancel in one of its own, and one with {@code after} in its turn. */
   @ParameterizedTest
-  @ValueSource(strings = {"enqueue", "cancel", "after"})
+  @ValueSource(strings = {"enqueue", "first with a key", "cancel", "after"})
   void calls_that_need_a_held_row_leave_the_others_their_turn_and_go_on_when_it_is_free(String call) throws SQLException {
     try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Statement typed = prompt.createStatement()) {
       Api api = database.serve();
       String running = api.aClaimedJob("w");
       String held = api.post("/v1/jobs", OF_SAME_KEY).ok().get("job_id").asText();
-      typed.execute("begin; update job set priority = 1 where queue = 'held'");
+      typed.execute("begin; update job set priority = 1 where queue = 'held'; update queue set paused = false where name = 'held'");
       api.cancel(held).refused(503, "unavailable");
 
       List<CompletableFuture<Api.Answer>> waiting = IntStream.range(0, MORE_THAN_CONNECTIONS)
           .mapToObj(i -> switch (call) {
             case "enqueue" -> api.postLater("/v1/jobs", OF_SAME_KEY);
+            case "first with a key" -> api.postLater("/v1/jobs", "{\"queue\": \"held\", \"concurrency_key\": \"k\"}");
             case "cancel" -> api.postLater("/v1/jobs/" + held + "/cancel", "{}");
             default -> api.postLater("/v1/jobs", "{\"queue\": \"held\", \"after\": [\"" + held + "\"]}");
           }).toList();
