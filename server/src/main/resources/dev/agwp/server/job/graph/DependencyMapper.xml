@@ -32,11 +32,15 @@
     select exists (select 1 from job_dependency where unsettled)
   </select>
 
+  <!-- Locks the jobs that wait, and passes over those that somebody holds. One that waits no more is not locked: a claim would pass it over. -->
   <select id="takeUnsettled" resultType="dev.agwp.server.job.graph.DependencyMapper$Ended" affectData="true" flushCache="true">
     with taken as materialized (
       select job_id as taken_id, after_id as taken_after_id
         from job_dependency
        where unsettled
+         and case when (select blocked from job where job.job_id = job_dependency.job_id)
+                  then (select true from job where job.job_id = job_dependency.job_id <include refid="dialect.skip_locked"/>)
+                  else true end
        order by job_id
        limit #{rowsMax}
       <include refid="dialect.skip_locked"/>

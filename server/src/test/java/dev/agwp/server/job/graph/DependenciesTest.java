@@ -206,6 +206,22 @@ final class DependenciesTest {
     }
   }
 
+  @Test
+  void a_waiting_job_whose_row_somebody_holds_keeps_no_other_waiting_and_goes_on_when_it_is_free() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Statement typed = prompt.createStatement()) {
+      Api api = database.serve();
+      List<String> ids = graph(api, job("test"), job("held", "test"), job("free", "test")).ok().findValuesAsText("job_id");
+      api.claim("w");
+      typed.execute("begin; select from job where job_id = '" + ids.get(1) + "' for update");
+
+      api.call("complete", ids.get(0), "w").ok();
+
+      assertThat(api.claim("w", Api.SOON).findValuesAsText("name")).containsExactly("free");
+      typed.execute("rollback");
+      assertThat(api.claim("w", Api.SOON).findValuesAsText("name")).containsExactly("held");
+    }
+  }
+
   private static String job(String name, String... after) {
     return "{\"queue\": \"q\", \"name\": \"" + name + "\", \"unique_key\": \"" + name + "\", " + after(after) + "}";
   }
