@@ -121,13 +121,18 @@
     select quick_check from pragma_quick_check limit 1
   </select>
 
+  <!-- By name, since an application may have its own tables in the same schema. PostgresSetUpTest tells when one of ours is not named. -->
   <select id="setUp" resultType="dev.agwp.server.operations.SetUp" databaseId="postgresql">
     with ours as materialized (
       select oid, relname, relkind
         from pg_class
        where relnamespace = (select relnamespace from pg_class where oid = to_regclass('job'))
-         and relowner = (select relowner from pg_class where oid = to_regclass('job'))
-         and (relkind in ('r', 'v') or relname = 'audit_pending_event_id_seq')
+         and relname in (
+             'access_token', 'attestation', 'attestation_fault', 'attestation_key', 'audit_cut', 'audit_event', 'audit_head', 'audit_pending',
+             'audit_pending_event_id_seq', 'audit_segment', 'audit_unsealed', 'had_archive', 'integration', 'integration_path', 'job',
+             'job_change', 'job_count', 'job_count_now', 'job_dependency', 'job_ended', 'job_ended_change', 'job_ended_now', 'job_label',
+             'late_job', 'late_job_watch', 'lease', 'lease_path', 'lease_repo', 'lease_ticket', 'lease_ticket_path', 'queue', 'queue_claims',
+             'removed_up_to', 'retention_turn', 'schedule', 'schema_history', 'unfenced_call', 'webhook')
     )
     select current_setting('transaction_read_only') = 'on' as read_only,
            current_setting('server_encoding') as encoding,

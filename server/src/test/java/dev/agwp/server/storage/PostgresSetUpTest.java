@@ -195,6 +195,19 @@ final class PostgresSetUpTest {
     }
   }
 
+  @Test
+  void a_role_is_told_of_each_table_of_ours_and_of_none_that_an_application_has_beside_them() {
+    String role = "r" + UUID.randomUUID().toString().replace("-", "");
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      List<String> ours = database.rows("select relname from pg_class where relnamespace = cast('public' as regnamespace) "
+          + "and (relkind in ('r', 'v') or relname = 'audit_pending_event_id_seq') order by relname");
+      database.change("create role " + role + " login; create table invoice (n int); alter table invoice enable row level security");
+
+      assertThat(warnings(database.url().replaceFirst("user=\\w+", "user=" + role) + "&options=-c%20synchronous_commit=on"))
+          .singleElement().asString().startsWith("this role lacks rights to " + String.join(", ", ours) + ", so calls");
+    }
+  }
+
   private static List<String> warnings(String url) {
     try (Database opened = AgwpDatabase.openToRead(url)) {
       return SetUp.warnings(opened);
