@@ -102,6 +102,21 @@ final class TurnTest {
     }
   }
 
+  @Test
+  void old_leases_stay_from_the_moment_in_a_turn_when_another_server_tells_of_its_archive() {
+    try (TestDatabase database = TestDatabase.sqlite()) {
+      Api api = database.serve();
+      Stream.of("one", "other").forEach(repo -> Leases.expire(database, new Leases(api, repo).given("alice", "a")));
+      api.server().close();
+      database.change("create trigger meanwhile after delete on lease begin insert or ignore into had_archive (id) values (1); end");
+
+      database.serve(new Retention(null, null, null, null, MOMENT, null, null, null));
+
+      await().until(() -> database.number("select count(*) from had_archive, retention_turn where until_ms <= " + System.currentTimeMillis()) == 1);
+      assertThat(database.rows("select repo from lease")).containsExactly("other");
+    }
+  }
+
   @EveryDatabase
   void who_fails_again_and_again_tries_ever_more_rarely_so_that_the_archive_does_not_fill_with_copies(TestDatabase database) {
     try (Database opened = AgwpDatabase.open(database.url())) {
