@@ -105,12 +105,22 @@ final class Browser implements AutoCloseable {
 
   /** Presses Tab until it is at the link or button with these words, and then Enter. */
   void tabTo(String words) {
-    await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(1)).atMost(PAGE_MAX).until(() -> {
-      press(Keys.TAB);
-      return words.equals(chromium.executeScript("return document.activeElement.textContent"));
-    });
+    focus(words);
     press(Keys.ENTER);
     awaitPage();
+  }
+
+  /** The same without Enter. */
+  void focus(String words) {
+    await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(1)).atMost(PAGE_MAX).until(() -> {
+      press(Keys.TAB);
+      return words.equals(focused());
+    });
+  }
+
+  /** The words of what Enter would press. */
+  String focused() {
+    return (String) chromium.executeScript("return document.activeElement.textContent");
   }
 
   void press(Keys key) {

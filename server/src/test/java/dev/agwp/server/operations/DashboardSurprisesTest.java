@@ -1,5 +1,7 @@
 package dev.agwp.server.operations;
 
+import org.openqa.selenium.Keys;
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -107,6 +109,36 @@ final class DashboardSurprisesTest {
     api.retry(job).ok();
 
     await().until(() -> browser.text().contains("Claimable from"));
+  }
+
+  @Test
+  void a_page_that_is_shown_anew_keeps_what_was_typed_and_the_focus() {
+    String wanted = aJobOf("typed");
+    open("jobs");
+    browser.fill("queue", "typed");
+    browser.focus("Find");
+
+    aJobOf("came-meanwhile");
+    await().atMost(Duration.ofSeconds(40)).until(() -> browser.text().contains("came-meanwhile"));
+    browser.press(Keys.ENTER);
+
+    await().until(() -> !browser.text().contains("came-meanwhile"));
+    assertThat(browser.count("a[href$='" + wanted + "']")).isPositive();
+  }
+
+  @Test
+  void the_focus_stays_in_its_row_when_another_comes_before_it() {
+    String schedule = "{\"cron\": \"0 0 1 1 *\", \"job\": {\"queue\": \"scheduled\"}}";
+    api.patch("/v1/schedules/second", schedule).ok();
+    open("schedules");
+    browser.focus("Remove");
+
+    api.patch("/v1/schedules/first", schedule).ok();
+    await().atMost(Duration.ofSeconds(40)).until(() -> browser.count("tbody tr") == 2);
+    browser.press(Keys.ENTER);
+
+    assertThat(browser.asked()).contains("The jobs that second has enqueued stay.");
+    browser.answer("Leave it");
   }
 
   @Test

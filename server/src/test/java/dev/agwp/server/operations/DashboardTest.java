@@ -198,8 +198,8 @@ final class DashboardTest {
     browser.tabTo("Pause");
     browser.asked();
     browser.press(Keys.ESCAPE);
-    await().until(() -> browser.count("dialog") == 0);
-    browser.tabTo("Pause");
+    await().until(() -> browser.count("dialog") == 0 && browser.focused().equals("Pause"));
+    browser.press(Keys.ENTER);
     browser.asked();
     browser.tabTo("Pause");
 

@@ -18,6 +18,10 @@ export function button(label, run) {
     currentTarget.disabled = true;
     await run().catch((failed) => tell(failed.message));
     currentTarget.disabled = false;
+    // It lost the focus when it was disabled.
+    if (document.activeElement === document.body) {
+      currentTarget.focus({ preventScroll: true });
+    }
   };
   return h("button", { type: "button", click }, label);
 }

@@ -20,6 +20,7 @@ const IN_USE = "input:focus, select:focus, pre:focus, .longer, .u-over:hover, di
 const content = document.getElementById("content");
 const signOut = document.getElementById("sign-out");
 let shown = 0;
+let shownAddress;
 let timer;
 let stream;
 let staleAt = 0;
@@ -80,16 +81,23 @@ function listen() {
   });
 }
 
-/** Whoever goes by keyboard stays where they were. */
+/** Whoever goes by keyboard stays where they were, and what they have typed to search for is kept. */
 function replace(page) {
   const at = document.activeElement;
-  const same = at.id ? `#${CSS.escape(at.id)}` : at.hash && `a[href="${CSS.escape(at.hash)}"]`;
-  const isInside = content !== at && content.contains(at);
+  const place = content !== at && content.contains(at) && placeOf(at);
+  if (shownAddress === location.hash) {
+    content.querySelectorAll("[role=search] [name]").forEach(({ name, value }) =>
+      page.querySelectorAll(`[role=search] [name="${name}"]`).forEach((field) => (field.value = value)));
+  }
+  shownAddress = location.hash;
   content.replaceChildren(page);
-  if (isInside && same) {
-    content.querySelector(same)?.focus({ preventScroll: true });
+  if (place) {
+    ([...page.querySelectorAll("[id], a, button")].find((each) => placeOf(each) === place) ?? content).focus({ preventScroll: true });
   }
 }
+
+/** What tells an element from the others of its page. Each row of a table has the same buttons. */
+const placeOf = (element) => element.id || element.hash || `${element.closest("tr")?.cells[0].textContent} ${element.textContent}`;
 
 function failure(failed) {
   if (failed instanceof Refused && failed.code === "unauthenticated") {
