@@ -11,8 +11,15 @@ public interface DatabaseMapper {
   /** Null on SQLite, where nobody keeps what was deleted from being used again for long. */
   Double oldestTransactionAgeSeconds();
 
-  /** Process id and program of the sessions that keep a table from being written, or that others have waited a second for. On PostgreSQL alone. */
-  List<String> blockers();
+  /**
+   * Process id and program of the sessions that keep a table from being written, or that others have waited a second for. On PostgreSQL alone.
+   *
+   * @param holders of {@link #holdersOfRows}; their sessions are named too
+   */
+  List<String> blockers(@Param("names") String[] holders);
+
+  /** The open transactions that have written or locked rows. On PostgreSQL alone. */
+  List<String> holdersOfRows();
 
   /** How many more connections the database takes; null on SQLite, which has no limit. */
   Integer freeConnections();

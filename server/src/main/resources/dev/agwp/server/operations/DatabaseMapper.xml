@@ -2,11 +2,22 @@
 <!DOCTYPE mapper PUBLIC "-//mybatis.org//DTD Mapper 3.0//EN" "https://mybatis.org/dtd/mybatis-3-mapper.dtd">
 <mapper namespace="dev.agwp.server.operations.DatabaseMapper">
 
+  <!-- By name, since an application may have its own tables in the same schema. PostgresSetUpTest tells when one of ours is not named. -->
+  <sql id="is_ours">
+    relname in (
+      'access_token', 'attestation', 'attestation_fault', 'attestation_key', 'audit_cut', 'audit_event', 'audit_head', 'audit_pending',
+      'audit_pending_event_id_seq', 'audit_segment', 'audit_unsealed', 'had_archive', 'integration', 'integration_path', 'job', 'job_change',
+      'job_count', 'job_count_now', 'job_dependency', 'job_ended', 'job_ended_change', 'job_ended_now', 'job_label', 'late_job', 'late_job_watch',
+      'lease', 'lease_path', 'lease_repo', 'lease_ticket', 'lease_ticket_path', 'queue', 'queue_claims', 'removed_up_to', 'retention_turn',
+      'schedule', 'schema_history', 'unfenced_call', 'webhook')
+  </sql>
+
   <select id="sizes" resultType="dev.agwp.server.operations.SizeRow" databaseId="postgresql">
     select relname as name, pg_total_relation_size(oid) as bytes, pg_stat_get_dead_tuples(oid) as dead_rows, cast(null as bigint) as free_bytes
       from pg_class
      where relkind = 'r'
        and relnamespace = (select oid from pg_namespace where nspname = current_schema())
+       and <include refid="is_ours"/>
      order by relname
   </select>
 
@@ -30,10 +41,7 @@
     select null
   </select>
 
-  <!--
-    Not those that wait themselves, nor autovacuum, which has no user and gives way. A prepared transaction has the process id 0. For the row of a
-    queue nobody is seen to wait: servers give that up.
-  -->
+  <!-- Not those that wait themselves, nor autovacuum, which has no user and gives way. A prepared transaction has the process id 0. -->
   <select id="blockers" resultType="string" databaseId="postgresql">
     select distinct blocker || coalesce(' (' || nullif(application_name, '') || ')', '')
       from (select unnest(pg_blocking_pids(pid)) as blocker
@@ -48,14 +56,26 @@
              where database = (select oid from pg_database where datname = current_database())
                and relnamespace = (select oid from pg_namespace where nspname = current_schema())
                and relkind = 'r'
+               and <include refid="is_ours"/>
                and locktype = 'relation'
                and granted
                and (mode in ('ShareLock', 'ShareRowExclusiveLock', 'ExclusiveLock', 'AccessExclusiveLock')
-                    or relname = 'queue' and mode in ('RowShareLock', 'RowExclusiveLock')
-                       and pid in (select pid from pg_stat_activity where xact_start &lt; clock_timestamp() - interval '5 seconds'))) as in_the_way
+                    or virtualtransaction <include refid="dialect.is_among_names"/>)) as in_the_way
       left join pg_stat_activity on pid = blocker
      where cardinality(pg_blocking_pids(blocker)) = 0
        and (blocker = 0 or usesysid is not null)
+  </select>
+
+  <select id="holdersOfRows" resultType="string" databaseId="postgresql">
+    select distinct virtualtransaction
+      from pg_locks
+      join pg_class on pg_class.oid = relation
+     where database = (select oid from pg_database where datname = current_database())
+       and relnamespace = (select oid from pg_namespace where nspname = current_schema())
+       and relkind = 'r'
+       and <include refid="is_ours"/>
+       and granted
+       and mode in ('RowShareLock', 'RowExclusiveLock')
   </select>
 
   <select id="freeConnections" resultType="java.lang.Integer" databaseId="postgresql">
@@ -121,18 +141,12 @@
     select quick_check from pragma_quick_check limit 1
   </select>
 
-  <!-- By name, since an application may have its own tables in the same schema. PostgresSetUpTest tells when one of ours is not named. -->
   <select id="setUp" resultType="dev.agwp.server.operations.SetUp" databaseId="postgresql">
     with ours as materialized (
       select oid, relname, relkind
         from pg_class
        where relnamespace = (select relnamespace from pg_class where oid = to_regclass('job'))
-         and relname in (
-             'access_token', 'attestation', 'attestation_fault', 'attestation_key', 'audit_cut', 'audit_event', 'audit_head', 'audit_pending',
-             'audit_pending_event_id_seq', 'audit_segment', 'audit_unsealed', 'had_archive', 'integration', 'integration_path', 'job',
-             'job_change', 'job_count', 'job_count_now', 'job_dependency', 'job_ended', 'job_ended_change', 'job_ended_now', 'job_label',
-             'late_job', 'late_job_watch', 'lease', 'lease_path', 'lease_repo', 'lease_ticket', 'lease_ticket_path', 'queue', 'queue_claims',
-             'removed_up_to', 'retention_turn', 'schedule', 'schema_history', 'unfenced_call', 'webhook')
+         and <include refid="is_ours"/>
     )
     select current_setting('transaction_read_only') = 'on' as read_only,
            current_setting('server_encoding') as encoding,

@@ -82,6 +82,19 @@ final class CausesTest {
     }
   }
 
+  @Test
+  void the_doctor_names_who_holds_a_row_though_nobody_waits_now_and_not_who_holds_one_of_another_program() throws SQLException {
+    String role = "r" + UUID.randomUUID().toString().replace("-", "");
+    try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Connection shop = database.connect()) {
+      database.change("create role " + role + " login; create table invoice (n int)");
+      prompt.createStatement().execute("set application_name = 'prompt'; begin; delete from attestation");
+      shop.createStatement().execute("set application_name = 'shop'; begin; insert into invoice values (1); lock table invoice");
+
+      assertThat(AgwpCommand.here("doctor", "--db", database.url().replaceFirst("user=\\w+", "user=" + role)).out())
+          .containsPattern("fault +locks +calls must wait for the session \\d+ \\(prompt\\)\\.");
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"lock table job", "select from job for update", "update queue set paused = false"})
   void the_doctor_names_the_session_that_calls_wait_for(String lock) throws SQLException {

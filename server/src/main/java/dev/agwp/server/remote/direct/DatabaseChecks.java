@@ -1,5 +1,7 @@
 package dev.agwp.server.remote.direct;
 
+import java.util.concurrent.locks.LockSupport;
+import java.util.ArrayList;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.cli.DatabaseOption;
 import dev.agwp.server.cli.Table;
@@ -22,6 +24,8 @@ import org.apache.ibatis.exceptions.PersistenceException;
 final class DatabaseChecks {
   private static final long DEAD_ROWS_MAX = 1_000_000;
   private static final Duration TRANSACTION_MAX = Duration.ofMinutes(10);
+  private static final Duration HELD_MAX = Duration.ofSeconds(5);
+  private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
   private static final Duration AHEAD_MAX = Duration.ofMinutes(1);
   private static final int NEWEST_JOBS = 100_000;
   private static final int MIB = 1024 * 1024;
@@ -32,7 +36,7 @@ final class DatabaseChecks {
 
   static List<JsonNode> run(DatabaseOption option) {
     try (Database database = option.openToRead()) {
-      List<String> blockers = database.hasReplicas() ? database.read(tx -> tx.mapper(DatabaseMapper.class).blockers()) : List.of();
+      List<String> blockers = database.hasReplicas() ? blockers(database) : List.of();
       if (!blockers.isEmpty()) {
         // The other checks might wait for them too.
         return List.of(Finding.fault("locks", "calls must wait for the session " + Table.printable(String.join(", ", blockers))
@@ -50,6 +54,17 @@ final class DatabaseChecks {
     } catch (CannotOpenDatabase | ApiException | PersistenceException unreadable) {
       return List.of(Finding.fault("database", DatabaseOption.why(unreadable) + ". Is it started, and --db or AGWP_DB its URL?"));
     }
+  }
+
+  /** Who holds rows is watched: for a row nobody is seen to wait for long (ADR-0067), and when a transaction of another role began is not told. */
+  private static List<String> blockers(Database database) {
+    List<String> holders = new ArrayList<>(database.read(tx -> tx.mapper(DatabaseMapper.class).holdersOfRows()));
+    long untilNanos = System.nanoTime() + HELD_MAX.toNanos();
+    while (!holders.isEmpty() && System.nanoTime() - untilNanos < 0) {
+      LockSupport.parkNanos(LOOK_AGAIN.toNanos());
+      holders.retainAll(database.read(tx -> tx.mapper(DatabaseMapper.class).holdersOfRows()));
+    }
+    return database.read(tx -> tx.mapper(DatabaseMapper.class).blockers(holders.toArray(String[]::new)));
   }
 
   private static JsonNode schema(Database database) {
