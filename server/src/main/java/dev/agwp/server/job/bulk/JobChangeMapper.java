@@ -21,8 +21,9 @@ public interface JobChangeMapper {
    * Of those that are running and that no other server is at, the one that has done least; null when there is none.
    *
    * @param onlyId null for any
+   * @param passedOver the ids of those that it is not to be
    */
-  JobChangeRow next(@Param("onlyId") String onlyId);
+  JobChangeRow next(@Param("onlyId") String onlyId, @Param("names") String[] passedOver);
 
   int update(@Param("row") JobChangeRow row);
 

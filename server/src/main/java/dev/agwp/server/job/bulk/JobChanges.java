@@ -1,5 +1,6 @@
 package dev.agwp.server.job.bulk;
 
+import java.util.HashSet;
 import dev.agwp.server.caller.Caller;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.http.message.Timestamps;
@@ -34,6 +35,8 @@ public final class JobChanges implements AutoCloseable {
   private static final int JOBS_MAX = 100;
   /** The retry of a validation may take long, and keeps the leases of its repo waiting. */
   private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+  /** For so long after a step has failed the other changes go first, if there are any. */
+  private static final long PASSED_OVER_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final Database database;
   private final RepeatedFailure failure = new RepeatedFailure(JobChanges.class, "change many jobs");
@@ -41,6 +44,10 @@ public final class JobChanges implements AutoCloseable {
   private final RepeatedWork repeated = new RepeatedWork("agwp-job-changes", LOOK_EVERY_MS, this::run);
   /** Null for all changes. */
   private volatile String onlyId;
+  /** The change of the latest step, and those whose step has failed of late, as for a job that somebody holds. */
+  private String currentId;
+  private final Set<String> failedIds = new HashSet<>();
+  private long failedNanos;
 
   public JobChanges(Database database, JobWrites writes) {
     this.database = database;
@@ -78,15 +85,22 @@ public final class JobChanges implements AutoCloseable {
       }
     } catch (ApiException | PersistenceException | UniqueViolation failed) {
       failure.log(failed);
+      Optional.ofNullable(currentId).ifPresent(failedIds::add);
+      failedNanos = System.nanoTime();
     }
   }
 
   /** Changes the next jobs of one change; false when there was nothing to do. */
   private boolean goOn(Transaction tx) {
-    JobChangeRow change = JobChangeMapper.of(tx).next(onlyId);
+    if (System.nanoTime() - failedNanos > PASSED_OVER_NANOS) {
+      failedIds.clear();
+    }
+    JobChangeRow change = JobChangeMapper.of(tx).next(onlyId, failedIds.toArray(String[]::new));
     if (change == null) {
+      failedIds.clear();
       return false;
     }
+    currentId = change.jobChangeId();
     JobSearch search = search(change.asked());
     // Where a step ends is told to nobody.
     JobSearch.Found found = search.next(JobMapper.of(tx), change.beforeSeq(), change.isDryRun() ? JobSearch.LOOKED_AT_MAX : JOBS_MAX, true);

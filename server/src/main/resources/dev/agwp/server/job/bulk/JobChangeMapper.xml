@@ -29,6 +29,7 @@
     select <include refid="columns"/>
       from job_change
      where state = 'running'
+       and not (job_change_id <include refid="dialect.is_among_names"/>)
     <if test="onlyId != null">
        and job_change_id = #{onlyId}
     </if>
@@ -58,8 +59,11 @@
 
   <delete id="forgetEndedBefore">
     delete from job_change
-     where state &lt;&gt; 'running'
-       and finished_at &lt; #{time}
+     where job_change_id in (select job_change_id
+                               from job_change
+                              where state &lt;&gt; 'running'
+                                and finished_at &lt; #{time}
+                             <include refid="dialect.skip_locked"/>)
   </delete>
 
 </mapper>

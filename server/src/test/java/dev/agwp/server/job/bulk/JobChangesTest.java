@@ -1,5 +1,6 @@
 package dev.agwp.server.job.bulk;
 
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -196,6 +197,25 @@ final class JobChangesTest {
 
     assertThat(shown).containsExactly(200, 404, 404);
     assertThat(database.number("select count(*) from job_change")).isEqualTo(3);
+  }
+
+  @Test
+  void a_change_that_needs_a_held_job_keeps_no_other_waiting_and_goes_on_when_that_is_free() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Statement typed = prompt.createStatement()) {
+      Api api = database.serve();
+      done(api, "cancel", "\"queue\": \"q\"");
+      database.change("update job_change set finished_at = 1");
+      api.post("/v1/jobs", "{\"queue\": \"held\"}").ok();
+      api.aQueuedJob();
+      typed.execute("begin; select from job where queue = 'held' for update; select from job_change for update");
+
+      String stuck = begin(api, "cancel", "\"queue\": \"held\"").ok().get("job_change_id").asText();
+      String other = begin(api, "cancel", "\"queue\": \"q\"").ok().get("job_change_id").asText();
+
+      await().atMost(Duration.ofSeconds(30)).until(() -> change(api, other).get("changed").asInt() == 1);
+      typed.execute("rollback");
+      await().until(() -> change(api, stuck).get("changed").asInt() == 1);
+    }
   }
 
   private static void enqueue(Api api, int jobs, String fields) {
