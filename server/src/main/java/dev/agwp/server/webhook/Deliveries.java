@@ -118,7 +118,11 @@ public final class Deliveries implements AutoCloseable {
   private Failure sendForAWhile(WebhookRow webhook) {
     long end = System.nanoTime() + SENDING.toNanos();
     try {
-      long seq = webhook.afterSeq();
+      // 0 stands for the oldest that is kept. Which that is now is noted, or a later cut would take events unseen.
+      long seq = webhook.afterSeq() > 0 ? webhook.afterSeq() : database.read(tx -> AuditMapper.of(tx).cut()).seq();
+      if (seq > webhook.afterSeq() && !goesOn(webhook, seq, end)) {
+        return null;
+      }
       for (EventWindow window = after(webhook, seq); window.lastSeq() > seq; window = after(webhook, seq)) {
         for (AuditEvent event : window.events()) {
           Failure failure = send(webhook, event);

@@ -67,7 +67,7 @@
     returning <include refid="columns"/>
   </select>
 
-  <!-- Of those that have something to send, the one that has waited longest; those that fail come last.
+  <!-- Of those that have something to send, the one that has waited longest, less 10 s for each of its failures up to a minute.
        None waits for two hours, but by a clock that was ahead and has been set right. -->
   <select id="takeTurn" resultType="dev.agwp.server.webhook.WebhookRow" affectData="true" flushCache="true">
     with due as materialized (
@@ -76,7 +76,7 @@
        where not paused
          and next_at - <include refid="dialect.now_ms"/> not between 1 and 7200000
          and after_seq &lt; (select seq from audit_head)
-       order by failures, next_at
+       order by next_at + 10000 * case when failures &gt; 6 then 6 else failures end
        limit 1
       <include refid="dialect.skip_locked"/>
     )

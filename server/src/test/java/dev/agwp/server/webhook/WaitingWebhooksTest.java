@@ -1,0 +1,50 @@
+package dev.agwp.server.webhook;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.agwp.server.AgwpDatabase;
+import dev.agwp.server.storage.Database;
+import dev.agwp.server.testing.Api;
+import dev.agwp.server.testing.AuditRows;
+import dev.agwp.server.testing.EveryDatabase;
+import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.server.testing.Webhooks;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** Webhooks whose receivers have failed. */
+@Execution(ExecutionMode.CONCURRENT)
+final class WaitingWebhooksTest {
+
+  @EveryDatabase
+  void one_that_went_on_with_what_was_left_loses_nothing_unseen_to_the_next_cut(TestDatabase database) {
+    Api api = database.serve(Webhooks.LOOPBACK);
+    api.patch("/v1/webhooks/ci", Webhooks.PAUSED).ok();
+    Stream.generate(api::aQueuedJob).limit(4).toList();
+    AuditRows.awaitSealed(database);
+    database.change("insert into audit_cut select 1, seq, chain_hash, 'none' from audit_event where seq = 2");
+    api.patch("/v1/webhooks/ci", "{\"after\": 0, \"paused\": false}").ok();
+    await().until(() -> api.get("/v1/webhooks/ci").text().contains("event 3 was not delivered"));
+
+    database.change("update audit_cut set seq = 4");
+
+    await().until(() -> api.get("/v1/webhooks/ci").text().contains("events 3 to 4 are no longer kept"));
+  }
+
+  @EveryDatabase
+  void one_that_has_failed_comes_after_the_others_but_not_for_ever(TestDatabase database) {
+    Api api = database.serve(Webhooks.LOOPBACK);
+    Stream.of("failed-now", "failed-long-ago", "well").forEach(name -> api.patch("/v1/webhooks/" + name, Webhooks.PAUSED).ok());
+    AuditRows.awaitSealed(database);
+    api.server().close();
+    database.change("update webhook set paused = 1 = 0, after_seq = 0, failures = case name when 'well' then 0 else 50 end, "
+        + "next_at = case name when 'failed-long-ago' then 1000 when 'failed-now' then 61000 else 62000 end");
+
+    try (Database opened = AgwpDatabase.open(database.url())) {
+      assertThat(Stream.generate(() -> opened.inTransaction(tx -> WebhookMapper.of(tx).takeTurn("turn", 30_000)).name()).limit(3))
+          .containsExactly("failed-long-ago", "well", "failed-now");
+    }
+  }
+}
