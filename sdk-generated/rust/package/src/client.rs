@@ -96,10 +96,11 @@ impl ClientBuilder {
         self
     }
 
-    /// Says who calls, by the bearer token in a file. It is read before each request, so that a changed one is used from then on; when it cannot
-    /// be, that request ends as [`Error::NoAnswer`].
+    /// Says who calls, by the bearer token in a file. It is read before each request, so that a changed one is used from then on. While it
+    /// cannot be read or holds none, as in the middle of being replaced, the last one goes on; if there was none, the request ends as
+    /// [`Error::NoAnswer`].
     pub fn token_file(mut self, path: impl Into<PathBuf>) -> Self {
-        self.token = Some(Token::File(path.into()));
+        self.token = Some(Token::File(path.into(), Arc::default()));
         self
     }
 

@@ -1,9 +1,9 @@
 use std::fmt;
 use std::future::poll_fn;
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::pin::pin;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, PoisonError};
 use std::task::Poll;
 
 use futures_core::future::BoxFuture;
@@ -17,7 +17,8 @@ const FORM: &str = "a token must be characters of A-Z a-z 0-9 . _ ~ + / - with =
 #[derive(Clone)]
 pub(crate) enum Token {
     Fixed(String),
-    File(PathBuf),
+    /// With the last token that it held.
+    File(PathBuf, Arc<Mutex<Option<HeaderValue>>>),
     Source(Arc<dyn Fn() -> BoxFuture<'static, Result<String, BoxError>> + Send + Sync>),
 }
 
@@ -29,11 +30,13 @@ impl Token {
     pub(crate) async fn header(&self) -> Result<HeaderValue, NoToken> {
         match self {
             Self::Fixed(token) => bearer(token).map_err(|form| NoToken(form.into(), None)),
-            Self::File(path) => {
-                let file = path.display();
-                let text = tokio::fs::read_to_string(path).await;
-                let text = text.map_err(|why| NoToken(format!("the token file {file} cannot be read: {why}"), None))?;
-                bearer(text.trim_start_matches('\u{feff}').trim()).map_err(|form| NoToken(format!("the token file {file} holds none: {form}"), None))
+            Self::File(path, last) => {
+                let now = in_file(path).await;
+                let mut last = last.lock().unwrap_or_else(PoisonError::into_inner);
+                match now {
+                    Ok(header) => Ok(last.insert(header).clone()),
+                    Err(why) => last.clone().ok_or(NoToken(why, None)),
+                }
             }
             Self::Source(source) => {
                 let mut asked = pin!(async { source().await });
@@ -46,6 +49,12 @@ impl Token {
             }
         }
     }
+}
+
+async fn in_file(path: &Path) -> Result<HeaderValue, String> {
+    let file = path.display();
+    let text = tokio::fs::read_to_string(path).await.map_err(|why| format!("the token file {file} cannot be read: {why}"))?;
+    bearer(text.trim_start_matches('\u{feff}').trim()).map_err(|form| format!("the token file {file} holds none: {form}"))
 }
 
 /// RFC 6750, 2.1.

@@ -28,18 +28,19 @@ async fn a_refused_token_is_not_sent_again_and_is_shown_nowhere() {
 }
 
 #[tokio::test]
-async fn a_changed_token_file_is_used_from_the_next_request_on() {
+async fn a_changed_token_file_is_used_from_the_next_request_on_and_one_that_is_being_replaced_fails_none() {
     let (proxy, file) = (Proxy::with(&[]), env::temp_dir().join(a_name()));
     let client = Client::builder(&proxy.url).token_file(&file).build().unwrap();
 
-    for token in ["first\n", "\u{feff}second\r\n"] {
+    let error = client.list_queues().await.unwrap_err();
+    for token in ["first\n", "", "\u{feff}second\r\n"] {
         fs::write(&file, token).unwrap();
         client.list_queues().await.ok();
     }
     fs::remove_file(&file).unwrap();
-    let error = client.list_queues().await.unwrap_err();
+    client.list_queues().await.ok();
 
-    assert_eq!(tokens(&proxy), ["first", "second"]);
+    assert_eq!(tokens(&proxy), ["first", "first", "second", "second"]);
     assert!(error.to_string().contains(&format!("the token file {} cannot be read", file.display())), "{error}");
 }
 
