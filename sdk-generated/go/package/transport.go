@@ -132,6 +132,15 @@ func (t *transport) once(ctx context.Context, op operation, target string, body 
 		}
 		request.Header.Set("Authorization", "Bearer "+token)
 	}
+	got, err := t.exchange(request)
+	if err != nil && errors.Is(ctx.Err(), context.DeadlineExceeded) {
+		// A network that drops one connection drops them all, and a heartbeat would try one after the other until its lease is over.
+		t.http.CloseIdleConnections()
+	}
+	return got, err
+}
+
+func (t *transport) exchange(request *http.Request) (*answer, error) {
 	response, err := t.http.Do(request)
 	if err != nil {
 		return nil, err

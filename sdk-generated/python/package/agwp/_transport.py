@@ -24,6 +24,7 @@ from agwp._token import Bearer, NoToken, forget_variables
 _NOT_TRUSTED = "its certificate is not trusted, or is for another host; check the URL, or give the client the CA file of its authority"
 _BROKE = "the connection broke; if it always does, check whether the URL needs http or https, and any proxy before the server"
 _CHECK_THE_URL = "; check that the URL names an AGWP server, and any proxy before it"
+_CONNECT_SECONDS_MIN = 2.0
 _FIRST_PAUSE_SECONDS = 0.1
 _PAUSE_SECONDS_MAX = 10.0
 
@@ -126,7 +127,8 @@ class Transport:
                 raise
 
     def _try(self, call: Call[Any], target: str, body: Optional[bytes], within: float, breaker: Optional[Breaker]) -> bytes:
-        timeout = urllib3.Timeout(connect=min(self._connect_timeout, within), read=within)
+        # Each address of a name gets that time, and one that is dead must leave some for the next.
+        timeout = urllib3.Timeout(connect=min(self._connect_timeout, within, max(within / 2, _CONNECT_SECONDS_MIN)), read=within)
         headers = {**self._headers, "Accept": "*/*" if call.answer is bytes else "application/json"}
         if body is not None:
             headers["Content-Type"] = "application/json"

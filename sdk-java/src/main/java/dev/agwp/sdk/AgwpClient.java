@@ -137,7 +137,7 @@ public final class AgwpClient extends Operations implements AutoCloseable {
             + "; use https, or allow it (allowInsecureToken, --allow-insecure-token)");
       }
       boolean staysHere = token != null && !insecureToken && server.getScheme().equals("http");
-      return new AgwpClient(new Transport(server, ClientOptions.connection(connectTimeout, sslContext, staysHere), new Bearer(token),
+      return new AgwpClient(new Transport(server, ClientOptions.connections(connectTimeout, sslContext, staysHere), new Bearer(token),
           exactDecimals ? ExactDecimals.JSON : Transport.JSON, requestTimeout, triesMax));
     }
   }

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import javax.net.ssl.SSLContext;
 
-/** What the options of a client must be, and the connection that they make. */
+/** What the options of a client must be, and the connections that they make. */
 final class ClientOptions {
   private static final int TRIES_MAX_MAX = 100;
 
@@ -18,6 +18,10 @@ final class ClientOptions {
       throw new IllegalArgumentException(
           "the server must be an http or https URL such as http://127.0.0.1:8080, got " + server.toString().replaceFirst("[^/]*@", "")
               + (String.valueOf(server.getRawAuthority()).contains("_") ? "; Java takes no _ in the name of a host, so give it another" : ""));
+    }
+    if (server.getScheme().equals("https") && server.getHost().endsWith(".")) {
+      throw new IllegalArgumentException("the server must be named without a dot at the end, which Java does not take with https, got "
+          + server.getHost());
     }
     return server.getRawUserInfo() == null ? server : URI.create(server.toString().replace(server.getRawUserInfo() + "@", ""));
   }
@@ -40,7 +44,7 @@ final class ClientOptions {
    * @param sslContext null for what the Java runtime trusts
    * @param staysHere whether no proxy of the Java runtime may see what is sent
    */
-  static HttpClient connection(Duration connectTimeout, SSLContext sslContext, boolean staysHere) {
+  static Connections connections(Duration connectTimeout, SSLContext sslContext, boolean staysHere) {
     // The server speaks HTTP/1.1 only; offering more costs a header on every request.
     HttpClient.Builder http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(connectTimeout)
         .executor(Threads.orCaller("agwp-http"));
@@ -50,6 +54,6 @@ final class ClientOptions {
     if (staysHere) {
       http.proxy(HttpClient.Builder.NO_PROXY);
     }
-    return http.build();
+    return new Connections(http::build);
   }
 }

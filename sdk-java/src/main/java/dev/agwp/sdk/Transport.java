@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -50,7 +49,7 @@ final class Transport {
       .setDefaultPropertyInclusion(JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS));
 
   private final URI server;
-  private final HttpClient http;
+  private final Connections connections;
   private final Bearer bearer;
   private final ObjectMapper reader;
   private final CountDownLatch closed;
@@ -59,9 +58,9 @@ final class Transport {
   /** The time for all tries of a call together, in place of the request timeout; null for no such limit. */
   private final Duration inAll;
 
-  Transport(URI server, HttpClient http, Bearer bearer, ObjectMapper reader, Duration requestTimeout, int triesMax) {
+  Transport(URI server, Connections connections, Bearer bearer, ObjectMapper reader, Duration requestTimeout, int triesMax) {
     this.server = server;
-    this.http = http;
+    this.connections = connections;
     this.bearer = bearer;
     this.reader = reader;
     this.closed = new CountDownLatch(1);
@@ -72,7 +71,7 @@ final class Transport {
 
   private Transport(Transport shared, Duration requestTimeout, int triesMax, Duration inAll) {
     this.server = shared.server;
-    this.http = shared.http;
+    this.connections = shared.connections;
     this.bearer = shared.bearer;
     this.reader = shared.reader;
     this.closed = shared.closed;
@@ -123,7 +122,7 @@ final class Transport {
     HttpRequest.Builder request = call.request(base()).timeout(timeout);
     bearer.authorize(request);
     try {
-      HttpResponse<byte[]> answer = send(request.build(), System.nanoTime() + TimeUnit.NANOSECONDS.convert(timeout));
+      HttpResponse<byte[]> answer = connections.send(request.build(), System.nanoTime() + TimeUnit.NANOSECONDS.convert(timeout));
       int status = answer.statusCode();
       if (status >= REDIRECT) {
         throw new ApiException(status, "status " + status, answer.headers(), new String(answer.body(), StandardCharsets.UTF_8));
@@ -134,15 +133,6 @@ final class Transport {
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new ApiException(interrupted);
-    }
-  }
-
-  private HttpResponse<byte[]> send(HttpRequest request, long untilNanos) throws IOException, InterruptedException {
-    try {
-      return http.send(request, head -> new TimedBody(untilNanos - System.nanoTime()));
-    } catch (IllegalArgumentException unreadable) {
-      // So the JDK tells of an answer with a Content-Length that is no number.
-      throw new IOException(unreadable.getMessage(), unreadable);
     }
   }
 

@@ -225,6 +225,7 @@ final class TokenTest {
       assertThat(trusting.listQueues(null, null).getQueues()).isEmpty();
       assertThatThrownBy(() -> other.listQueues(null, null)).isInstanceOf(NoAnswerException.class);
     }
+    assertThatThrownBy(() -> AgwpClient.builder(URI.create("https://agwp.test."))).hasMessageContaining("without a dot at the end");
     URI server = URI.create("https://127.0.0.1:1");
     Path empty = Files.createFile(folder.resolve("empty.pem"));
     assertThatThrownBy(() -> AgwpClient.builder(server).caFile(empty)).hasMessageContaining("empty.pem holds no certificate");

@@ -1,0 +1,69 @@
+package dev.agwp.sdk;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The connections of a client. When one has kept silent, those that are idle are given up too: a network that drops one drops them all, and a
+ * heartbeat would try one after the other until its lease is over. The JDK has no other way to that than a new {@link HttpClient}.
+ */
+final class Connections {
+  private static final Logger LOG = LoggerFactory.getLogger(AgwpClient.class);
+
+  private final Supplier<HttpClient> clients;
+  private volatile Pool current;
+
+  /** One that is replaced ends its calls, and is closed when it is collected. */
+  private static final class Pool {
+    private final HttpClient http;
+    /** Until then it has no idle connection, so that a server which hangs costs one new client, and not one for each try. */
+    private volatile boolean hasAnswered;
+
+    private Pool(HttpClient http) {
+      this.http = http;
+    }
+  }
+
+  Connections(Supplier<HttpClient> clients) {
+    this.clients = clients;
+    current = new Pool(clients.get());
+  }
+
+  /** @param untilNanos by {@link System#nanoTime}, when the answer must be whole */
+  HttpResponse<byte[]> send(HttpRequest request, long untilNanos) throws IOException, InterruptedException {
+    Pool used = current;
+    try {
+      HttpResponse<byte[]> answer = used.http.send(request, head -> new TimedBody(untilNanos - System.nanoTime()));
+      used.hasAnswered = true;
+      return answer;
+    } catch (IllegalArgumentException unreadable) {
+      // So the JDK tells of an answer with a Content-Length that is no number.
+      throw new IOException(unreadable.getMessage(), unreadable);
+    } catch (IOException failed) {
+      if (failed instanceof HttpTimeoutException && !(failed instanceof HttpConnectTimeoutException)
+          || failed.getCause() instanceof TimeoutException) {
+        giveUp(used);
+      }
+      throw failed;
+    }
+  }
+
+  private synchronized void giveUp(Pool silent) {
+    try {
+      if (silent == current && silent.hasAnswered) {
+        current = new Pool(clients.get());
+      }
+    } catch (UncheckedIOException | InternalError | OutOfMemoryError noDescriptorOrThread) {
+      LOG.debug("the idle connections are kept, as there can be no others now: {}", noDescriptorOrThread.toString());
+    }
+  }
+}
