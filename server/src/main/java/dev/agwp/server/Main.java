@@ -50,6 +50,8 @@ public final class Main implements Runnable {
   private CommandSpec command;
 
   public static void main(String[] args) {
+    // In seconds. Java's 30 would be as long an outage when the name of the database moves to its standby.
+    System.getProperties().putIfAbsent("sun.net.inetaddr.ttl", "5");
     Agwp.runAndExit(commandLine(args), args);
   }
 

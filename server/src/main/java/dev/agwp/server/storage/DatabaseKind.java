@@ -5,7 +5,9 @@ import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.pool.HikariPool;
 import dev.agwp.server.allowance.Deadline;
 import dev.agwp.server.storage.postgresql.PostgresSessions;
+import dev.agwp.server.storage.postgresql.PostgresUrl;
 import dev.agwp.server.storage.sqlite.StatementCache;
+import java.net.UnknownHostException;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -80,7 +82,7 @@ enum DatabaseKind {
   POSTGRESQL("jdbc:postgresql:", "postgresql", 5, 7) {
     @Override
     HikariConfig writePool(String url) {
-      PostgresUrl.check(url);
+      refuseIfMistyped(url);
       HikariConfig pool = pool(url, POSTGRESQL_CONNECTIONS_MAX);
       pool.setPoolName("agwp");
       pool.addDataSourceProperty("tcpKeepAlive", "true");
@@ -222,10 +224,20 @@ enum DatabaseKind {
     }
   }
 
+  private static void refuseIfMistyped(String postgresUrl) {
+    if (PostgresUrl.isMistyped(postgresUrl)) {
+      throw new CannotOpenDatabase("the database must be jdbc:postgresql://HOST:PORT/NAME?user=USER&password=PASSWORD, "
+          + "with %26 for & and %25 for % in a password", null);
+    }
+  }
+
   /** Why no connection could be made, with what to do where the driver does not say it. */
   static String whyNotOpened(SQLException cause) {
     if (cause.getCause() instanceof NativeLibraryNotFoundException) {
       return "SQLite's library cannot be run from the temporary folder. Name one that may be written and is not noexec: -Dorg.sqlite.tmpdir=DIR";
+    }
+    if (cause.getCause() instanceof UnknownHostException unknown) {
+      return "no host is known by the name " + unknown.getMessage();
     }
     boolean isOfPooler = String.valueOf(cause.getMessage()).contains("startup parameter");
     return cause.getMessage() + (isOfPooler ? ". PgBouncer needs pool_mode = session, and options among its ignore_startup_parameters" : "");

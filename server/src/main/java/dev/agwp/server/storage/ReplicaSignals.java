@@ -26,6 +26,8 @@ public final class ReplicaSignals implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaSignals.class);
   private static final long RECONNECT_MS = 1_000;
   private static final int LISTEN_MS = 500;
+  /** Who only listens would not notice for hours that the network has dropped its connection. */
+  private static final long SUBSCRIBE_EVERY_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final long STOP_WITHIN_MS = 2_000;
 
   private final Database database;
@@ -98,11 +100,11 @@ public final class ReplicaSignals implements AutoCloseable {
     while (running()) {
       int renewals = database.renewals();
       try (SqlSession session = database.openSession()) {
-        channels.forEach(channel -> channel.listen().applyAsInt(session));
+        subscribe(session);
         try {
           begin(session.getConnection());
           wasListening = true;
-          hear(session.getConnection().unwrap(PGConnection.class), renewals);
+          hear(session, renewals);
         } finally {
           begin(null);
           database.endConnection(session);
@@ -123,9 +125,19 @@ public final class ReplicaSignals implements AutoCloseable {
     }
   }
 
-  private void hear(PGConnection connection, int renewals) throws SQLException {
+  private void subscribe(SqlSession session) {
+    channels.forEach(channel -> channel.listen().applyAsInt(session));
+  }
+
+  private void hear(SqlSession session, int renewals) throws SQLException {
+    PGConnection connection = session.getConnection().unwrap(PGConnection.class);
     missed.run();
+    long subscribedNanos = System.nanoTime();
     while (running() && renewals == database.renewals()) {
+      if (System.nanoTime() - subscribedNanos > SUBSCRIBE_EVERY_NANOS) {
+        subscribe(session);
+        subscribedNanos = System.nanoTime();
+      }
       PGNotification[] notifications = connection.getNotifications(LISTEN_MS);
       for (PGNotification notification : notifications == null ? new PGNotification[0] : notifications) {
         // Those who wait here were told when it was sent, and another try of theirs would find nothing.

@@ -1,7 +1,5 @@
 package dev.agwp.server.operations;
 
-import org.openqa.selenium.Keys;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,12 +11,14 @@ import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.Signer;
 import dev.agwp.server.testing.TestDatabase;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
 
 /** The dashboard while others change what it shows, or mean to mislead it. */
 final class DashboardSurprisesTest {

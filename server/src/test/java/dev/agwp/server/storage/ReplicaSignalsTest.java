@@ -7,7 +7,9 @@ import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.lease.LeaseWaiters;
 import dev.agwp.server.queue.QueueMapper;
 import dev.agwp.server.queue.QueueSignals;
+import dev.agwp.server.testing.DatabaseLine;
 import dev.agwp.server.testing.TestDatabase;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -32,7 +34,11 @@ final class ReplicaSignalsTest {
     private final ReplicaSignals signals;
 
     private Replica(TestDatabase file) throws InterruptedException {
-      database = AgwpDatabase.open(file.url());
+      this(file.url());
+    }
+
+    private Replica(String url) throws InterruptedException {
+      database = AgwpDatabase.open(url);
       signals = new ReplicaSignals(database,
           List.of(QueueSignals.channel(told::add), LeaseWaiters.channel(told::add)), listening::countDown);
       signals.start();
@@ -78,6 +84,20 @@ final class ReplicaSignalsTest {
       // PostgreSQL hands them out in one order, so what came before this would have been heard before.
       there.signals.tell(QueueSignals.CHANNEL, "of there");
       assertThat(here.told()).isEqualTo("of there");
+    }
+  }
+
+  @Test
+  void a_listener_whose_connection_the_network_has_dropped_without_a_word_listens_again() throws InterruptedException, IOException {
+    try (TestDatabase file = TestDatabase.postgresql(); DatabaseLine line = new DatabaseLine(file);
+        Replica here = new Replica(line.url() + "&socketTimeout=3"); Replica there = new Replica(file)) {
+      line.swallow();
+      line.mend();
+
+      await().atMost(Duration.ofMinutes(1)).until(() -> {
+        there.signals.tell(QueueSignals.CHANNEL, "q");
+        return !here.told.isEmpty();
+      });
     }
   }
 

@@ -1,6 +1,5 @@
 package dev.agwp.server.job.bulk;
 
-import java.util.HashSet;
 import dev.agwp.server.caller.Caller;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.http.message.Timestamps;
@@ -19,6 +18,7 @@ import dev.agwp.server.storage.UniqueViolation;
 import dev.agwp.server.waiting.RepeatedWork;
 import dev.agwp.spec.audit.Event;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

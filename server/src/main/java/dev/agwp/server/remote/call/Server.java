@@ -19,6 +19,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
 import java.nio.channels.ClosedChannelException;
+import java.nio.channels.UnresolvedAddressException;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.X509Certificate;
@@ -217,8 +218,9 @@ public final class Server {
     while (cause.getCause() != null) {
       cause = cause.getCause();
     }
-    // The JDK has no words for a connection that is refused.
-    String unsaid = cause instanceof ClosedChannelException ? "nothing listens there" : cause.getClass().getSimpleName();
+    // The JDK has no words for a connection that is refused, nor for a name that is unknown.
+    String unsaid = cause instanceof ClosedChannelException ? "nothing listens there"
+        : cause instanceof UnresolvedAddressException ? "no host is known by that name" : cause.getClass().getSimpleName();
     String why = cause.getMessage() == null ? unsaid : cause.getMessage();
     if (failed instanceof HttpTimeoutException) {
       return base + " does not answer in time. Look at its log, and at its database: agwp-server doctor --db URL.";

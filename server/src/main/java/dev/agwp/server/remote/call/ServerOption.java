@@ -45,6 +45,9 @@ final class ServerOption {
     if (server.getHost() == null || !String.valueOf(server.getScheme()).matches("https?")) {
       throw wrong("--server must be an http or https URL such as http://127.0.0.1:8080, got " + server);
     }
+    if (server.getScheme().equals("https") && server.getHost().endsWith(".")) {
+      throw wrong("--server must name its host without a dot at the end, which Java does not take with https, got " + server.getHost());
+    }
     HttpClient.Builder http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_MAX);
     try {
       String token = tokenFile == null ? System.getenv("AGWP_TOKEN") : Files.readString(tokenFile).replace("\uFEFF", "");

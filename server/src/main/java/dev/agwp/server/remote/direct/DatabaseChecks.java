@@ -1,7 +1,5 @@
 package dev.agwp.server.remote.direct;
 
-import java.util.concurrent.locks.LockSupport;
-import java.util.ArrayList;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.cli.DatabaseOption;
 import dev.agwp.server.cli.Table;
@@ -14,8 +12,10 @@ import dev.agwp.server.remote.Finding;
 import dev.agwp.server.storage.CannotOpenDatabase;
 import dev.agwp.server.storage.Database;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.ibatis.exceptions.PersistenceException;

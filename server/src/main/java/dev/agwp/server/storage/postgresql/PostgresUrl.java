@@ -1,4 +1,4 @@
-package dev.agwp.server.storage;
+package dev.agwp.server.storage.postgresql;
 
 import java.util.List;
 import java.util.Properties;
@@ -9,8 +9,8 @@ import org.postgresql.Driver;
 import org.postgresql.PGProperty;
 import org.postgresql.util.PGPropertyUtil;
 
-/** Refuses a mistyped URL before the driver and the pool do, which would both print it, the password with it. */
-final class PostgresUrl {
+/** Finds a mistyped URL before the driver and the pool do, which would both print it, the password with it. */
+public final class PostgresUrl {
   /** Kept here, since a logger that nobody holds forgets its level. All that these warn of is a URL. */
   private static final List<Logger> OF_DRIVER = List.of(Logger.getLogger(Driver.class.getName()), Logger.getLogger(PGPropertyUtil.class.getName()));
 
@@ -20,13 +20,10 @@ final class PostgresUrl {
 
   private PostgresUrl() {}
 
-  /** @throws CannotOpenDatabase when the driver cannot read it, or would take a password for a part of something that errors name */
-  static void check(String url) {
+  /** Whether the driver cannot read it, or would take a password for a part of something that errors name. */
+  public static boolean isMistyped(String url) {
     Properties parts = Driver.parseURL(url, null);
-    if (parts == null || PGProperty.PG_HOST.getOrDefault(parts).contains("@") || hasPasswordOutOfPlace(parts)) {
-      throw new CannotOpenDatabase("the database must be jdbc:postgresql://HOST:PORT/NAME?user=USER&password=PASSWORD, "
-          + "with %26 for & and %25 for % in a password", null);
-    }
+    return parts == null || PGProperty.PG_HOST.getOrDefault(parts).contains("@") || hasPasswordOutOfPlace(parts);
   }
 
   /** As behind another sign than the one that parts parameters. */
