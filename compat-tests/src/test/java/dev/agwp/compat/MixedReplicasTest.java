@@ -27,6 +27,7 @@ import dev.agwp.sdk.model.Queue;
 import dev.agwp.sdk.model.UpdateQueueRequest;
 import dev.agwp.sdk.model.Validation;
 import dev.agwp.sdk.testing.FaultProxy;
+import dev.agwp.sdk.testing.FaultProxy.Seen;
 import dev.agwp.sdk.testing.HostedServer;
 import dev.agwp.sdk.testing.ServerProcess;
 import dev.agwp.testing.Command;
@@ -265,7 +266,10 @@ final class MixedReplicasTest {
       jobs.forEach(jobId -> assertThat(await().atMost(Duration.ofSeconds(20))
           .until(() -> old.getJob(jobId), job -> job.getState().equals(JobState.SUCCEEDED)).getAttempts()).isEqualTo(1));
       if (!knowsMany) {
-        assertThat(proxy.count("/v1/jobs/heartbeat ")).isEqualTo(1);
+        List<Long> tries = proxy.seen().stream().filter(request -> request.line().contains("/v1/jobs/heartbeat ")).map(Seen::nanos).toList();
+        assertThat(tries).as("a heartbeat for many is tried, and again after two leases at the soonest").isNotEmpty();
+        IntStream.range(1, tries.size())
+            .forEach(i -> assertThat(Duration.ofNanos(tries.get(i) - tries.get(i - 1))).isGreaterThanOrEqualTo(Duration.ofSeconds(6)));
         assertThat(proxy.count("/v1/jobs/complete ")).as("reports that waited at the same moment, if any did").isLessThanOrEqualTo(1);
         assertThat(proxy.seen()).filteredOn(request -> jobs.stream().anyMatch(jobId -> request.line().contains(jobId + "/complete ")))
             .hasSize(4).allMatch(request -> request.body().contains("claim_next"));
