@@ -1,5 +1,8 @@
 package dev.agwp.sdk;
 
+import java.util.List;
+import java.util.ArrayList;
+import java.lang.ref.WeakReference;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpClient;
@@ -18,8 +21,11 @@ import org.slf4j.LoggerFactory;
  */
 final class Connections {
   private static final Logger LOG = LoggerFactory.getLogger(AgwpClient.class);
+  /** Each keeps a thread and its connections until it is collected. With so many, the one in use stays. */
+  static final int REPLACED_MAX = 8;
 
   private final Supplier<HttpClient> clients;
+  private final List<WeakReference<HttpClient>> replaced = new ArrayList<>();
   private volatile Pool current;
 
   /** One that is replaced ends its calls, and is closed when it is collected. */
@@ -58,9 +64,11 @@ final class Connections {
   }
 
   private synchronized void giveUp(Pool silent) {
+    replaced.removeIf(client -> client.refersTo(null));
     try {
-      if (silent == current && silent.hasAnswered) {
+      if (silent == current && silent.hasAnswered && replaced.size() < REPLACED_MAX) {
         current = new Pool(clients.get());
+        replaced.add(new WeakReference<>(silent.http));
       }
     } catch (UncheckedIOException | InternalError | OutOfMemoryError noDescriptorOrThread) {
       LOG.debug("the idle connections are kept, as there can be no others now: {}", noDescriptorOrThread.toString());

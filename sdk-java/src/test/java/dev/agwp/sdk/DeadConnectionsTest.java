@@ -1,6 +1,13 @@
 package dev.agwp.sdk;
 
+import dev.agwp.sdk.testing.FaultProxy.Fault;
+import dev.agwp.sdk.testing.FaultProxy;
+import java.util.concurrent.TimeUnit;
+import java.util.ArrayList;
+import java.net.http.HttpRequest;
+import java.net.http.HttpClient;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.agwp.sdk.testing.SharedServer;
 import java.io.IOException;
@@ -51,6 +58,24 @@ final class DeadConnectionsTest {
 
       assertThat(client.withRequestTimeout(Duration.ofSeconds(5)).listQueues().getQueues()).isNotNull();
     }
+  }
+
+  @Test
+  void clients_that_were_given_up_do_not_pile_up_where_one_call_after_the_other_is_late() throws IOException, InterruptedException {
+    List<HttpClient> neverCollected = new ArrayList<>();
+    Connections connections = new Connections(() -> {
+      neverCollected.add(HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build());
+      return neverCollected.get(neverCollected.size() - 1);
+    });
+    try (FaultProxy proxy = new FaultProxy(SharedServer.uri())) {
+      proxy.faults(request -> request.line().contains("late") ? Fault.STALLED_BODY : Fault.PASS);
+      for (int i = 0; i < 2 * Connections.REPLACED_MAX; i++) {
+        connections.send(HttpRequest.newBuilder(proxy.uri().resolve("/healthz")).build(), System.nanoTime() + TimeUnit.MINUTES.toNanos(1));
+        assertThatIOException().isThrownBy(() -> connections.send(HttpRequest.newBuilder(proxy.uri().resolve("/late")).build(), System.nanoTime()));
+      }
+    }
+
+    assertThat(neverCollected).hasSize(1 + Connections.REPLACED_MAX);
   }
 
   private Void pass(Socket client) throws IOException {

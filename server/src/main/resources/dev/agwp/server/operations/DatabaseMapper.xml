@@ -66,6 +66,7 @@
        and (blocker = 0 or usesysid is not null)
   </select>
 
+  <!-- Which rows is not told. One whose statement has found none has no id of a transaction yet. -->
   <select id="holdersOfRows" resultType="string" databaseId="postgresql">
     select distinct virtualtransaction
       from pg_locks
@@ -76,6 +77,7 @@
        and <include refid="is_ours"/>
        and granted
        and mode in ('RowShareLock', 'RowExclusiveLock')
+       and virtualtransaction in (select virtualtransaction from pg_locks where locktype = 'transactionid' and mode = 'ExclusiveLock')
   </select>
 
   <select id="freeConnections" resultType="java.lang.Integer" databaseId="postgresql">

@@ -83,11 +83,13 @@ final class CausesTest {
   }
 
   @Test
-  void the_doctor_names_who_holds_a_row_though_nobody_waits_now_and_not_who_holds_one_of_another_program() throws SQLException {
+  void the_doctor_names_who_holds_a_row_though_nobody_waits_now_and_not_who_holds_none_of_ours() throws SQLException {
     String role = "r" + UUID.randomUUID().toString().replace("-", "");
-    try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Connection shop = database.connect()) {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Connection shop = database.connect();
+        Connection reader = database.connect()) {
       database.change("create role " + role + " login; create table invoice (n int)");
-      prompt.createStatement().execute("set application_name = 'prompt'; begin; delete from attestation");
+      prompt.createStatement().execute("set application_name = 'prompt'; begin; select from audit_head for update");
+      reader.createStatement().execute("set application_name = 'reader'; begin; select from job where job_id = 'none' for update");
       shop.createStatement().execute("set application_name = 'shop'; begin; insert into invoice values (1); lock table invoice");
 
       assertThat(AgwpCommand.here("doctor", "--db", database.url().replaceFirst("user=\\w+", "user=" + role)).out())

@@ -1,5 +1,7 @@
 package dev.agwp.server.job.bulk;
 
+import java.util.Queue;
+import java.util.ArrayDeque;
 import dev.agwp.server.caller.Caller;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.http.message.Timestamps;
@@ -18,7 +20,6 @@ import dev.agwp.server.storage.UniqueViolation;
 import dev.agwp.server.waiting.RepeatedWork;
 import dev.agwp.spec.audit.Event;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -44,9 +45,10 @@ public final class JobChanges implements AutoCloseable {
   private final RepeatedWork repeated = new RepeatedWork("agwp-job-changes", LOOK_EVERY_MS, this::run);
   /** Null for all changes. */
   private volatile String onlyId;
-  /** The change of the latest step, and those whose step has failed of late, as for a job that somebody holds. */
+  /** The change of the latest step. */
   private String currentId;
-  private final Set<String> failedIds = new HashSet<>();
+  /** Those whose step has failed, as for a job that somebody holds. They are let in again one at a time, so that others wait for one at most. */
+  private final Queue<String> failedIds = new ArrayDeque<>();
   private long failedNanos;
 
   public JobChanges(Database database, JobWrites writes) {
@@ -86,6 +88,7 @@ public final class JobChanges implements AutoCloseable {
     } catch (ApiException | PersistenceException | UniqueViolation failed) {
       failure.log(failed);
       Optional.ofNullable(currentId).ifPresent(failedIds::add);
+      currentId = null;
       failedNanos = System.nanoTime();
     }
   }
@@ -93,12 +96,11 @@ public final class JobChanges implements AutoCloseable {
   /** Changes the next jobs of one change; false when there was nothing to do. */
   private boolean goOn(Transaction tx) {
     if (System.nanoTime() - failedNanos > PASSED_OVER_NANOS) {
-      failedIds.clear();
+      failedIds.poll();
     }
     JobChangeRow change = JobChangeMapper.of(tx).next(onlyId, failedIds.toArray(String[]::new));
     if (change == null) {
-      failedIds.clear();
-      return false;
+      return failedIds.poll() != null;
     }
     currentId = change.jobChangeId();
     JobSearch search = search(change.asked());

@@ -32,7 +32,10 @@
     select exists (select 1 from job_dependency where unsettled)
   </select>
 
-  <!-- Locks the jobs that wait, and passes over those that somebody holds. One that waits no more is not locked: a claim would pass it over. -->
+  <!--
+    Locks the jobs that wait, and passes over those that somebody holds. One that waits no more is not locked: a claim would pass it over. Without the
+    || the database may look for each row among all that come after the same job.
+  -->
   <select id="takeUnsettled" resultType="dev.agwp.server.job.graph.DependencyMapper$Ended" affectData="true" flushCache="true">
     with taken as materialized (
       select job_id as taken_id, after_id as taken_after_id
@@ -49,7 +52,7 @@
        set unsettled = false
       from taken
      where job_id = taken_id
-       and after_id = taken_after_id
+       and after_id || '' = taken_after_id
     returning job_id, after_id, ended_as
   </select>
 
