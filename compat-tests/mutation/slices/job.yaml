@@ -61,7 +61,7 @@ survivors:
       change: boundary
       why: It differs in one millisecond.
   job.bulk.JobChanges:
-    - line: return false;
+    - line: return failedIds.poll() != null;
       change: goOn
       why: It then looks more often than it need, which costs processor time and changes no answer.
     - line: return true;

@@ -10,6 +10,7 @@ import dev.agwp.server.http.message.JsonObject;
 import dev.agwp.server.http.message.Timestamps;
 import dev.agwp.server.job.graph.JobGraph;
 import dev.agwp.server.job.store.JobMapper;
+import dev.agwp.server.job.store.JobMapper.UniqueKey;
 import dev.agwp.server.job.store.JobOptions;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.store.NewJob;
@@ -25,6 +26,7 @@ import dev.agwp.server.queue.QueueSignals;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +34,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** enqueueJob and enqueueJobs: stores jobs, or finds the ones that are alive under their unique keys. */
@@ -39,6 +42,8 @@ public final class EnqueueJob {
   private static final int PRIORITY_DEFAULT = 0;
   /** A unique key can be freed between the refused insert and the look-up; each such race takes one more try. */
   private static final int UNIQUE_KEY_TRIES_MAX = 5;
+  /** They are in memory before it is known whether there is room for them, and so many are no more than one request may have. */
+  private static final int FOUND_AT_ONCE = 16;
 
   private final Database database;
   private final CoalescedCalls coalesced;
@@ -126,7 +131,7 @@ public final class EnqueueJob {
       return inTurn(jobs, tx -> store(tx, jobs));
     }
     JobGraph graph = new JobGraph(jobs, within);
-    List<JobRow> rows = inTurn(jobs, tx -> graph.store(tx, job -> store(tx, List.of(job)).get(0).row()));
+    List<JobRow> rows = inTurn(jobs, tx -> graph.store(tx, some -> store(tx, some).stream().map(Found::row).toList()));
     return IntStream.range(0, jobs.size()).mapToObj(place -> new Found(rows.get(place), jobs.get(place).isStoredAs(rows.get(place)))).toList();
   }
 
@@ -144,7 +149,25 @@ public final class EnqueueJob {
 
   private List<Found> store(Transaction tx, List<NewJob> jobs) {
     Map<NewJob, JobRow> stored = writes.enqueue(tx, jobs);
-    return jobs.stream().map(job -> stored.containsKey(job) ? new Found(stored.get(job), true) : storeOrFind(tx, job)).toList();
+    Map<NewJob, JobRow> alive = findAlive(tx, jobs.stream().filter(job -> !stored.containsKey(job)).toList());
+    return jobs.stream().map(job -> stored.containsKey(job) ? new Found(stored.get(job), true)
+        : alive.containsKey(job) ? new Found(alive.get(job), false) : storeOrFind(tx, job)).toList();
+  }
+
+  /** The jobs that have their unique keys; none for one whose key is free again. */
+  private static Map<NewJob, JobRow> findAlive(Transaction tx, List<NewJob> jobs) {
+    Map<NewJob, JobRow> alive = new IdentityHashMap<>();
+    for (int from = 0; from < jobs.size(); from += FOUND_AT_ONCE) {
+      Map<UniqueKey, List<NewJob>> byKey = jobs.stream().skip(from).limit(FOUND_AT_ONCE)
+          .collect(Collectors.groupingBy(job -> new UniqueKey(job.queue(), job.uniqueKey())));
+      for (JobRow row : JobMapper.of(tx).findLiveByUniqueKeys(List.copyOf(byKey.keySet()))) {
+        for (NewJob job : byKey.get(new UniqueKey(row.queue(), row.uniqueKey()))) {
+          AnswerShare.ofCall().need(job.jobId(), row.bytes());
+          alive.put(job, row);
+        }
+      }
+    }
+    return alive;
   }
 
   private static Found storeOrFind(Transaction tx, NewJob job) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** The network between servers and a real PostgreSQL, which fails as a test says. */
 public final class DatabaseLine implements AutoCloseable {
@@ -31,6 +32,7 @@ public final class DatabaseLine implements AutoCloseable {
   private final ServerSocket listener = new ServerSocket(0, 100, InetAddress.getLoopbackAddress());
   private final List<Wire> wires = new CopyOnWriteArrayList<>();
   private final List<AgwpServer> servers = new CopyOnWriteArrayList<>();
+  private final AtomicInteger sent = new AtomicInteger();
   private volatile CompletableFuture<Void> thawed = CompletableFuture.completedFuture(null);
   private volatile boolean swallows;
   private volatile String freezesAt;
@@ -68,6 +70,11 @@ public final class DatabaseLine implements AutoCloseable {
         AuditOptions.NONE, Retention.FOR_EVER, Destinations.NONE, false, null, AllowedOrigins.NONE));
     servers.add(server);
     return new Api(server.uri(), server);
+  }
+
+  /** How often servers have sent something: about their round trips. */
+  public int sent() {
+    return sent.get();
   }
 
   /** As a database under SIGSTOP: connections are taken, nothing is answered, and after {@link #mend} all that was sent arrives. */
@@ -163,6 +170,7 @@ public final class DatabaseLine implements AutoCloseable {
     }
 
     private void sends(String text) {
+      sent.incrementAndGet();
       cutsCommit |= has(text, cutsCommitOf);
       if (has(text, freezesAt)) {
         freeze();

@@ -1,7 +1,5 @@
 package dev.agwp.server.job.bulk;
 
-import java.util.Queue;
-import java.util.ArrayDeque;
 import dev.agwp.server.caller.Caller;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.http.message.Timestamps;
@@ -19,9 +17,11 @@ import dev.agwp.server.storage.Transaction;
 import dev.agwp.server.storage.UniqueViolation;
 import dev.agwp.server.waiting.RepeatedWork;
 import dev.agwp.spec.audit.Event;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.ibatis.exceptions.PersistenceException;

@@ -18,8 +18,10 @@ public interface DependencyMapper {
   /** Says that others come after these jobs; those that there are. */
   List<JobQueueRow> link(@Param("names") String[] jobIds);
 
-  /** @param afterIds which were linked in this transaction */
-  int add(@Param("jobId") String jobId, @Param("names") String[] afterIds);
+  /** @param afterId of a job that was linked in this transaction */
+  record Edge(String jobId, String afterId) {}
+
+  int add(@Param("rows") List<Edge> edges);
 
   boolean anyUnsettled();
 

@@ -3,13 +3,18 @@ package dev.agwp.server.job.graph;
 import static dev.agwp.server.problem.ErrorCode.INVALID_ARGUMENT;
 
 import dev.agwp.server.caller.NamePatterns;
+import dev.agwp.server.job.graph.DependencyMapper.Edge;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.store.NewJob;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.problem.Quoted;
 import dev.agwp.server.storage.Transaction;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -74,31 +79,54 @@ public final class JobGraph {
   }
 
   /**
-   * Stores one after the other: a name stands for the job that is alive under its unique key, where there is one.
+   * Stores them in their order: a name stands for the job that is alive under its unique key, where there is one.
    *
-   * @param storeOrFind answers that job, or the one it has stored
+   * @param storeOrFind answers for each job that one, or the one it has stored
    * @return in the order of the call
    * @throws ApiException {@code invalid_argument} when one comes after a job that there is not, or that its caller may not see
    */
-  public List<JobRow> store(Transaction tx, Function<NewJob, JobRow> storeOrFind) {
-    JobRow[] rows = new JobRow[jobs.size()];
+  public List<JobRow> store(Transaction tx, Function<List<NewJob>, List<JobRow>> storeOrFind) {
     Set<String> linked = new HashSet<>();
     // At once, in the order of the database: two calls that name the same ones each in its own would wait for each other.
     link(tx, jobs.stream().flatMap(job -> job.after().stream()).filter(each -> !placeByName.containsKey(each)).toList(), linked);
-    for (int place : order) {
-      List<String> afterIds =
-          jobs.get(place).after().stream().map(each -> placeByName.containsKey(each) ? rows[placeByName.get(each)].jobId() : each).distinct()
-              .toList();
-      link(tx, afterIds, linked);
-      NewJob job = jobs.get(place).comingAfter(afterIds);
-      rows[place] = storeOrFind.apply(job);
-      // One that is found stays as it is, though retention may have removed some that it comes after.
-      if (!afterIds.isEmpty() && job.isStoredAs(rows[place])) {
-        checkKept(place, afterIds, linked);
-        DependencyMapper.of(tx).add(job.jobId(), afterIds.toArray(String[]::new));
-      }
+    JobRow[] rows = storeInOrder(storeOrFind);
+    // One that is found stays as it is, though retention may have removed some that it comes after.
+    List<Integer> stored = order.stream().filter(place -> jobs.get(place).isStoredAs(rows[place])).toList();
+    List<Edge> edges = stored.stream().flatMap(place -> afterIds(place, rows).stream().map(id -> new Edge(rows[place].jobId(), id))).toList();
+    link(tx, edges.stream().map(Edge::afterId).toList(), linked);
+    stored.forEach(place -> checkKept(place, afterIds(place, rows), linked));
+    if (!edges.isEmpty()) {
+      DependencyMapper.of(tx).add(edges);
     }
     return List.of(rows);
+  }
+
+  /** As many at once as there can be: only of a job with a unique key the id is not known before. */
+  private JobRow[] storeInOrder(Function<List<NewJob>, List<JobRow>> storeOrFind) {
+    JobRow[] rows = new JobRow[jobs.size()];
+    Deque<Integer> left = new ArrayDeque<>(order);
+    while (!left.isEmpty()) {
+      List<Integer> places = new ArrayList<>();
+      while (!left.isEmpty() && !afterIds(left.peek(), rows).contains(null)) {
+        places.add(left.remove());
+      }
+      Iterator<JobRow> found =
+          storeOrFind.apply(places.stream().map(place -> jobs.get(place).comingAfter(afterIds(place, rows))).toList()).iterator();
+      places.forEach(place -> rows[place] = found.next());
+    }
+    return rows;
+  }
+
+  /** Of the jobs that the one at a place comes after; null for one that is not known yet. */
+  private List<String> afterIds(int place, JobRow[] rows) {
+    return jobs.get(place).after().stream().map(each -> placeByName.containsKey(each) ? id(placeByName.get(each), rows) : each).distinct().toList();
+  }
+
+  private String id(int place, JobRow[] rows) {
+    if (rows[place] != null) {
+      return rows[place].jobId();
+    }
+    return jobs.get(place).uniqueKey() == null ? jobs.get(place).jobId() : null;
   }
 
   /** Adds those to {@code linked} that there are, and that the caller may see. */

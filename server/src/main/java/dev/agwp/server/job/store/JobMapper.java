@@ -20,6 +20,11 @@ public interface JobMapper {
 
   JobRow findLiveByUniqueKey(@Param("queue") String queue, @Param("uniqueKey") String uniqueKey);
 
+  record UniqueKey(String queue, String key) {}
+
+  /** Those that there are, in any order. */
+  List<JobRow> findLiveByUniqueKeys(@Param("rows") List<UniqueKey> keys);
+
   /** @param dueAtMin before which none is looked for, here and in {@link #millisUntilDue} */
   List<SettledJob> settleDue(@Param("dueAtMin") long dueAtMin, @Param("jobsMax") int jobsMax);
 

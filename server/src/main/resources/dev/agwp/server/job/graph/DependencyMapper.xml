@@ -22,10 +22,13 @@
   </select>
 
   <insert id="add">
+    with edge as materialized (
+      select value->>'job_id' as job_id, value->>'after_id' as after_id,
+             (select coalesce(outcome, state) from job where job_id = value->>'after_id' and finished_at is not null) as ended_as
+        from <include refid="dialect.rows"/>
+    )
     insert into job_dependency (job_id, after_id, ended_as, unsettled)
-    select #{jobId}, job_id, case when finished_at is not null then coalesce(outcome, state) end, finished_at is not null
-      from job
-     where job_id <include refid="dialect.is_among_names"/>
+    select job_id, after_id, ended_as, ended_as is not null from edge
   </insert>
 
   <select id="anyUnsettled" resultType="boolean">

@@ -99,6 +99,20 @@
        and state in ('queued', 'claimed')
   </select>
 
+  <select id="findLiveByUniqueKeys" resultType="dev.agwp.server.job.store.JobRow">
+    with alive as materialized (
+      select (select seq
+                from job
+               where queue = value->>'queue'
+                 and unique_key = value->>'key'
+                 and state in ('queued', 'claimed')) as alive_seq
+        from <include refid="dialect.rows"/>
+    )
+    select <include refid="columns"/>
+      from alive cross join job
+     where seq = alive_seq
+  </select>
+
   <!-- The greatest number that a fencing token can have. Who was given it can be claimed no more, and is left to settleDue. -->
   <sql id="last_number">4294967295</sql>
   <sql id="has_numbers">attempts &lt; <include refid="last_number"/></sql>

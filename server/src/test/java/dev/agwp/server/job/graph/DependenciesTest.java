@@ -7,17 +7,22 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.Scope;
+import dev.agwp.server.http.CallLimits;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;
+import dev.agwp.server.testing.DatabaseLine;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -219,6 +224,25 @@ final class DependenciesTest {
       assertThat(api.claim("w", Api.SOON).findValuesAsText("name")).containsExactly("free");
       typed.execute("rollback");
       assertThat(api.claim("w", Api.SOON).findValuesAsText("name")).containsExactly("held");
+    }
+  }
+
+  @Test
+  void a_large_call_does_not_ask_the_database_once_for_each_job_nor_does_its_repeat() throws IOException {
+    String[] chain = IntStream.range(0, 1_000).mapToObj(i -> job("c" + i, i == 0 ? new String[0] : new String[] {"c" + (i - 1)}))
+        .map(job -> job.replaceFirst("\"unique_key\": \"\\w+\", ", "")).toArray(String[]::new);
+    String[] fan = IntStream.range(0, 1_000).mapToObj(i -> i == 0 ? job("root") : job("f" + i, "root")).toArray(String[]::new);
+    try (TestDatabase database = TestDatabase.postgresql(); DatabaseLine line = new DatabaseLine(database)) {
+      Api api = line.serve(CallLimits.ofTime(Duration.ofMinutes(1)));
+
+      for (String[] jobs : List.of(chain, fan, fan)) {
+        int before = line.sent();
+        graph(api, jobs).ok();
+        assertThat(line.sent() - before).isLessThan(jobs.length / 2);
+      }
+
+      assertThat(database.rows("select (select count(*) from job), (select count(*) from job_dependency)")).containsExactly("2000|1998");
+      assertThat(claimed(api)).containsExactly("c0", "root");
     }
   }
 
