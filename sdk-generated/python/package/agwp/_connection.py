@@ -22,7 +22,8 @@ _thread = threading.local()
 class Call:
     """One request on its way. Its socket is shut when it must end, which wakes the thread that reads from it."""
 
-    def __init__(self) -> None:
+    def __init__(self, seconds: float) -> None:
+        self.seconds = seconds
         self._lock = threading.Lock()
         self._socket: Optional[socket.socket] = None
         self.ended: Optional[str] = None
@@ -150,8 +151,11 @@ class _Http(HTTPConnection):
 
     def _tell(self) -> None:
         call: Optional[Call] = getattr(_thread, "call", None)
-        if call is not None:
+        if call is not None and self.sock is not None:
             call.uses(self.sock)
+            # urllib3 would give the whole body no more time than it has to connect.
+            self.timeout = call.seconds
+            self.sock.settimeout(call.seconds)
 
 
 class _Https(_Http, HTTPSConnection):
@@ -174,7 +178,7 @@ def make_endable(pools: urllib3.PoolManager) -> None:
 @contextmanager
 def call_within(seconds: float, alarms: Alarms, breaker: Optional[Breaker]) -> Generator[Call, None, None]:
     """Runs one request; ``urllib3`` limits each read, this all of them together."""
-    call = Call()
+    call = Call(seconds)
     alarm = alarms.at(time.monotonic() + seconds, lambda: call.end(_OVERDUE))
     _thread.call = call
     try:
