@@ -2717,6 +2717,14 @@ components:
           x-protobuf-data-type: uint64
           x-protobuf-index: 5
           x-since: 1.1.0
+        omit_payload:
+          type: boolean
+          description: |
+            True leaves `payload` out of the job that is answered: its holder has it, and it may be 256 KiB. Defaults to false. An older
+            server answers it all the same.
+          x-server-default: false
+          x-protobuf-index: 6
+          x-since: 1.8.0
       example:
         worker: w1
         fencing_token: 1

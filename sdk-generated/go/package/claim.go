@@ -173,6 +173,7 @@ func (c *claim) heartbeat() HeartbeatJobRequest {
 		LeaseSeconds:  &c.leaseSeconds,
 		Progress:      c.percent,
 		StatusMessage: c.message,
+		OmitPayload:   Ptr(true),
 	}
 }
 

@@ -119,6 +119,7 @@ class Claim:
                 lease_seconds=self._lease,
                 progress=self._percent,
                 status_message=self._message,
+                omit_payload=True,
             )
 
     def may_take(self) -> float:

@@ -117,6 +117,7 @@ export class Claim {
       leaseSeconds: this.#heartbeats.leaseSeconds,
       progress: this.#percent,
       statusMessage: this.#message,
+      omitPayload: true,
     };
   }
 

@@ -133,7 +133,7 @@ enum State {
 
 impl Claim {
     pub(super) fn new(job: Job, label: &str, lease: Duration) -> Self {
-        let heartbeat = HeartbeatJobRequest::new(label).fencing_token(job.attempts).lease_seconds(lease.as_secs() as i32);
+        let heartbeat = HeartbeatJobRequest::new(label).fencing_token(job.attempts).lease_seconds(lease.as_secs() as i32).omit_payload(true);
         let now = Now { state: State::Held, lease_ends: Instant::now() + lease, heartbeat };
         Self { job: Arc::new(job), cancellation: watch::Sender::new(None), now: Mutex::new(now) }
     }

@@ -178,6 +178,17 @@ final class SharedCallsConformanceTest extends DrivenWorker {
   }
 
   @Test
+  void a_heartbeat_does_not_ask_for_the_payload_again() {
+    String jobId = enqueue(1).get(0);
+    start(3, 1);
+    claimed(jobId, 1);
+
+    await().atMost(Duration.ofSeconds(40)).until(() -> proxy.count("/heartbeat ") > 0);
+
+    assertThat(bodies("/heartbeat ")).allSatisfy(body -> assertThat(body).containsPattern("\"omit_payload\": ?true"));
+  }
+
+  @Test
   void a_server_that_takes_one_report_a_call_is_found_out_once() {
     withoutCallsForMany();
     List<String> first = enqueue(AT_ONCE);

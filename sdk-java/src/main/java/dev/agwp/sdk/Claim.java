@@ -129,7 +129,7 @@ final class Claim {
     }
     watch.begin(Math.max(AGAIN_NANOS_MIN, leaseEndsNanos - System.nanoTime()));
     return Optional.of(new HeartbeatJobRequest().worker(label).fencingToken(fencingToken())
-        .leaseSeconds((int) TimeUnit.NANOSECONDS.toSeconds(leaseNanos)).progress(percent).statusMessage(message));
+        .leaseSeconds((int) TimeUnit.NANOSECONDS.toSeconds(leaseNanos)).progress(percent).statusMessage(message).omitPayload(true));
   }
 
   /** Sends a heartbeat for this claim alone. */

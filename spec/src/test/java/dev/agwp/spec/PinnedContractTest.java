@@ -32,7 +32,7 @@ final class PinnedContractTest {
         .containsExactly("queues", "worker", "lease_seconds", "wait_seconds", "max_jobs", "request_id");
     assertThat(numbers("ClaimJobResponse")).containsExactly("jobs", "fencing_enforced");
     assertThat(numbers("HeartbeatJobRequest"))
-        .containsExactly("worker", "lease_seconds", "progress", "status_message", "fencing_token");
+        .containsExactly("worker", "lease_seconds", "progress", "status_message", "fencing_token", "omit_payload");
     assertThat(numbers("CompleteJobRequest")).containsExactly("worker", "outcome", "summary", "result", "attestation", "log_url",
         "fencing_token", "claim_next");
     assertThat(numbers("Attestation")).containsExactly("media_type", "body");

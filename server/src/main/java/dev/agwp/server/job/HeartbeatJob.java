@@ -25,13 +25,22 @@ public final class HeartbeatJob {
   }
 
   Job one(Caller caller, String jobId, HeartbeatJobRequest request) {
-    return calls.apply(caller, heartbeat(caller, jobId, request), NOT_FOUND, CHANGE).toMessage();
+    return asAsked(calls.apply(caller, heartbeat(caller, jobId, request), NOT_FOUND, CHANGE).toMessage(), request);
   }
 
   JobResults all(Caller caller, List<JobHeartbeat> requests) {
     List<Heartbeat> heartbeats = ManyCalls.of("heartbeats", "heartbeat", requests,
         each -> heartbeat(caller, each.getJobId(), each.getHeartbeat()));
-    return ManyCalls.toMessage(calls.applyAll(caller, heartbeats, NOT_FOUND, CHANGE));
+    JobResults answer = ManyCalls.toMessage(calls.applyAll(caller, heartbeats, NOT_FOUND, CHANGE));
+    for (int i = 0; i < requests.size(); i++) {
+      asAsked(answer.getResults().get(i).getJob(), requests.get(i).getHeartbeat());
+    }
+    return answer;
+  }
+
+  /** @param job null for a heartbeat that was refused */
+  private static Job asAsked(Job job, HeartbeatJobRequest request) {
+    return job != null && Boolean.TRUE.equals(request.getOmitPayload()) ? job.payload(null) : job;
   }
 
   private Heartbeat heartbeat(Caller caller, String jobId, HeartbeatJobRequest request) {

@@ -107,6 +107,21 @@ final class ManyCallsTest {
     assertThat(answer.json().get("errors")).hasSize(1);
   }
 
+  @EveryDatabase
+  void a_heartbeat_is_answered_without_the_payload_where_it_asks_for_that_and_the_job_keeps_it(TestDatabase database) {
+    Api api = database.serve();
+    List<String> jobs = claimed(api, 2);
+    String beat = "{\"job_id\": \"%s\", \"heartbeat\": {" + TOKEN + ", \"omit_payload\": %s}}";
+    String beats = String.join(", ", beat.formatted("none", true), beat.formatted(jobs.get(0), false), beat.formatted(jobs.get(1), true));
+
+    JsonNode results = api.post("/v1/jobs/heartbeat", "{\"heartbeats\": [" + beats + "]}").ok().get("results");
+
+    assertThat(results).extracting(result -> result.has("job") + " " + result.path("job").has("payload"))
+        .containsExactly("false false", "true true", "true false");
+    assertThat(api.call("heartbeat", jobs.get(0), "w", "\"omit_payload\": true").ok().has("payload")).isFalse();
+    assertThat(jobs).allMatch(jobId -> api.job(jobId).has("payload"));
+  }
+
   private static void refused(Api api, String operation, String field, String... calls) {
     Api.Answer answer = api.post("/v1/jobs/" + operation, "{\"completions\": [" + String.join(", ", calls) + "]}");
     answer.refused(400, "invalid_argument");

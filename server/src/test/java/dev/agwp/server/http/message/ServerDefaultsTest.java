@@ -41,7 +41,7 @@ final class ServerDefaultsTest {
     api.post("/v1/jobs", "{\"queue\": \"q\"}").ok();
     JsonNode claimed = api.claim("w");
     String jobId = claimed.get(0).get("job_id").asText();
-    String heartbeat = seconds(api.call("heartbeat", jobId, "w").ok(), "updated_at", "lease_expires_at");
+    ObjectNode kept = api.call("heartbeat", jobId, "w").ok();
     api.aQueuedJob();
     JsonNode next = api.call("complete", jobId, "w", "\"claim_next\": {\"queues\": [\"q\"]}").ok().get("next_job");
     ObjectNode failed = api.call("fail", next.get("job_id").asText(), "w").ok();
@@ -59,7 +59,8 @@ final class ServerDefaultsTest {
             api.post("/v1/job-changes", "{\"change\": \"cancel\", \"queue\": \"none\"}").ok().get("dry_run").asText()),
         Map.entry("getJob.wait_seconds", waited(() -> api.get("/v1/jobs/" + failed.get("job_id").asText()))),
         Map.entry("watchEvents.wait_seconds", waited(() -> api.get("/v1/events?queue=none"))),
-        Map.entry("HeartbeatJobRequest.lease_seconds", heartbeat),
+        Map.entry("HeartbeatJobRequest.lease_seconds", seconds(kept, "updated_at", "lease_expires_at")),
+        Map.entry("HeartbeatJobRequest.omit_payload", String.valueOf(!kept.has("payload"))),
         Map.entry("ClaimNext.lease_seconds", seconds(next, "updated_at", "lease_expires_at")),
         Map.entry("FailJobRequest.reason", failed.at("/last_error/reason").asText()),
         Map.entry("FailJobRequest.terminal", String.valueOf(failed.get("state").asText().equals("dead"))),
