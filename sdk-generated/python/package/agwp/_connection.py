@@ -152,7 +152,8 @@ class _Http(HTTPConnection):
     def _tell(self) -> None:
         call: Optional[Call] = getattr(_thread, "call", None)
         if call is not None and self.sock is not None:
-            call.uses(self.sock)
+            # TLS within the TLS of a proxy is no socket, but has one.
+            call.uses(getattr(self.sock, "socket", self.sock))
             # urllib3 would give the whole body no more time than it has to connect.
             self.timeout = call.seconds
             self.sock.settimeout(call.seconds)
