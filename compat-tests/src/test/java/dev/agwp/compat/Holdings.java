@@ -14,8 +14,11 @@ final class Holdings {
   private final Plain plain;
   private final Reading reading;
   private final List<Operation> reads;
+  private final List<String> omitted;
 
-  Holdings(Plain plain, Reading reading) {
+  /** @param omitted the fields that the answer must not have, since the call asked for that */
+  Holdings(Plain plain, Reading reading, List<String> omitted) {
+    this.omitted = omitted;
     this.plain = plain;
     this.reading = reading;
     this.reads = Operation.of(reading.contract()).stream().filter(Operation::isRead).toList();
@@ -26,7 +29,7 @@ final class Holdings {
     Optional<JsonNode> held = held(message, answer);
     JsonNode known = reading.known(message, answer);
     held.ifPresent(thing -> {
-      JsonNode expected = withoutThings(message, reading.known(message, thing));
+      JsonNode expected = withoutThings(message, reading.known(message, thing)).remove(omitted);
       JsonNode told = withoutThings(message, known);
       if (!told.equals(expected)) {
         throw new AssertionError(message + " is " + expected + ", but the client was told " + told);
@@ -48,7 +51,7 @@ final class Holdings {
   }
 
   /** What is looked up by itself: a job that was claimed next is not shown where its neighbour is read. */
-  private JsonNode withoutThings(String message, JsonNode known) {
+  private ObjectNode withoutThings(String message, JsonNode known) {
     ObjectNode copy = known.deepCopy();
     // Told by getJob alone.
     copy.remove("waiting_for");

@@ -97,6 +97,12 @@ final class Scenario {
     return new Result(counts[0], counts[1], counts[2], counts[3], counts[4], wrong);
   }
 
+  /** A server that does not know of it answers the payload all the same. */
+  private List<String> omitted(Operation.Call call) {
+    boolean isAsked = call.body() != null && call.body().findPath("omit_payload").asBoolean();
+    return isAsked && server.schema("HeartbeatJobRequest").path("properties").has("omit_payload") ? List.of("payload") : List.of();
+  }
+
   /** @return where it counts */
   private int call(MatrixClient client, Operation operation, int[] counts) {
     if (operation.isRead()) {
@@ -110,7 +116,7 @@ final class Scenario {
     }
     JsonNode answer = answer(operation, told);
     if (!operation.path().endsWith("/remove")) {
-      new Holdings(plain, reading).hold(operation.answer(), answer);
+      new Holdings(plain, reading, omitted(call)).hold(operation.answer(), answer);
     } else if (plain.status(call.address().replace("/remove", "")) != 404) {
       throw new AssertionError("it is still there, but the client was told " + answer);
     }
