@@ -9,6 +9,7 @@ import dev.agwp.server.job.store.Heartbeat;
 import dev.agwp.server.job.store.Holder;
 import dev.agwp.server.job.store.HolderCall;
 import dev.agwp.server.job.store.JobMapper;
+import dev.agwp.server.job.store.JobMapper.UniqueKey;
 import dev.agwp.server.job.store.Release;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,6 +39,7 @@ public final class HotStatements {
     statements.put("millisUntilDue", Map.of("dueAtMin", Long.MIN_VALUE));
     statements.put("find", Map.of("jobId", "j1"));
     statements.put("findLiveByUniqueKey", Map.of("queue", "q0", "uniqueKey", "k1"));
+    statements.put("findLiveByUniqueKeys", Map.of("rows", List.of(new UniqueKey("q0", "k1"), new UniqueKey("q1", "k2"))));
     statements.put("awaitHeld", Map.of("jobId", "j1", "holder", "local|w"));
     statements.put("heartbeat", Map.of("rows", calls.stream().map(call -> new Heartbeat(call, 60, 1, "step")).toList()));
     statements.put("complete",

@@ -49,7 +49,7 @@ public final class JobChanges implements AutoCloseable {
   private String currentId;
   /** Those whose step has failed, as for a job that somebody holds. They are let in again one at a time, so that others wait for one at most. */
   private final Queue<String> failedIds = new ArrayDeque<>();
-  private long failedNanos;
+  private long passedOverSinceNanos;
 
   public JobChanges(Database database, JobWrites writes) {
     this.database = database;
@@ -89,14 +89,15 @@ public final class JobChanges implements AutoCloseable {
       failure.log(failed);
       Optional.ofNullable(currentId).ifPresent(failedIds::add);
       currentId = null;
-      failedNanos = System.nanoTime();
+      passedOverSinceNanos = System.nanoTime();
     }
   }
 
   /** Changes the next jobs of one change; false when there was nothing to do. */
   private boolean goOn(Transaction tx) {
-    if (System.nanoTime() - failedNanos > PASSED_OVER_NANOS) {
+    if (System.nanoTime() - passedOverSinceNanos > PASSED_OVER_NANOS) {
       failedIds.poll();
+      passedOverSinceNanos = System.nanoTime();
     }
     JobChangeRow change = JobChangeMapper.of(tx).next(onlyId, failedIds.toArray(String[]::new));
     if (change == null) {

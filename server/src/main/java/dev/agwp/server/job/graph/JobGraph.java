@@ -89,7 +89,7 @@ public final class JobGraph {
     Set<String> linked = new HashSet<>();
     // At once, in the order of the database: two calls that name the same ones each in its own would wait for each other.
     link(tx, jobs.stream().flatMap(job -> job.after().stream()).filter(each -> !placeByName.containsKey(each)).toList(), linked);
-    JobRow[] rows = storeInOrder(storeOrFind);
+    JobRow[] rows = storeInOrder(tx, storeOrFind, linked);
     // One that is found stays as it is, though retention may have removed some that it comes after.
     List<Integer> stored = order.stream().filter(place -> jobs.get(place).isStoredAs(rows[place])).toList();
     List<Edge> edges = stored.stream().flatMap(place -> afterIds(place, rows).stream().map(id -> new Edge(rows[place].jobId(), id))).toList();
@@ -102,7 +102,7 @@ public final class JobGraph {
   }
 
   /** As many at once as there can be: only of a job with a unique key the id is not known before. */
-  private JobRow[] storeInOrder(Function<List<NewJob>, List<JobRow>> storeOrFind) {
+  private JobRow[] storeInOrder(Transaction tx, Function<List<NewJob>, List<JobRow>> storeOrFind, Set<String> linked) {
     JobRow[] rows = new JobRow[jobs.size()];
     Deque<Integer> left = new ArrayDeque<>(order);
     while (!left.isEmpty()) {
@@ -110,6 +110,10 @@ public final class JobGraph {
       while (!left.isEmpty() && !afterIds(left.peek(), rows).contains(null)) {
         places.add(left.remove());
       }
+      // Those that others can see are locked before the unique keys of the jobs after them, as by a call that names their ids.
+      link(tx, places.stream().flatMap(place -> jobs.get(place).after().stream()).map(placeByName::get)
+          .filter(before -> before != null && rows[before] != null && !jobs.get(before).isStoredAs(rows[before]))
+          .map(before -> rows[before].jobId()).toList(), linked);
       Iterator<JobRow> found =
           storeOrFind.apply(places.stream().map(place -> jobs.get(place).comingAfter(afterIds(place, rows))).toList()).iterator();
       places.forEach(place -> rows[place] = found.next());
