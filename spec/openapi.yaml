@@ -2061,7 +2061,9 @@ components:
         payload:
           type: object
           additionalProperties: true
-          description: What the worker is to do, as the producer gave it. In Protobuf the UTF-8 bytes of the JSON object.
+          description: |
+            What the worker is to do, as the producer gave it. In Protobuf the UTF-8 bytes of the JSON object. Absent where a heartbeat said
+            `omit_payload`.
           x-protobuf-data-type: bytes
           x-protobuf-index: 4
         priority:

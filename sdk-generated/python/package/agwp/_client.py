@@ -37,7 +37,8 @@ class Client(Operations):
 
     Args:
         server: where it is reached, for example ``http://127.0.0.1:8080``.
-        connect_timeout: seconds to wait for a connection. More than 0. Defaults to 10.
+        connect_timeout: seconds to wait for a connection to one address; at most half the time of the call, or 2 if that is more.
+            More than 0. Defaults to 10.
         request_timeout: seconds to wait for a whole answer, beside what a claim asks the server to wait. More than 0. Defaults to 30.
         tries_max: how often a call is tried in all, where it may be repeated. 1..100; 1 never repeats. Defaults to 5.
         token: the bearer token that says who calls, or a function that gives it, asked before each request by any thread, so that a changed

@@ -162,6 +162,7 @@ public final class EnqueueJob {
           .collect(Collectors.groupingBy(job -> new UniqueKey(job.queue(), job.uniqueKey())));
       for (JobRow row : JobMapper.of(tx).findLiveByUniqueKeys(List.copyOf(byKey.keySet()))) {
         for (NewJob job : byKey.get(new UniqueKey(row.queue(), row.uniqueKey()))) {
+          // Its payload is not that of the request, and may be far larger.
           AnswerShare.ofCall().need(job.jobId(), row.bytes());
           alive.put(job, row);
         }
@@ -172,10 +173,8 @@ public final class EnqueueJob {
 
   private static Found storeOrFind(Transaction tx, NewJob job) {
     for (int tries = 0; tries < UNIQUE_KEY_TRIES_MAX; tries++) {
-      JobRow alive = JobMapper.of(tx).findLiveByUniqueKey(job.queue(), job.uniqueKey());
+      JobRow alive = findAlive(tx, List.of(job)).get(job);
       if (alive != null) {
-        // Its payload is not that of the request, and may be far larger.
-        AnswerShare.ofCall().need(job.jobId(), alive.bytes());
         return new Found(alive, false);
       }
       List<JobRow> stored = JobMapper.of(tx).enqueue(List.of(job));
