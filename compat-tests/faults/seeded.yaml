@@ -107,20 +107,12 @@
   patches:
     - file: dev/agwp/server/job/store/JobMapper.xml
       from: |2-
-            returning <include refid="columns"/>
-          </select>
-
-          <!--
-            Ends claims with an outcome.
+        end as payload, <include refid="after_payload"/>
       to: |2-
-            returning seq, job_id, queue, state, payload, priority, attempts, max_attempts, claimed_by, now_ms + lease_ms as lease_expires_at, run_at, created_at,
+        end as payload, priority, attempts, max_attempts, claimed_by, now_ms + lease_ms as lease_expires_at, run_at, created_at,
             updated_at, finished_at, outcome, summary, result, error_reason, error_message, error_at, progress, status_message,
             unique_key, subject_digest, attestation_digest, log_url, claim_request_id, claim_position, attestation_key_id,
             concurrency_key, traceparent, claimed_at, measured_ms, labels, options
-          </select>
-
-          <!--
-            Ends claims with an outcome.
     - file: dev/agwp/server/job/store/JobMapper.xml
       from: |2-
                    lease_expires_at = now_ms + lease_ms,

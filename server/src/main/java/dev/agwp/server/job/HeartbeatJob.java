@@ -25,27 +25,18 @@ public final class HeartbeatJob {
   }
 
   Job one(Caller caller, String jobId, HeartbeatJobRequest request) {
-    return asAsked(calls.apply(caller, heartbeat(caller, jobId, request), NOT_FOUND, CHANGE).toMessage(), request);
+    return calls.apply(caller, heartbeat(caller, jobId, request), NOT_FOUND, CHANGE).toMessage();
   }
 
   JobResults all(Caller caller, List<JobHeartbeat> requests) {
     List<Heartbeat> heartbeats = ManyCalls.of("heartbeats", "heartbeat", requests,
         each -> heartbeat(caller, each.getJobId(), each.getHeartbeat()));
-    JobResults answer = ManyCalls.toMessage(calls.applyAll(caller, heartbeats, NOT_FOUND, CHANGE));
-    for (int i = 0; i < requests.size(); i++) {
-      asAsked(answer.getResults().get(i).getJob(), requests.get(i).getHeartbeat());
-    }
-    return answer;
-  }
-
-  /** @param job null for a heartbeat that was refused */
-  private static Job asAsked(Job job, HeartbeatJobRequest request) {
-    return job != null && Boolean.TRUE.equals(request.getOmitPayload()) ? job.payload(null) : job;
+    return ManyCalls.toMessage(calls.applyAll(caller, heartbeats, NOT_FOUND, CHANGE));
   }
 
   private Heartbeat heartbeat(Caller caller, String jobId, HeartbeatJobRequest request) {
     HolderCall call = calls.of(caller, request.getWorker(), jobId, request.getFencingToken());
     int leaseSeconds = request.getLeaseSeconds() == null ? Claiming.LEASE_SECONDS_DEFAULT : request.getLeaseSeconds();
-    return new Heartbeat(call, leaseSeconds, request.getProgress(), request.getStatusMessage());
+    return new Heartbeat(call, leaseSeconds, request.getProgress(), request.getStatusMessage(), !Boolean.TRUE.equals(request.getOmitPayload()));
   }
 }

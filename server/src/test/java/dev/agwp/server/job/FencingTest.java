@@ -52,7 +52,7 @@ final class FencingTest {
     try (Database database = AgwpDatabase.open(file.url())) {
       List<String> before = file.everything();
       List<Function<Long, Function<Transaction, List<JobRow>>>> calls = List.of(
-          token -> tx -> JobMapper.of(tx).heartbeat(List.of(new Heartbeat(call(jobId, token), 60, null, null))),
+          token -> tx -> JobMapper.of(tx).heartbeat(List.of(new Heartbeat(call(jobId, token), 60, null, null, true))),
           token -> tx -> JobMapper.of(tx).fail(List.of(new Failure(call(jobId, token), "r", null, 0L, 1000, false, null))),
           token -> tx -> JobMapper.of(tx).complete(List.of(completion(jobId, token))),
           token -> tx -> JobMapper.of(tx).release(List.of(new Release(call(jobId, token)))));
@@ -63,7 +63,7 @@ final class FencingTest {
       }
       assertThat(file.everything()).isEqualTo(before);
       Function<Long, Integer> beat =
-          token -> database.inTransaction(tx -> JobMapper.of(tx).heartbeat(List.of(new Heartbeat(call(jobId, token), 60, null, null)))).size();
+          token -> database.inTransaction(tx -> JobMapper.of(tx).heartbeat(List.of(new Heartbeat(call(jobId, token), 60, null, null, true)))).size();
       assertThat(beat.apply(2L)).isOne();
       assertThat(beat.apply(null)).isOne();
       List<JobRow> ended = database.inTransaction(tx -> JobMapper.of(tx).complete(List.of(completion(jobId, 2L))));

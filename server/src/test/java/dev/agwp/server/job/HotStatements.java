@@ -41,7 +41,8 @@ public final class HotStatements {
     statements.put("findLiveByUniqueKey", Map.of("queue", "q0", "uniqueKey", "k1"));
     statements.put("findLiveByUniqueKeys", Map.of("rows", List.of(new UniqueKey("q0", "k1"), new UniqueKey("q1", "k2"))));
     statements.put("awaitHeld", Map.of("jobId", "j1", "holder", "local|w"));
-    statements.put("heartbeat", Map.of("rows", calls.stream().map(call -> new Heartbeat(call, 60, 1, "step")).toList()));
+    statements.put("heartbeat",
+        Map.of("rows", calls.stream().map(call -> new Heartbeat(call, 60, 1, "step", false)).toList(), "withPayload", false));
     statements.put("complete",
         Map.of("rows", calls.stream().map(call -> new Completion(call, "passed", null, null, null, null, null)).toList()));
     statements.put("fail", Map.of("rows", calls.stream().map(call -> new Failure(call, "r", null, 0L, 1000, false, null)).toList()));

@@ -1,5 +1,6 @@
 package dev.agwp.server.job;
 
+import dev.agwp.server.message.HeartbeatJobRequest;
 import static dev.agwp.server.testing.AnswerRoom.ALL;
 import static dev.agwp.server.testing.AnswerRoom.roomOfOthers;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -50,6 +51,9 @@ final class LargeAnswersTest {
       assertThat(besideThePayload).as("the job that has the unique key").isLessThan(ALL);
       assertThat(roomOfOthers(claim)).isEqualTo(besideThePayload);
       assertThat(roomOfOthers(claim)).as("repeated").isEqualTo(besideThePayload);
+      HeartbeatJobRequest beat = new HeartbeatJobRequest().worker("w");
+      assertThat(roomOfOthers(() -> jobs.heartbeat().one(Caller.LOCAL, jobId, beat))).isEqualTo(besideThePayload);
+      assertThat(roomOfOthers(() -> jobs.heartbeat().one(Caller.LOCAL, jobId, beat.omitPayload(true)))).as("without the payload").isEqualTo(ALL);
       long besideTheResultToo = roomOfOthers(complete);
       assertThat(besideTheResultToo).isLessThan(besideThePayload);
       assertThat(roomOfOthers(complete)).as("repeated").isEqualTo(besideTheResultToo);

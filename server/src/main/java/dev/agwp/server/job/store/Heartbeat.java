@@ -1,7 +1,8 @@
 package dev.agwp.server.job.store;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 
 /** What {@link JobMapper#heartbeat} writes. */
-public record Heartbeat(@JsonUnwrapped HolderCall call, int leaseSeconds, Integer progress, String statusMessage)
+public record Heartbeat(@JsonUnwrapped HolderCall call, int leaseSeconds, Integer progress, String statusMessage, @JsonIgnore boolean withPayload)
     implements OfHolder {}

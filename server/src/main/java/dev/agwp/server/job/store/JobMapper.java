@@ -1,5 +1,7 @@
 package dev.agwp.server.job.store;
 
+import static java.util.stream.Collectors.groupingBy;
+
 import dev.agwp.server.http.page.Page;
 import dev.agwp.server.storage.Transaction;
 import java.util.List;
@@ -64,7 +66,13 @@ public interface JobMapper {
 
   // Of the calls of holders: the jobs that were changed, in no particular order. A job that another transaction holds is left out.
 
-  List<JobRow> heartbeat(@Param("rows") List<Heartbeat> heartbeats);
+  /** In two statements where only some want the payload: it is read for those alone. */
+  default List<JobRow> heartbeat(List<Heartbeat> heartbeats) {
+    return heartbeats.stream().collect(groupingBy(Heartbeat::withPayload)).entrySet().stream()
+        .flatMap(alike -> heartbeat(alike.getValue(), alike.getKey()).stream()).toList();
+  }
+
+  List<JobRow> heartbeat(@Param("rows") List<Heartbeat> heartbeats, @Param("withPayload") boolean withPayload);
 
   List<JobRow> complete(@Param("rows") List<Completion> completions);
 

@@ -6,9 +6,14 @@
 -->
 <mapper namespace="dev.agwp.server.job.store.JobMapper">
 
-  <!-- JobRow reads them in this order. -->
+  <!-- JobRow reads them in this order. Other mappers include them, so what they include is named in full. -->
   <sql id="columns">
-    seq, job_id, queue, state, payload, priority, attempts, max_attempts, claimed_by, lease_expires_at, run_at, created_at,
+    <include refid="dev.agwp.server.job.store.JobMapper.before_payload"/>, payload,
+    <include refid="dev.agwp.server.job.store.JobMapper.after_payload"/>
+  </sql>
+  <sql id="before_payload">seq, job_id, queue, state</sql>
+  <sql id="after_payload">
+    priority, attempts, max_attempts, claimed_by, lease_expires_at, run_at, created_at,
     updated_at, finished_at, outcome, summary, result, error_reason, error_message, error_at, progress, status_message,
     unique_key, subject_digest, attestation_digest, log_url, claim_request_id, claim_position, attestation_key_id,
     concurrency_key, traceparent, case when claimed_number = attempts then claimed_at end as claimed_at, measured_ms, labels, options
@@ -455,7 +460,7 @@
            updated_at = now_ms
       from applied
      where seq = held_seq
-    returning <include refid="columns"/>
+    returning <include refid="before_payload"/>, case when #{withPayload} then payload end as payload, <include refid="after_payload"/>
   </select>
 
   <!--
