@@ -20,7 +20,8 @@ import picocli.CommandLine.ParameterException;
         Agwp.Audit.class, DoctorCommand.class, CompletionCommand.class},
     footer = {"", "What needs the database is in agwp-server: --db, token, key, audit verify."})
 public final class Agwp {
-  private static final Pattern DATABASE = Pattern.compile("postgres(ql)?:");
+  /** How a URL begins that may hold a password. */
+  private static final Pattern WITH_PASSWORD = Pattern.compile("postgres(ql)?:|jdbc:(?!sqlite)\\w+:|://(?=[^/]*@)");
   /** EX_IOERR of sysexits.h: 1 would say of an audit log that it is forged. */
   private static final int OUTPUT_LOST = 74;
 
@@ -62,16 +63,16 @@ public final class Agwp {
 
   /** The whole help text would push the one line that matters off the screen. */
   public static int wrongUsage(ParameterException wrong, String[] args) {
-    // What is not understood is quoted, and the URL of a database may hold its password.
-    wrong.getCommandLine().getErr().println(withoutDatabases(wrong.getMessage(), args));
+    // What is not understood is quoted, and a URL may hold a password.
+    wrong.getCommandLine().getErr().println(withoutPasswords(wrong.getMessage(), args));
     wrong.getCommandLine().getErr().println("See " + wrong.getCommandLine().getCommandSpec().qualifiedName() + " --help.");
     return CommandLine.ExitCode.USAGE;
   }
 
-  private static String withoutDatabases(String message, String[] args) {
+  private static String withoutPasswords(String message, String[] args) {
     String shown = message;
     for (String arg : args) {
-      Matcher url = DATABASE.matcher(arg);
+      Matcher url = WITH_PASSWORD.matcher(arg);
       shown = url.find() ? shown.replace(arg.substring(url.start()), url.group() + "...") : shown;
     }
     return shown;

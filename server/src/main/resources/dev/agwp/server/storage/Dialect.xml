@@ -1,8 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!DOCTYPE mapper PUBLIC "-//mybatis.org//DTD Mapper 3.0//EN" "https://mybatis.org/dtd/mybatis-3-mapper.dtd">
 <!--
-  All that differs between the databases: the clock, the row lock and how long it is kept, how a transaction ends, lists as rows and as
-  values, a name pattern. Every statement is written once.
+  What differs between the databases in many statements: the clock, the row lock and how long it is kept, how a transaction ends, lists as
+  rows and as values, a name pattern. What differs in one statement has a databaseId in the file of that.
 -->
 <mapper namespace="dialect">
 

@@ -1,5 +1,7 @@
 package dev.agwp.server.http.entrance;
 
+import org.junit.jupiter.api.Test;
+import dev.agwp.spec.Contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,5 +13,11 @@ final class SeenTest {
       "/v1/jobs/claim, OTHER", "/v1/queues/release, OTHER", "/v1/schedules/renew, OTHER"})
   void only_a_call_about_a_claim_or_a_lease_is_of_a_holder(String target, Seen whose) {
     assertThat(Seen.of(target)).isEqualTo(whose);
+  }
+
+  @Test
+  void each_operation_that_the_contract_gives_to_holders_goes_first() {
+    assertThat(Contract.load().operations()).filteredOn(operation -> operation.node().has("x-of-holder")).isNotEmpty()
+        .allMatch(operation -> Seen.of(operation.path()) == Seen.HOLDER);
   }
 }
