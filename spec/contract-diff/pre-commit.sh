@@ -1,8 +1,20 @@
 #!/bin/sh
-# As .git/hooks/pre-commit, executable, with contract-diff.jar in tools/: refuses a commit that breaks somebody. --no-verify goes past it.
+# As .git/hooks/pre-commit, executable, with contract-diff.jar in tools/: refuses a commit that breaks somebody.
 # It runs whatever a commit changes, since parts of the document may be anywhere. Name the document by no link: git follows none in what is staged.
+# contract-diff.yaml and the accepted breaks count as they are in the folder, staged or not.
 document=api/openapi.yaml
 if [ "$(echo "HEAD:$document" | git cat-file --batch-check --follow-symlinks)" != "HEAD:$document missing" ]; then
-  exec java -jar tools/contract-diff.jar "HEAD:$document" ":$document"
+  java -jar tools/contract-diff.jar "HEAD:$document" ":$document" && exit
+  status=$?
+  echo "contract-diff: git commit --no-verify goes past this check, as for a merge, or to take back what nobody has yet" >&2
+  exit $status
 fi
+folder=$(dirname "$document")
+while [ "$folder" != . ] && [ "$folder" != / ]; do
+  if [ -e "$folder/.git" ]; then
+    echo "contract-diff: $document is in the submodule $folder, whose files no commit here has; put this hook into that repository" >&2
+    exit 2
+  fi
+  folder=$(dirname "$folder")
+done
 echo "contract-diff: this branch has no $document to compare with" >&2

@@ -48,8 +48,10 @@ final class JunitReport {
     }
     if (finding != null && (finding.fails() || isLetPass(finding))) {
       xml.writeStartElement(finding.fails() ? "failure" : "skipped");
-      xml.writeAttribute("message", finding.accepted() == null ? finding.sentence() : Finding.line("accepted: " + finding.accepted()));
-      xml.writeCharacters(Finding.line(finding.lines().after().toString()));
+      String message = finding.accepted() == null ? finding.sentence() : Finding.line("accepted: " + finding.accepted());
+      xml.writeAttribute("message", message);
+      // GitLab shows the text alone.
+      xml.writeCharacters(Finding.line(finding.lines().after().toString()) + ": " + message);
       xml.writeEndElement();
     }
     xml.writeEndElement();

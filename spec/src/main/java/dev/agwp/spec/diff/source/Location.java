@@ -1,5 +1,7 @@
 package dev.agwp.spec.diff.source;
 
+import java.nio.file.Path;
+
 /**
  * A place in the text of a document, as editors and reviewers open it.
  *
@@ -9,7 +11,9 @@ package dev.agwp.spec.diff.source;
 public record Location(String file, int line) {
   /** The file in the folder of who looks, whatever revision was read. */
   public String path() {
-    return file.replaceFirst("^(?![A-Za-z]:[\\\\/])[^:]*:(\\./)?", "");
+    String path = file.replaceFirst("^(?![A-Za-z]:[\\\\/])[^:]*:(\\./)?", "");
+    // A review knows a file by its shortest path.
+    return path.contains("/../") ? Path.of(path).normalize().toString() : path;
   }
 
   @Override

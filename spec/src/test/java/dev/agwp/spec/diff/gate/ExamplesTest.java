@@ -27,7 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The examples for other people's CI do what they say, in a clone as a CI makes it. */
 final class ExamplesTest {
   private static final Path EXAMPLES = Path.of("contract-diff").toAbsolutePath();
-  private static final String COMMIT = "git -c user.name=a -c user.email=a@agwp.example commit -q -m change";
+  private static final String GIT = "git -c user.name=a -c user.email=a@agwp.example";
+  private static final String COMMIT = GIT + " commit -q -m change";
   private static final String SHOP = """
       openapi: 3.0.3
       info: {title: Shop, version: 1.0.0}
@@ -70,10 +71,8 @@ final class ExamplesTest {
 
   @Test
   void the_examples_let_an_addition_pass_and_refuse_a_break() throws IOException {
-    JsonNode job = example("gitlab-ci.yaml").at("/contract-diff/script");
-    String base = run(clone, "git rev-parse HEAD").output().strip();
     String github = actionAsTheWorkflowCallsIt();
-    String gitlab = "export CI_MERGE_REQUEST_DIFF_BASE_SHA=" + base + "\n" + job.get(0).asText() + "\n" + job.get(1).asText();
+    String gitlab = "CI_MERGE_REQUEST_DIFF_BASE_SHA=$(git rev-parse HEAD)\n" + gitlabJob();
     String hook = "git add api && " + EXAMPLES.resolve("pre-commit.sh");
 
     Files.writeString(clone.resolve("api/openapi.yaml"), SHOP + "    put: {operationId: putOrder, responses: {'200': {description: Done.}}}\n");
@@ -86,7 +85,57 @@ final class ExamplesTest {
     }
     assertThat(run(clone, github).output()).contains("::error file=api/openapi.yaml,line=5,title=operation-removed");
     assertThat(clone.resolve("summary.md")).content().contains("1 change must not pass");
-    assertThat(clone.resolve("contract.xml")).content().contains("failures=\"1\"");
+    assertThat(clone.resolve("contract.xml")).content().contains("failures=\"1\"").containsPattern(">api/openapi.yaml:5: [^<]*breaks old clients");
+    assertThat(run(clone, gitlab).output()).contains("listOrders");
+    assertThat(run(clone, hook).output()).contains("--no-verify");
+    assertThat(run(clone, gitlabJob()).output()).contains("CI_MERGE_REQUEST_DIFF_BASE_SHA: is not set");
+  }
+
+  @Test
+  void a_merge_is_compared_with_what_it_was_merged_into_whatever_that_branch_was_before_and_is_now() throws IOException {
+    Path origin = folder.resolve("origin");
+    Files.writeString(origin.resolve("api/openapi.yaml"), SHOP.replace("get:", "put:"));
+    run(origin,
+        "git checkout -q main && " + COMMIT + " -a && git checkout -q change && " + COMMIT + " --allow-empty && git checkout -q -b merged main"
+            + " && " + GIT + " merge -q --no-edit change && git checkout -q main")
+        .orThrow();
+    Files.writeString(origin.resolve("api/openapi.yaml"), SHOP.replace("get:", "post:"));
+    run(origin, COMMIT + " -a").orThrow();
+    run(clone, "git fetch -q --depth 1 origin merged && git checkout -q FETCH_HEAD").orThrow();
+
+    String github = actionAsTheWorkflowCallsIt().replace("PULL_REQUEST=''", "PULL_REQUEST=$(git -C ../origin rev-parse change)");
+    String gitlab = "CI_MERGE_REQUEST_DIFF_BASE_SHA=$(git -C ../origin rev-parse main~2)\n"
+        + "CI_MERGE_REQUEST_TARGET_BRANCH_SHA=$(git -C ../origin rev-parse main~1)\n" + gitlabJob();
+
+    assertThat(List.of(run(clone, github), run(clone, gitlab))).allSatisfy(ran -> assertThat(ran.status()).as(ran.output()).isZero());
+  }
+
+  @Test
+  void where_the_checkout_is_the_pull_request_itself_a_break_in_an_earlier_commit_does_not_pass() throws IOException {
+    Files.writeString(clone.resolve("api/openapi.yaml"), SHOP.replace("get:", "put:"));
+    run(clone, COMMIT + " -a && " + COMMIT + " --allow-empty").orThrow();
+
+    assertThat(run(clone, actionAsTheWorkflowCallsIt().replace("PULL_REQUEST=''", "PULL_REQUEST=$(git rev-parse HEAD)")).status()).isEqualTo(1);
+  }
+
+  @Test
+  void the_action_compares_a_document_that_was_moved_with_what_it_was() throws IOException {
+    run(clone, "git mv api/openapi.yaml shop.yaml").orThrow();
+    Files.writeString(clone.resolve("shop.yaml"), SHOP.replace("get:", "put:"));
+    String moved = actionAsTheWorkflowCallsIt().replace(" DOCUMENT='api/openapi.yaml'", " DOCUMENT=shop.yaml")
+        .replace("BASE_DOCUMENT=''", "BASE_DOCUMENT=api/openapi.yaml");
+
+    assertThat(run(clone, moved).output()).contains("::error file=shop.yaml,line=5,title=operation-removed");
+  }
+
+  @Test
+  void the_hook_does_not_take_a_document_in_a_submodule_for_a_new_one() {
+    run(clone, "git checkout -q --orphan anew && git rm -q -r -f api && git -c protocol.file.allow=always submodule add -q ../origin api").orThrow();
+
+    Command.Finished hook = run(clone, EXAMPLES.resolve("pre-commit.sh").toString());
+
+    assertThat(hook.status()).isEqualTo(2);
+    assertThat(hook.output()).contains("is in the submodule api");
   }
 
   @Test
@@ -108,6 +157,8 @@ final class ExamplesTest {
     Files.writeString(clone.resolve("orders.yaml"), "put: {operationId: putOrders}");
 
     assertThat(run(clone, hook).output()).contains("listOrders", "removed");
+    Files.writeString(clone.resolve("orders.yaml"), "get: {operationId: listOrders, parameters: [{name: shop, in: query, required: true}]}");
+    assertThat(Run.in(clone, "HEAD:api/openapi.yaml", "api/openapi.yaml", "--format", "github").output()).contains("file=orders.yaml,");
   }
 
   @Test
@@ -160,14 +211,17 @@ final class ExamplesTest {
   private static String actionAsTheWorkflowCallsIt() throws IOException {
     JsonNode given = example("github-workflow.yaml").at("/jobs/contract-diff/steps/2/with");
     JsonNode action = example("action.yml");
-    StringBuilder script = new StringBuilder("export GITHUB_STEP_SUMMARY=summary.md\n");
+    StringBuilder script = new StringBuilder("GITHUB_STEP_SUMMARY=summary.md GITHUB_BASE_REF=main\n");
     action.at("/runs/steps/0/env").forEachEntry((variable, expression) -> {
-      String input = expression.asText().replaceFirst("\\$\\{\\{ inputs\\.(\\w+) }}", "$1");
-      String value = given.path(input).asText(action.get("inputs").get(input).path("default").asText());
-      String evaluated = value.replaceFirst("\\$\\{\\{ github.base_ref && format\\('(.*)\\{0}', github.base_ref\\) }}", "$1main");
-      script.append("export ").append(variable).append("='").append(evaluated).append("'\n");
+      String input = expression.asText().replaceFirst("\\$\\{\\{ inputs\\.([\\w-]+) }}", "$1");
+      String value = given.path(input).asText(action.get("inputs").path(input).path("default").asText());
+      script.append("export ").append(variable).append("='").append(value).append("'\n");
     });
     return script + action.at("/runs/steps/0/run").asText();
+  }
+
+  private static String gitlabJob() throws IOException {
+    return example("gitlab-ci.yaml").at("/contract-diff/script").valueStream().map(JsonNode::asText).collect(Collectors.joining("\n"));
   }
 
   private static JsonNode example(String file) throws IOException {
@@ -192,7 +246,7 @@ final class ExamplesTest {
   void the_scripts_of_the_examples_pass_shellcheck() throws IOException {
     String shellcheck = Command.installed("shellcheck", "shellcheck");
     Files.writeString(folder.resolve("action.bash"), actionAsTheWorkflowCallsIt());
-    Files.write(folder.resolve("gitlab.bash"), example("gitlab-ci.yaml").at("/contract-diff/script").valueStream().map(JsonNode::asText).toList());
+    Files.writeString(folder.resolve("gitlab.bash"), gitlabJob());
 
     assertThat(run(folder, shellcheck + " *.bash " + EXAMPLES + "/*.sh").orThrow()).isEmpty();
   }
