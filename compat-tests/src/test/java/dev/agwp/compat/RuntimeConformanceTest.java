@@ -113,6 +113,11 @@ final class RuntimeConformanceTest extends DrivenWorker {
     assertPassesThough(Fault.PAGE_408, Fault.PAGE_408);
   }
 
+  @Test
+  void a_completion_that_a_gateway_answers_with_200_is_sent_again_as_it_was() {
+    assertPassesThough(Fault.JSON_200);
+  }
+
   private void assertPassesThough(Fault... ofCompletions) {
     faults("/complete", ofCompletions);
     String jobId = enqueue();

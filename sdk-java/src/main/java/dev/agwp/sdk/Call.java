@@ -130,6 +130,7 @@ public final class Call<T> {
     if (message == null) {
       throw new JsonMappingException(null, "null in place of a message");
     }
+    Answers.requireFirstField(message);
     return message;
   }
 

@@ -1,11 +1,13 @@
 package dev.agwp.sdk;
 
+import dev.agwp.sdk.AgwpException.Refusal;
 import dev.agwp.sdk.model.AcquireLeaseRequest;
 import dev.agwp.sdk.model.Lease;
 import dev.agwp.sdk.model.ReleaseLeaseRequest;
 import dev.agwp.sdk.model.RenewLeaseRequest;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -28,29 +30,36 @@ public final class FileLease implements AutoCloseable {
   private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
   /** Longer than a server takes to restart. */
   private static final Duration RELEASE_MAX = Duration.ofSeconds(5);
+  /** The connection may have died unnoticed since the last renewal, which leaves time for another. */
+  private static final Duration FIRST_RELEASE_MAX = Duration.ofSeconds(2);
   private static final long AGAIN_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(200);
   private static final String LEASE_HELD = "lease_held";
+  /** The lease has gone to another. */
+  private static final String STALE = "stale_fencing_token";
 
   private enum State { HELD, LOST, CLOSED }
 
   private final AgwpClient client;
   private final String holder;
   private final int ttlSeconds;
+  private final long graceNanos;
   private final Consumer<String> onLost;
   private final Lease lease;
   private final ScheduledThreadPoolExecutor renewals = new ScheduledThreadPoolExecutor(1, Threads.named("agwp-file-lease"));
-  private final LeaseWatch watch = new LeaseWatch(() -> lose("it expired and could not be renewed: the call did not end"));
+  private final LeaseWatch watch = new LeaseWatch(() -> lose("it could not be renewed in time: the call did not end"));
   private final Object closing = new Object();
   private State state = State.HELD;
-  private long endsNanos;
+  /** When the call was sent that the server last counted the lease from: its time began later, so ours ends first. */
+  private long sinceNanos;
 
   private FileLease(Builder builder, Lease lease, long sinceNanos) {
     client = builder.client;
     holder = builder.holder;
     ttlSeconds = builder.ttlSeconds;
+    graceNanos = Math.min(TimeUnit.NANOSECONDS.convert(builder.grace), ttlNanos() / 4);
     onLost = builder.onLost;
     this.lease = lease;
-    endsNanos = sinceNanos + ttlNanos();
+    this.sinceNanos = sinceNanos;
   }
 
   /**
@@ -64,6 +73,7 @@ public final class FileLease implements AutoCloseable {
   /** What a lease is acquired with. */
   public static final class Builder {
     private static final int WAIT_SECONDS_MAX = 60;
+    private static final int LATE_RENEWALS_MAX = 3;
 
     private final AgwpClient client;
     private final String repo;
@@ -71,6 +81,7 @@ public final class FileLease implements AutoCloseable {
     private final List<String> paths;
     private int ttlSeconds = 60;
     private Duration maxWait = Duration.ZERO;
+    private Duration grace = Duration.ZERO;
     private Consumer<String> onLost = why -> {};
 
     private Builder(AgwpClient client, String repo, String holder, List<String> paths) {
@@ -95,7 +106,21 @@ public final class FileLease implements AutoCloseable {
       return this;
     }
 
-    /** Told once, in words why, when the lease is lost; called on a thread of the SDK. Defaults to nobody. */
+    /**
+     * How long this program needs to stop its work. A lease that cannot be renewed is lost so long before it expires, but no longer than a
+     * quarter of its time. Defaults to 0.
+     *
+     * @throws IllegalArgumentException when it is negative
+     */
+    public Builder grace(Duration toStop) {
+      if (toStop.isNegative()) {
+        throw new IllegalArgumentException("grace must be 0 or more, got " + toStop);
+      }
+      grace = toStop;
+      return this;
+    }
+
+    /** Told once, in words why, when the lease is lost; called on a thread of the SDK, or by {@link FileLease#close}. Defaults to nobody. */
     public Builder onLost(Consumer<String> listener) {
       onLost = listener;
       return this;
@@ -104,8 +129,10 @@ public final class FileLease implements AutoCloseable {
     /**
      * Waits on while the server cannot be reached, as when it is restarted, once it has said what stands in the way.
      *
-     * @throws AgwpException with the reason {@code lease_held} when something still stands in the way after the wait
-     * @throws NoAnswerException when no answer came, at most 10 seconds after the wait; a lease that was given all the same expires by itself
+     * @throws AgwpException with the reason {@code lease_held} when something still stands in the way after the wait; with
+     *     {@code stale_fencing_token} when the lease went to another before its answer had come
+     * @throws NoAnswerException when no answer came, at most 10 seconds after the wait; a lease that was given all the same expires by itself.
+     *     Also when answers take so long that nothing is left of a lease
      */
     public FileLease acquire() {
       long beganNanos = System.nanoTime();
@@ -118,16 +145,19 @@ public final class FileLease implements AutoCloseable {
         // First without a wait: only who was answered knows that there is a server to wait for.
         int waitSeconds = waits ? (int) Math.max(0, Math.min(WAIT_SECONDS_MAX, leftSeconds)) : 0;
         long giveUpNanos = (waits ? untilNanos : beganNanos) + ANSWER_MAX.toNanos();
+        FileLease lease;
         try {
-          return acquire(waitSeconds, requestId, beganNanos, giveUpNanos);
+          lease = acquire(waitSeconds, requestId, beganNanos, giveUpNanos);
         } catch (AgwpException refused) {
-          boolean held = LEASE_HELD.equals(refused.reason());
+          boolean held = LEASE_HELD.equals(refused.reason()) || STALE.equals(refused.reason());
           boolean away = waits && isAway(refused);
           if (!held && !away || System.nanoTime() - untilNanos >= 0 || away && !client.transport.pause(untilNanos - System.nanoTime())) {
             throw refused;
           }
           waits = true;
+          continue;
         }
+        return lease.begun();
       }
     }
 
@@ -136,18 +166,27 @@ public final class FileLease implements AutoCloseable {
           .repo(repo).holder(holder).paths(paths).ttlSeconds(ttlSeconds).waitSeconds(waitSeconds).requestId(requestId);
       Lease given = client.within(most(Duration.ofSeconds(waitSeconds).plus(ANSWER_MAX), giveUpNanos)).acquireLease(request);
       FileLease lease = new FileLease(this, given, beganNanos);
-      if (System.nanoTime() - beganNanos > lease.ttlNanos() / 3) {
-        // Its answer came late, after a wait, or again: since when it is held only a renewal tells.
-        lease.endsNanos = System.nanoTime() + lease.ttlNanos();
+      // Its answer may have come late, after a wait, or again: since when it is held only a renewal tells, whose answer may be late too.
+      for (int renewed = 0; lease.ageNanos() > lease.ttlNanos() / 2 && renewed < LATE_RENEWALS_MAX; renewed++) {
+        long sentNanos = System.nanoTime();
         client.within(most(ANSWER_MAX, giveUpNanos)).renewLease(given.getLeaseId(), lease.renewal());
+        lease.countsFrom(sentNanos);
       }
-      lease.renewIn(lease.ttlNanos() / 3);
       return lease;
     }
 
     private static Duration most(Duration asked, long giveUpNanos) {
       return Duration.ofNanos(Math.min(asked.toNanos(), giveUpNanos - System.nanoTime()));
     }
+  }
+
+  private FileLease begun() {
+    if (leftNanos() <= 0) {
+      release();
+      throw new NoAnswerException(Refusal.unavailable("answers come too late to keep a lease of " + ttlSeconds + " s; ask for a longer one"), null);
+    }
+    renewInTime();
+    return this;
   }
 
   /** As it was given. */
@@ -160,6 +199,7 @@ public final class FileLease implements AutoCloseable {
     return lease.getFencingToken();
   }
 
+  /** Whether others may have had the paths. Of a program that was paused only the answer after {@link #close} is sure. */
   public synchronized boolean isLost() {
     return state == State.LOST;
   }
@@ -167,19 +207,25 @@ public final class FileLease implements AutoCloseable {
   /**
    * Renews no longer and gives the lease back; one that cannot be given back within 5 seconds, in which a server may be restarted, expires
    * by itself, which is logged. Again does nothing, but waits for the first: a process whose shutdown hook closes too must not end before
-   * the lease is given back.
+   * the lease is given back. One that turns out to have gone to another is lost; so is one whose time had run out unnoticed, unless the
+   * server takes it back: then nobody had the paths meanwhile.
    */
   @Override
   public void close() {
+    // Told outside the lock: a listener may end the program, whose shutdown hook closes too.
+    giveBack().ifPresent(onLost);
+  }
+
+  /** Answers why the lease was lost, where only this has found that out. */
+  private Optional<String> giveBack() {
     synchronized (closing) {
       renewals.shutdownNow();
       watch.end();
       // What interrupted the work is not meant for giving back what it held.
       boolean wasInterrupted = Thread.interrupted();
       try {
-        if (endsHold()) {
-          release();
-        }
+        boolean hadRunOut = leftNanos() <= 0;
+        return moves(State.HELD, State.CLOSED) ? release().flatMap(refused -> notReleased(refused, hadRunOut)) : Optional.empty();
       } finally {
         if (wasInterrupted) {
           Thread.currentThread().interrupt();
@@ -188,27 +234,46 @@ public final class FileLease implements AutoCloseable {
     }
   }
 
-  private synchronized boolean endsHold() {
-    boolean held = state == State.HELD;
-    state = held ? State.CLOSED : state;
-    return held;
+  private synchronized boolean moves(State from, State to) {
+    boolean wasThere = state == from;
+    state = wasThere ? to : state;
+    return wasThere;
   }
 
-  private void release() {
+  /** Empty when the server has taken it back. */
+  private Optional<AgwpException> release() {
     ReleaseLeaseRequest request = new ReleaseLeaseRequest().holder(holder).fencingToken(lease.getFencingToken());
     long untilNanos = System.nanoTime() + RELEASE_MAX.toNanos();
-    while (true) {
+    for (Duration most = FIRST_RELEASE_MAX;; most = Duration.ofNanos(untilNanos - System.nanoTime())) {
       try {
-        client.within(Duration.ofNanos(untilNanos - System.nanoTime())).releaseLease(lease.getLeaseId(), request);
-        return;
-      } catch (AgwpException notReleased) {
-        if (!isAway(notReleased) || !client.transport.pause(untilNanos - System.nanoTime())) {
-          LOG.warn("lease {} on {} was not given back and expires by itself, in {} seconds at the latest: {}",
-              lease.getLeaseId(), lease.getPaths(), ttlSeconds, notReleased.getMessage());
-          return;
+        client.within(most).releaseLease(lease.getLeaseId(), request);
+        return Optional.empty();
+      } catch (AgwpException refused) {
+        if (!isAway(refused) || !client.transport.pause(untilNanos - System.nanoTime())) {
+          return Optional.of(refused);
         }
       }
     }
+  }
+
+  private Optional<String> notReleased(AgwpException refused, boolean hadRunOut) {
+    // The clock of a machine that sleeps stands still. A lease that ran out only while it was given back has lasted long enough.
+    boolean endedSooner = STALE.equals(refused.reason()) && ageNanos() < ttlNanos();
+    if (hadRunOut || endedSooner) {
+      moves(State.CLOSED, State.LOST);
+      return Optional.of("it had ended before it was given back: " + refused.getMessage());
+    }
+    if (hasEnded(refused)) {
+      LOG.warn("lease {} on {} had ended when it was to be given back: {}", lease.getLeaseId(), lease.getPaths(), refused.getMessage());
+    } else {
+      LOG.warn("lease {} on {} was not given back and expires by itself, in {} seconds at the latest: {}",
+          lease.getLeaseId(), lease.getPaths(), ttlSeconds, refused.getMessage());
+    }
+    return Optional.empty();
+  }
+
+  private static boolean hasEnded(AgwpException refused) {
+    return "not_found".equals(refused.code()) || "failed_precondition".equals(refused.code());
   }
 
   private static boolean isAway(AgwpException problem) {
@@ -222,7 +287,7 @@ public final class FileLease implements AutoCloseable {
     try {
       client.once(Duration.ofNanos(timeoutNanos)).renewLease(lease.getLeaseId(), renewal());
     } catch (AgwpException failed) {
-      if ("not_found".equals(failed.code()) || "failed_precondition".equals(failed.code())) {
+      if (hasEnded(failed)) {
         lose(failed.getMessage());
       } else {
         unanswered(failed.getMessage());
@@ -231,11 +296,8 @@ public final class FileLease implements AutoCloseable {
       return;
     }
     watch.end();
-    synchronized (this) {
-      // From before the call: the server's time began later, so this one ends first.
-      endsNanos = sentNanos + ttlNanos();
-    }
-    renewIn(ttlNanos() / 3 - (System.nanoTime() - sentNanos));
+    countsFrom(sentNanos);
+    renewInTime();
   }
 
   private void unanswered(String why) {
@@ -246,19 +308,19 @@ public final class FileLease implements AutoCloseable {
     if (leftNanos > 0) {
       renewIn(Math.min(leftNanos, Math.max(AGAIN_NANOS_MIN, ttlNanos() / 10)));
     } else {
-      lose("it expired and could not be renewed: " + why);
+      lose("it could not be renewed in time: " + why);
     }
   }
 
   private void lose(String why) {
-    synchronized (this) {
-      // A renewal that was under way when the lease was closed finds it released: that is no loss.
-      if (state != State.HELD) {
-        return;
-      }
-      state = State.LOST;
+    // A renewal that was under way when the lease was closed finds it released: that is no loss.
+    if (moves(State.HELD, State.LOST)) {
+      onLost.accept(why);
     }
-    onLost.accept(why);
+  }
+
+  private void renewInTime() {
+    renewIn(ttlNanos() / 3 - ageNanos());
   }
 
   private void renewIn(long nanos) {
@@ -280,8 +342,16 @@ public final class FileLease implements AutoCloseable {
     return state == State.HELD;
   }
 
-  private synchronized long leftNanos() {
-    return endsNanos - System.nanoTime();
+  private synchronized void countsFrom(long sentNanos) {
+    sinceNanos = sentNanos;
+  }
+
+  private synchronized long ageNanos() {
+    return System.nanoTime() - sinceNanos;
+  }
+
+  private long leftNanos() {
+    return ttlNanos() - graceNanos - ageNanos();
   }
 
   private long ttlNanos() {

@@ -8,6 +8,7 @@ import dev.agwp.sdk.model.IntegrateRequest;
 import dev.agwp.sdk.model.Integration;
 import dev.agwp.sdk.model.Lease;
 import dev.agwp.sdk.model.ReleaseLeaseRequest;
+import dev.agwp.sdk.model.RenewLeaseRequest;
 import dev.agwp.sdk.testing.FaultProxy;
 import dev.agwp.sdk.testing.FaultProxy.Fault;
 import dev.agwp.sdk.testing.ServerProcess;
@@ -192,6 +193,73 @@ final class FileLeaseTest {
   }
 
   @Test
+  void a_lease_that_went_to_another_before_its_answers_came_is_waited_for_again() {
+    AtomicInteger answers = new AtomicInteger();
+    proxy.beforeAnswers(request -> {
+      int answer = answers.incrementAndGet();
+      if (answer == 1) {
+        await().until(() -> isOlder(request, 1_100));
+      } else if (answer == 2) {
+        assertThat(request.line()).contains("/renew");
+        bobHasItOnceItExpires();
+      }
+    });
+
+    try (FileLease lease = lease("alice", 2).maxWait(Duration.ofMinutes(1)).acquire()) {
+      assertThat(lease.fencingToken()).as("after that of Bob").isEqualTo(3);
+    }
+  }
+
+  @Test
+  void a_lease_that_cannot_be_renewed_is_lost_in_time_to_stop_before_another_gets_it() throws InterruptedException {
+    // A first call is slow, and its time would pass for the grace.
+    lease("alice", 60).acquire().close();
+    try (FileLease lease = lease("alice", 12).grace(Duration.ofDays(1)).acquire()) {
+      proxy.faults(request -> Fault.DROP_REQUEST);
+
+      assertThat(losses.poll(60, TimeUnit.SECONDS)).contains("could not be renewed");
+      assertThat(Duration.between(OffsetDateTime.now(), lease.lease().getExpiresAt())).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(9));
+    }
+  }
+
+  @Test
+  void who_is_always_answered_too_late_for_a_lease_gives_it_back_and_says_so() {
+    proxy.beforeAnswers(request -> await().until(() -> request.line().contains("/release") || isOlder(request, 1_100)));
+
+    AgwpException late = catchThrowableOfType(AgwpException.class, () -> lease("alice", 1).maxWait(Duration.ofDays(1)).acquire());
+
+    assertThat(late).isInstanceOf(NoAnswerException.class).hasMessageContaining("too late to keep a lease of 1 s;");
+    assertThat(stored().getState()).isEqualTo("released");
+  }
+
+  @Test
+  void a_lease_that_turns_out_to_have_gone_to_another_is_told_lost_and_its_listener_may_wait_for_another_close() {
+    AtomicReference<FileLease> held = new AtomicReference<>();
+    // As System.exit waits for a shutdown hook.
+    held.set(lease("alice", 3600).onLost(why -> {
+      CompletableFuture.runAsync(held.get()::close, task -> new Thread(task).start()).orTimeout(30, TimeUnit.SECONDS).join();
+      losses.add(why);
+    }).acquire());
+    client.renewLease(held.get().lease().getLeaseId(), new RenewLeaseRequest().holder("alice").fencingToken(1L).ttlSeconds(1));
+    bobHasItOnceItExpires();
+
+    held.get().close();
+
+    assertThat(losses).singleElement().asString().contains("an overlapping lease was given");
+    assertThat(held.get().isLost()).isTrue();
+  }
+
+  @Test
+  void a_lease_is_given_back_though_one_connection_has_gone_silent() {
+    FileLease lease = lease("alice", 3600).acquire();
+    proxy.faults(request -> proxy.count("/release") == 1 && request.line().contains("/release") ? Fault.STALLED_BODY : Fault.PASS);
+
+    lease.close();
+
+    assertThat(stored().getState()).isEqualTo("released");
+  }
+
+  @Test
   void who_waits_gets_the_lease_when_it_is_free_and_is_told_who_holds_it_when_it_stays_taken() {
     FileLease first = lease("alice", 60).acquire();
     AgwpException refused = catchThrowableOfType(AgwpException.class, () -> lease("bob", 60).maxWait(Duration.ofSeconds(1)).acquire());
@@ -286,6 +354,16 @@ final class FileLeaseTest {
 
   private FileLease.Builder lease(String holder, int ttlSeconds) {
     return FileLease.builder(client, repo, holder, List.of("a/")).ttlSeconds(ttlSeconds).onLost(losses::add);
+  }
+
+  private static boolean isOlder(FaultProxy.Seen request, long ms) {
+    return System.nanoTime() - request.nanos() > TimeUnit.MILLISECONDS.toNanos(ms);
+  }
+
+  private void bobHasItOnceItExpires() {
+    try (AgwpClient direct = AgwpClient.builder(SharedServer.uri()).build()) {
+      FileLease.builder(direct, repo, "bob", List.of("a/")).maxWait(Duration.ofMinutes(1)).acquire().close();
+    }
   }
 
   private Lease stored() {

@@ -37,6 +37,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the generated methods give beside one blocking call: pages, parameters, futures, options of a call. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -140,11 +142,13 @@ final class OperationsTest {
         .isInstanceOf(LostClaimException.class);
   }
 
-  @Test
-  void an_answer_that_is_null_is_no_answer() {
-    try (RecordingServer server = new RecordingServer(seen -> new Answer(200, "null"));
+  @ParameterizedTest
+  @ValueSource(strings = {"null", "{\"status\": \"ok\"}"})
+  void an_answer_that_is_no_message_of_the_contract_is_no_answer(String answer) {
+    try (RecordingServer server = new RecordingServer(seen -> new Answer(200, answer));
         AgwpClient reader = AgwpClient.builder(server.uri()).triesMax(1).build()) {
       assertThatThrownBy(() -> reader.getJob("j1")).isInstanceOf(NoAnswerException.class).hasMessageContaining("not of its contract");
+      assertThatThrownBy(() -> reader.listLeases("r", null, null)).isInstanceOf(NoAnswerException.class);
     }
   }
 

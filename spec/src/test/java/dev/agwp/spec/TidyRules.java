@@ -16,9 +16,9 @@ final class TidyRules {
   static final int FILE_LINES_MAX = 400;
   static final int METHOD_LINES_MAX = 60;
 
-  /** Not the constants of an enum; at six spaces it is the last line of a head that was too long for one. */
+  /** Not the constants of an enum, nor a statement; at six spaces it is the last line of a head that was too long for one. */
   private static final Pattern METHOD =
-      Pattern.compile("^( {2}| {4}| {6})(?! )(?![A-Z_]+\\()[^*/}@\\s].*\\)(?: throws [\\w., ]+)? \\{$");
+      Pattern.compile("^( {2}| {4}| {6})(?! )(?![A-Z_]+\\(|(?:if|for|while) )[^*/}@\\s].*\\)(?: throws [\\w., ]+)? \\{$");
   private static final Pattern BANNED_NAME = Pattern.compile(
       "\\b(?:class|interface|record|enum) (\\w*(?:Manager|Helper|Utils?|Impl|Dto|DTO)|Abstract\\w*Base\\w*)\\b");
   private static final Pattern IMPORT = Pattern.compile("(?m)^import (?:static )?[\\w.]+\\.(\\w+);$");

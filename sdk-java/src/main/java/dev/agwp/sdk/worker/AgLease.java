@@ -30,7 +30,8 @@ import picocli.CommandLine.Spec;
         "Leases paths of a repo exclusively, runs COMMAND while it holds the lease, and gives the lease back.",
         "",
         "COMMAND gets AGWP_LEASE_ID and AGWP_FENCING_TOKENS in its environment; integrate takes the token.",
-        "When the lease is lost, COMMAND is told to end (SIGTERM) and killed two seconds later. Whatever COMMAND left running is ended the "
+        "When the lease is lost, COMMAND is told to end (SIGTERM) and killed two seconds later. One that cannot be renewed is given up three "
+            + "seconds before it expires, or a quarter of --ttl if that is less. Whatever COMMAND left running is ended the "
             + "same way when it ends, and on SIGTERM, SIGINT or SIGHUP; it is found by its session and its environment. COMMAND has a session of its "
             + "own, without a terminal.",
         "While ag-lease itself is stopped (SIGSTOP, Ctrl-Z), or once another signal ends it (SIGKILL), nobody ends COMMAND: what must not be written "
@@ -39,7 +40,7 @@ import picocli.CommandLine.Spec;
     footer = {
         "",
         "Exit status: that of COMMAND, 128 and the number of the signal that killed it. 2 wrong usage, 69 the server cannot be reached or "
-            + "refused the call, 70 a fault of ag-lease, 75 (-E) the paths are leased by others, 76 the lease was lost and COMMAND killed, "
+            + "refused the call, 70 a fault of ag-lease, 75 (-E) the paths are leased by others, 76 the lease was lost while COMMAND ran, "
             + "126 COMMAND is no program, 127 it was not found."})
 final class AgLease implements Callable<Integer> {
   private static final int UNAVAILABLE = 69;
@@ -49,6 +50,8 @@ final class AgLease implements Callable<Integer> {
   private static final int TTL_MAX = 86_400;
   private static final int STATUS_MAX = 255;
   private static final Duration FOR_EVER = Duration.ofSeconds(Integer.MAX_VALUE);
+  /** For the command to end by itself, and a second to kill it. */
+  private static final Duration GRACE = Duration.ofMillis(ProcessTree.TERM_MS).plusSeconds(1);
 
   @Mixin
   private ServerOptions server;
@@ -144,6 +147,7 @@ final class AgLease implements Callable<Integer> {
     return FileLease.builder(client, repo, holder == null ? AgWorker.labelOfThisProcess() : holder, paths)
         .ttlSeconds(ttlSeconds)
         .maxWait(nonblock ? Duration.ZERO : waitSeconds == null ? FOR_EVER : Duration.ofSeconds(waitSeconds))
+        .grace(GRACE)
         .onLost(why -> {
           // Told afterwards: to write may block, and the command must not go on meanwhile.
           whyLost.complete(why);
@@ -155,10 +159,12 @@ final class AgLease implements Callable<Integer> {
   private int run(FileLease lease) throws InterruptedException {
     try (ProcessTree running = startCommand(lease)) {
       int status = running == null ? LOST : running.waitFor();
+      stopCommand();
+      // Where this process was paused, only the server knows whether the lease lasted.
+      lease.close();
       if (!lease.isLost()) {
         return status;
       }
-      stopCommand();
       command.commandLine().getErr().println("Lost the lease: " + whyLost.join());
       return LOST;
     } catch (NoSuchFileException notFound) {
@@ -193,7 +199,7 @@ final class AgLease implements Callable<Integer> {
   }
 
   private int status(AgwpException refused) {
-    if ("lease_held".equals(refused.reason())) {
+    if ("lease_held".equals(refused.reason()) || "stale_fencing_token".equals(refused.reason())) {
       return conflict;
     }
     return "invalid_argument".equals(refused.code()) ? CommandLine.ExitCode.USAGE : UNAVAILABLE;

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * only the descendants that can be seen are killed.
  */
 final class ProcessTree implements AutoCloseable {
-  private static final long TERM_MS = 2_000;
+  static final long TERM_MS = 2_000;
   private static final long KILL_MS = 5_000;
   /** How long a file descriptor is waited for: without one Java can neither see a process nor end it. */
   private static final long DESCRIPTOR_MS = 60_000;

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,7 +26,7 @@ public final class FaultProxy implements AutoCloseable {
   /** What becomes of a request. */
   public enum Fault {
     PASS, DROP_REQUEST, DROP_ANSWER, ANSWER_503, ANSWER_429, ANSWER_405, ANSWER_400, UNSENT_503, PAGE_404, PAGE_408, STALLED_BODY, TWO_LENGTHS,
-    JSON_404, PAGE_502, PAGE_504
+    JSON_404, JSON_200, PAGE_502, PAGE_504
   }
 
   /**
@@ -42,6 +43,7 @@ public final class FaultProxy implements AutoCloseable {
       Fault.PAGE_404, "HTTP/1.1 404 Not Found\r\nContent-Type: text/html\r\nContent-Length: 11\r\nConnection: close\r\n\r\n<p>No route",
       Fault.PAGE_408, "HTTP/1.1 408 Request Timeout\r\nContent-Type: text/html\r\nContent-Length: 11\r\nConnection: close\r\n\r\n<p>Too slow",
       Fault.JSON_404, "HTTP/1.1 404 Not Found\r\nContent-Type: application/json\r\nContent-Length: 12\r\nConnection: close\r\n\r\n{\"code\":404}",
+      Fault.JSON_200, "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: 11\r\nConnection: close\r\n\r\n{\"ok\":true}",
       Fault.PAGE_502, "HTTP/1.1 502 Bad Gateway\r\nContent-Length: 0\r\nConnection: close\r\n\r\n",
       Fault.PAGE_504, "HTTP/1.1 504 Gateway Timeout\r\nContent-Length: 0\r\nConnection: close\r\n\r\n",
       Fault.STALLED_BODY, "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: 100\r\n\r\n{",
@@ -54,6 +56,7 @@ public final class FaultProxy implements AutoCloseable {
   private final ServerSocket listener;
   private final List<Seen> seen = new CopyOnWriteArrayList<>();
   private volatile Function<Seen, Fault> faults = request -> Fault.PASS;
+  private volatile Consumer<Seen> beforeAnswers = request -> {};
   private volatile String retryAfter = "";
 
   public FaultProxy(URI server) {
@@ -72,6 +75,11 @@ public final class FaultProxy implements AutoCloseable {
 
   public void faults(Function<Seen, Fault> rule) {
     faults = rule;
+  }
+
+  /** What happens when the server has answered a request, before its client hears of that. */
+  public void beforeAnswers(Consumer<Seen> meanwhile) {
+    beforeAnswers = meanwhile;
   }
 
   /** The {@code Retry-After} of the answers that it gives itself from now on. At first they have none. */
@@ -128,6 +136,7 @@ public final class FaultProxy implements AutoCloseable {
         upstream.getOutputStream().write(text.replaceFirst("\r\n", "\r\nConnection: close\r\n").getBytes(StandardCharsets.UTF_8));
         daemon(() -> closeWithClient(client, upstream));
         byte[] answer = upstream.getInputStream().readAllBytes();
+        beforeAnswers.accept(one);
         if (fault == Fault.PASS) {
           client.getOutputStream().write(answer);
         } else if (fault == Fault.ANSWER_503) {

@@ -8,6 +8,8 @@ import dev.agwp.sdk.FileLease;
 import dev.agwp.sdk.model.AcquireLeaseRequest;
 import dev.agwp.sdk.model.Lease;
 import dev.agwp.sdk.model.ReleaseLeaseRequest;
+import dev.agwp.sdk.testing.FaultProxy;
+import dev.agwp.sdk.testing.FaultProxy.Fault;
 import dev.agwp.sdk.testing.RecordingServer;
 import dev.agwp.sdk.testing.RecordingServer.Answer;
 import dev.agwp.sdk.testing.RecordingServer.Seen;
@@ -22,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -201,8 +204,37 @@ final class AgLeaseTest {
     own.close();
 
     assertNobodyLives(pids);
-    assertThat(new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8)).contains("Lost the lease: it expired");
+    assertThat(new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8))
+        .contains("Lost the lease: it could not be renewed in time");
     assertThat(process.waitFor()).isEqualTo(76);
+  }
+
+  @Test
+  void a_command_that_ended_while_ag_lease_was_stopped_and_another_got_the_paths_is_no_success() throws IOException, InterruptedException {
+    Path ended = folder.resolve("ended");
+    Process process = start("--ttl", "4", "--path", "a", "--", "sh", "-c", "kill -STOP $PPID; touch " + ended);
+    patiently().until(() -> Files.exists(ended) && stored().getExpiresAt().isBefore(OffsetDateTime.now()));
+    client.acquireLease(new AcquireLeaseRequest().repo(repo).holder("bob").paths(List.of("a")));
+
+    Command.signal("CONT", process.toHandle());
+
+    assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+    assertThat(process.exitValue()).isEqualTo(76);
+  }
+
+  @Test
+  void in_an_outage_a_command_that_will_not_end_is_killed_before_the_lease_expires() throws IOException {
+    Path pids = folder.resolve("pids");
+    try (FaultProxy proxy = new FaultProxy(server)) {
+      proxy.faults(request -> request.line().contains("/renew") ? Fault.PAGE_502 : Fault.PASS);
+      server = proxy.uri();
+      start("--ttl", "20", "--path", "a", "--", "sh", "-c", familyOf(pids));
+      patiently().until(() -> Files.exists(pids) && Files.readString(pids).contains("up"));
+
+      assertNobodyLives(pids);
+
+      assertThat(OffsetDateTime.now()).isBefore(stored().getExpiresAt());
+    }
   }
 
   @Test
