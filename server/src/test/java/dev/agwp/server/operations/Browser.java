@@ -75,9 +75,19 @@ final class Browser implements AutoCloseable {
 
   /** Goes to a page of the dashboard, such as {@code jobs?state=dead}. */
   String page(String path) {
-    chromium.executeScript("location.hash = arguments[0]", "#/" + path);
+    leaveFor(path);
     awaitPage();
     return text();
+  }
+
+  /** The same without waiting for it. */
+  void leaveFor(String path) {
+    chromium.executeScript("location.hash = arguments[0]", "#/" + path);
+  }
+
+  /** From now on no call of this page is waited for longer. */
+  void hurry(Duration most) {
+    chromium.executeScript("const limit = AbortSignal.timeout.bind(AbortSignal, arguments[0]); AbortSignal.timeout = limit", most.toMillis());
   }
 
   String text() {

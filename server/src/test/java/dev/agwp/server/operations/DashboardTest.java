@@ -116,7 +116,7 @@ final class DashboardTest {
     browser.page("jobs/" + job);
     assertThat(browser.ask("Cancel")).contains("No worker will get it.");
     browser.answer("Cancel");
-    assertThat(browser.told()).isEqualTo("The job is cancelled.");
+    assertThat(browser.told()).isEqualTo("Job " + job + " is cancelled.");
     assertThat(api.job(job).path("state").asText()).isEqualTo("cancelled");
 
     database.change("update job set finished_at = 1 where job_id in ('" + job + "', '" + failed + "')");
@@ -157,7 +157,7 @@ final class DashboardTest {
     assertThat(browser.agree("Cancel all found")).endsWith("Done: 1 of 1.");
     assertThat(api.job(job).path("state").asText()).isEqualTo("cancelled");
     browser.page("jobs/" + job);
-    assertThat(browser.agree("Retry")).endsWith("The job is queued again.");
+    assertThat(browser.agree("Retry")).endsWith("Job " + job + " is queued again.");
     assertThat(api.job(job).path("state").asText()).isEqualTo("queued");
   }
 

@@ -2,17 +2,30 @@
 
 const TOKEN = "agwp-token";
 const TRIES_MAX = 5;
+/** For all of an answer. */
+const ANSWER_MS_MAX = 30_000;
 const BAD_REQUEST = 400;
 const TOO_MANY_REQUESTS = 429;
+const INTERNAL = 500;
+const RELOAD = "if a proxy before it wants a login, reload the page";
 
 let aheadMs = 0;
 
 /** A call that was refused, with the problem that the contract has for it. */
 export class Refused extends Error {
   constructor(status, problem) {
-    super(problem.detail ?? `The server answered ${status}.`);
-    this.status = status;
+    super(problem.detail);
     this.code = problem.code;
+    this.mayPass = status === TOO_MANY_REQUESTS || status >= INTERNAL;
+  }
+}
+
+/** A call to which nothing came back, or nothing of the contract. */
+class NoAnswer extends Error {
+  mayPass = true;
+
+  constructor(method, why) {
+    super(`No answer from the server: ${why}.${method === "GET" ? "" : " It may have been done all the same."}`);
   }
 }
 
@@ -42,13 +55,13 @@ function stored(use) {
 /** Milliseconds since 1970 by the server's clock, whatever this machine's says. */
 export const now = () => Date.now() + aheadMs;
 
-export const get = (path, parameters = {}) => call("GET", path + query(parameters)).then(message);
+export const get = (path, parameters = {}) => call("GET", path + query(parameters));
 
-export const post = (path, body) => call("POST", path, body && JSON.stringify(body)).then(message);
+export const post = (path, body) => call("POST", path, { body: body && JSON.stringify(body) });
 
-export const patch = (path, body) => call("PATCH", path, JSON.stringify(body)).then(message);
+export const patch = (path, body) => call("PATCH", path, { body: JSON.stringify(body) });
 
-export const blob = (path) => call("GET", path, undefined, "*/*").then((answer) => answer.blob());
+export const blob = (path) => call("GET", path, { accept: "*/*", read: (answer) => answer.blob() });
 
 /** A queue may have such a name, but a browser takes it out of every path. */
 export const isDots = (name) => name === "." || name === "..";
@@ -61,8 +74,8 @@ export const pause = (ms) => new Promise((over) => setTimeout(over, ms));
  * @param heard is told at its beginning too, since something may have happened before that
  */
 export async function watch(heard, signal) {
-  const answer = await call("GET", "/v1/events", undefined, "text/event-stream", signal);
-  const reader = answer.body.pipeThrough(new TextDecoderStream()).getReader();
+  const stream = await call("GET", "/v1/events", { accept: "text/event-stream", signal, read: (answer) => answer.body });
+  const reader = stream.pipeThrough(new TextDecoderStream()).getReader();
   heard();
   for (let part = await reader.read(); !part.done; part = await reader.read()) {
     if (part.value.includes("}")) {
@@ -94,7 +107,7 @@ export function query(parameters) {
   return given.length ? `?${new URLSearchParams(given)}` : "";
 }
 
-async function call(method, path, body, accept = "application/json", signal) {
+async function call(method, path, { body, accept = "application/json", signal, read = message } = {}) {
   if (path.split("/").some(isDots)) {
     throw new Refused(BAD_REQUEST, { detail: "A browser cannot ask for what is named by one or two dots; curl --path-as-is can." });
   }
@@ -105,14 +118,21 @@ async function call(method, path, body, accept = "application/json", signal) {
   if (body !== undefined) {
     headers["Content-Type"] = "application/json";
   }
+  const unheard = (failed) => {
+    throw new NoAnswer(method, failed.name === "TimeoutError" ? "it did not come in time"
+      : failed instanceof SyntaxError ? `what came is no JSON; ${RELOAD}` : failed.message);
+  };
   for (let tries = 1; ; tries++) {
-    const answer = await fetch(path, { method, headers, body, signal, cache: "no-store" });
+    const request = { method, headers, body, signal: signal ?? AbortSignal.timeout(ANSWER_MS_MAX), cache: "no-store", redirect: "manual" };
+    const answer = await fetch(path, request).catch(unheard);
     aheadMs = (Date.parse(answer.headers.get("Date")) || Date.now()) - Date.now();
     if (answer.ok) {
-      return answer;
+      return Promise.resolve(read(answer)).catch(unheard);
     }
     if (answer.status !== TOO_MANY_REQUESTS || tries === TRIES_MAX) {
-      throw new Refused(answer.status, await answer.json().catch(() => ({})));
+      const problem = await answer.json().catch(() => undefined);
+      throw typeof problem?.code === "string" && problem.detail ? new Refused(answer.status, problem)
+        : new NoAnswer(method, answer.status >= INTERNAL ? `a proxy says ${answer.status}` : `${answer.status || "a redirect"} came; ${RELOAD}`);
     }
     const seconds = Number(answer.headers.get("Retry-After")) || 1;
     await pause(seconds * 1000);

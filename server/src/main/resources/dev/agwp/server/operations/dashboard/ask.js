@@ -38,8 +38,8 @@ export const action = (label, question, run) => button(label, async () => {
   tell("");
   const fields = location.hash === page && await ask(label, asked);
   if (fields) {
-    tell(await run(fields));
-    dispatchEvent(new Event("agwp-changed"));
+    // Also after a failure: what was not answered may have been done.
+    tell(await run(fields).finally(() => dispatchEvent(new Event("agwp-changed"))));
   }
 });
 

@@ -11,11 +11,15 @@ export async function attestation(job) {
   } catch (refused) {
     return [h("p", { class: "none" }, refused.message)];
   }
+  const isNamed = await digest(await body.arrayBuffer()) === job.attestation_digest;
+  if (!isNamed && crypto.subtle) {
+    return [h("p", { role: "alert" }, "What came is not the attestation that the job names. Look at any proxy before the server.")];
+  }
   return [
     facts({
       Signature: job.attestation_key_id ? "verified by the server as it came" : "none that the server verified",
       Key: job.attestation_key_id,
-      Bytes: await digest(await body.arrayBuffer()) === job.attestation_digest ? "are those that the job names" : undefined,
+      Bytes: isNamed ? "are those that the job names" : undefined,
       Digest: job.attestation_digest,
     }),
     code(statement(await body.text(), ENVELOPE.test(body.type))),

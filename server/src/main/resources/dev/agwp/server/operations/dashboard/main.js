@@ -13,7 +13,6 @@ const PAGES = { queues, "queues/": queue, jobs, "jobs/": job, schedules, webhook
 /** A page is shown anew so soon after an event, and without one when its ages are old. */
 const SOON_MS = 2_000;
 const REFRESH_MS = 30_000;
-const INTERNAL = 500;
 // Whoever is at one of these would lose what they are doing.
 const IN_USE = "input:focus, select:focus, pre:focus, .longer, .u-over:hover, dialog[open]";
 
@@ -34,16 +33,19 @@ async function show(isNew) {
   const [name, ...rest] = path.split("/");
   const page = PAGES[rest.length ? `${name}/` : name] ?? queues;
   content.setAttribute("aria-busy", "true");
+  // The buttons of the page before would seem to be about the new address.
+  content.inert = shownAddress !== undefined && shownAddress !== location.hash;
   let answer;
   try {
     answer = await page(decodeURIComponent(rest.join("/")), Object.fromEntries(new URLSearchParams(parameters)));
   } catch (failed) {
-    answer = failure(failed);
+    answer = mine === shown && failure(failed);
   }
   if (mine !== shown) {
     return;
   }
   content.removeAttribute("aria-busy");
+  content.inert = false;
   document.title = `${answer.title} – AGWP`;
   for (const item of document.querySelectorAll("nav a")) {
     item.ariaCurrent = item.hash === `#/${name || "queues"}` ? "page" : null;
@@ -103,9 +105,8 @@ function failure(failed) {
   if (failed instanceof Refused && failed.code === "unauthenticated") {
     return signIn(failed);
   }
-  const why = failed instanceof Refused ? failed.message
-    : failed instanceof URIError ? "This address is damaged: a % in it stands for nothing." : `No answer from the server: ${failed.message}.`;
-  return { title: "That did not work", content: [h("p", { role: "alert" }, why)], isStill: failed.status < INTERNAL };
+  const why = failed instanceof URIError ? "This address is damaged: a % in it stands for nothing." : failed.message;
+  return { title: "That did not work", content: [h("p", { role: "alert" }, why)], isStill: failed instanceof Refused && !failed.mayPass };
 }
 
 function signIn(refused) {

@@ -3,6 +3,8 @@ import { action, ask, button, tell } from "/ui/ask.js";
 import { choice, count, field, h, when, who } from "/ui/elements.js";
 
 const PROGRESS_MS = 300;
+const AGAIN_MS = 1_000;
+const TRIES_MAX = 10;
 const COUNTED = 1_000;
 const DAY_SECONDS = 86_400;
 const DAYS_MAX = 3_650;
@@ -90,13 +92,14 @@ function removing(queue) {
 
 /** What an operator may do to a job. */
 export function jobActions(job) {
-  const run = (operation, done) => () => post(`/v1/jobs/${encodeURIComponent(job.job_id)}/${operation}`).then(() => done);
+  // With its id: the answer may come on the page of another job.
+  const run = (operation, done) => () => post(`/v1/jobs/${encodeURIComponent(job.job_id)}/${operation}`).then(() => `Job ${job.job_id} is ${done}.`);
   switch (CHANGES[job.state]?.[0]) {
     case "cancel":
       return action("Cancel", () => p(job.state === "queued" ? "No worker will get it."
-        : `${job.claimed_by} holds it, and is told at its next heartbeat.`), run("cancel", "The job is cancelled."));
+        : `${job.claimed_by} holds it, and is told at its next heartbeat.`), run("cancel", "cancelled"));
     case "retry":
-      return action("Retry", () => p(`It is put back on ${job.queue}, with one more try at least.`), run("retry", "The job is queued again."));
+      return action("Retry", () => p(`It is put back on ${job.queue}, with one more try at least.`), run("retry", "queued again"));
     default:
       return undefined;
   }
@@ -124,17 +127,30 @@ export const jobsActions = (called, which) => (CHANGES[which.state] ?? []).map((
 
 /** The server does it, and goes on when the tab is closed. */
 async function untilEnded(request) {
-  let change = await post("/v1/job-changes", request);
+  // A browser too sends a request again whose connection breaks. Not randomUUID, which there is on a safe connection only.
+  const request_id = crypto.getRandomValues(new Uint32Array(4)).join("-");
+  let change = await patiently(() => post("/v1/job-changes", { ...request, request_id }));
   const path = `/v1/job-changes/${change.job_change_id}`;
   const progress = h("span");
   tell(progress, !request.dry_run && button("Stop", () => post(`${path}/stop`)));
   while (change.state === "running") {
     progress.textContent = `${count(change.found, "job")} so far … `;
     await pause(PROGRESS_MS);
-    change = await get(path);
+    change = await patiently(() => get(path)).catch((failed) => {
+      throw request.dry_run ? failed : new Error(`${failed.message} The change goes on; to end it: agwp jobs stop ${change.job_change_id}`);
+    });
   }
   return change;
 }
+
+/** Of a call that is safe to repeat. */
+const patiently = (call, tries = TRIES_MAX) => call().catch(async (failed) => {
+  if (!failed.mayPass || tries === 1) {
+    throw failed;
+  }
+  await pause(AGAIN_MS);
+  return patiently(call, tries - 1);
+});
 
 /** All jobs that are so. Of many it says how far it is. */
 async function* all(filters) {

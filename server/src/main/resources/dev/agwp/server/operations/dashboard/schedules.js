@@ -30,20 +30,25 @@ function editing(label, { schedule: name, job, ...settings }) {
     field("Time zone", "time_zone", typed.time_zone, { required: true }),
     choice("Runs that no server was there for are", "missed_runs", typed.missed_runs, Object.entries(MISSED)),
     h("label", {}, "Job, as JSON", h("textarea", { name: "job", rows: 8, required: true, spellcheck: "false" }, typed.job))];
-  const save = async ({ schedule = name, ...typed }) => {
+  /** @param unanswered the name of one that may have been added by the try before */
+  const save = async ({ schedule = name, ...typed }, unanswered) => {
+    let sent = unanswered;
     try {
-      if (!name && (await listed()).some((each) => each.schedule === schedule)) {
+      if (!name && schedule !== unanswered && (await listed()).some((each) => each.schedule === schedule)) {
         throw new Error(`There is a schedule ${schedule}: change that, or give this another name.`);
       }
       // What was left alone is not sent: somebody else may have changed it since.
       const changed = Object.fromEntries(Object.entries(typed).filter(([key, value]) => !name || value !== shown[key]));
       changed.job &&= { ...parse(changed.job) };
-      const stored = await patch(pathOf(schedule), changed);
+      const stored = await patch(pathOf(schedule), changed).catch((failed) => {
+        sent = failed.mayPass ? schedule : sent;
+        throw failed;
+      });
       const dropped = Object.keys(changed.job ?? {}).filter((key) => !(key in stored.job));
       return `${schedule} is set${dropped.length ? `, but its job is without ${dropped.join(", ")}` : ""}.`;
     } catch (refused) {
       const again = await ask(label, [h("p", { role: "alert" }, refused.message), fields({ schedule, ...typed })]);
-      return again ? save(again) : "";
+      return again ? save(again, sent) : "";
     }
   };
   return action(label, () => fields(shown), save);

@@ -23,5 +23,6 @@ function actions({ webhook, paused, after }) {
     !paused && action("Pause", () => h("p", {}, `Events for ${webhook} wait until it is resumed.`), () => set({ paused: true }, "is paused")),
     action(paused ? "Resume" : "Replay", () => [h("p", {}, "Sends at once. An earlier number sends events again, a later one skips them."),
       field("After event", "after", after, { type: "number", min: 0, required: true })],
-    (chosen) => set({ paused: false, after: Number(chosen.after) }, "goes on")));
+    // Without a number a resume that comes twice sends nothing twice.
+    (chosen) => set({ paused: false, after: paused && chosen.after === `${after}` ? undefined : Number(chosen.after) }, "goes on")));
 }
