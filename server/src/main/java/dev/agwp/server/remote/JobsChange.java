@@ -54,13 +54,13 @@ abstract class JobsChange extends RemoteCommand {
     if (states.size() == 1 && !request.has("state")) {
       request.put("state", states.get(0));
     }
-    long found = untilEnded(server, server.post(CHANGES, request.put("dry_run", true)), 0).path("found").asLong();
+    long found = untilEnded(server, server.ask(CHANGES, request.put("dry_run", true)), 0).path("found").asLong();
     if (!yes) {
       out().println("Would " + command().name() + " " + found + " that are " + request.path("state").asText(String.join(" or ", states))
           + ". With --yes it does.");
       return found == 0 ? DONE : NOT_DONE;
     }
-    JsonNode begun = server.post(CHANGES, request.put("dry_run", false));
+    JsonNode begun = retries.post(server, CHANGES, request.put("dry_run", false));
     String id = begun.path("job_change_id").asText();
     if (hasOwnServer()) {
       stopOnCtrlC(id);

@@ -3,6 +3,7 @@ package dev.agwp.server.remote;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.server.cli.Table;
+import dev.agwp.server.remote.call.CallFailed;
 import dev.agwp.server.remote.call.Listing;
 import dev.agwp.server.remote.call.RemoteCommand;
 import dev.agwp.server.remote.call.Server;
@@ -82,7 +83,14 @@ public final class WebhooksCommand extends Listing {
       }
       byte[] random = new byte[SECRET_BYTES];
       new SecureRandom().nextBytes(random);
-      patch(server, change.put("secret", "whsec_" + Base64.getEncoder().encodeToString(random)));
+      try {
+        patch(server, change.put("secret", "whsec_" + Base64.getEncoder().encodeToString(random)));
+      } catch (CallFailed failed) {
+        if (failed.mayPass()) {
+          err().println("The webhook may have a secret now that nobody knows: run it again with --new-secret.");
+        }
+        throw failed;
+      }
       out().println(change.path("secret").asText());
       return DONE;
     }

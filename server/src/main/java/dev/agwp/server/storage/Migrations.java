@@ -97,7 +97,7 @@ public final class Migrations {
       case "55P03", "40P01" -> "another transaction was in the way, as a backup or a prompt in pg_stat_activity. Nothing is lost: start again";
       // insufficient_privilege.
       case "42501" -> cause.getMessage().lines().findFirst().orElse("")
-          + ". Start once as a role that owns the schema and its tables, and grant this role the new ones";
+          + ". Run agwp-server token list, which migrates, as a role that owns the schema and its tables, and grant this role the new ones";
       default -> failed.getMessage();
     };
   }

@@ -1,6 +1,5 @@
 package dev.agwp.server.job;
 
-import dev.agwp.server.message.HeartbeatJobRequest;
 import static dev.agwp.server.testing.AnswerRoom.ALL;
 import static dev.agwp.server.testing.AnswerRoom.roomOfOthers;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,6 +16,7 @@ import dev.agwp.server.lease.integration.ValidatedChanges;
 import dev.agwp.server.message.ClaimJobRequest;
 import dev.agwp.server.message.CompleteJobRequest;
 import dev.agwp.server.message.EnqueueJobRequest;
+import dev.agwp.server.message.HeartbeatJobRequest;
 import dev.agwp.server.message.JobOutcome;
 import dev.agwp.server.queue.LimitedQueues;
 import dev.agwp.server.queue.QueueSignals;

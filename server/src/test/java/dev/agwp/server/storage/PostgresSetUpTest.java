@@ -139,7 +139,7 @@ final class PostgresSetUpTest {
       String ofReader = database.url() + "&options=-c%20role=pg_read_all_data";
 
       assertThatThrownBy(() -> AgwpDatabase.open(ofReader)).isInstanceOf(CannotOpenDatabase.class)
-          .hasMessageContaining("permission denied for schema public. Start once as a role that owns the schema");
+          .hasMessageContaining("permission denied for schema public. Run agwp-server token list, which migrates, as a role that owns the schema");
     }
   }
 

@@ -5,11 +5,26 @@ public final class CallFailed extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   private final int status;
+  private final boolean mayHaveArrived;
 
   /** @param status the HTTP status; 0 when nobody answered who speaks the contract */
   CallFailed(int status, String message) {
+    this(status, message, false);
+  }
+
+  private CallFailed(int status, String message, boolean mayHaveArrived) {
     super(message);
     this.status = status;
+    this.mayHaveArrived = mayHaveArrived;
+  }
+
+  /** Of a call that was sent, and of which nothing was heard. */
+  static CallFailed unheard(String message) {
+    return new CallFailed(0, message, true);
+  }
+
+  boolean mayHaveArrived() {
+    return mayHaveArrived;
   }
 
   /** Of a call that nobody is there to answer. */
@@ -22,7 +37,7 @@ public final class CallFailed extends RuntimeException {
   }
 
   /** Whether the same call may be answered in a while. */
-  boolean mayPass() {
+  public boolean mayPass() {
     return status == 0 || status == 503;
   }
 

@@ -1,9 +1,12 @@
 package dev.agwp.server.remote.call;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.server.cli.DurationOption;
 import dev.agwp.server.cli.Table;
 import java.time.Duration;
+import java.util.UUID;
+import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -23,17 +26,27 @@ public final class Retries {
    * @throws CallFailed when it refuses, or is away for longer than the option says
    */
   public JsonNode get(Server server, String path) {
+    return untilAnswered(server, () -> server.get(path), "");
+  }
+
+  /** As {@link #get}, of a change that is begun once for a {@code request_id}, which is added. */
+  public JsonNode post(Server server, String path, ObjectNode request) {
+    ObjectNode named = request.deepCopy().put("request_id", UUID.randomUUID().toString());
+    return untilAnswered(server, () -> server.post(path, named), " The change may have begun, and would go on by itself.");
+  }
+
+  private JsonNode untilAnswered(Server server, Supplier<JsonNode> call, String meanwhile) {
     Long sinceNanos = null;
     while (true) {
       try {
-        return server.get(path);
+        return call.get();
       } catch (CallFailed failed) {
         if (!failed.mayPass() || !server.hasAnswered() || Thread.currentThread().isInterrupted()) {
           throw failed;
         }
         if (sinceNanos == null) {
           sinceNanos = System.nanoTime();
-          command.commandLine().getErr().println(server.base() + " is unavailable; asking again for " + Table.length(limit) + ".");
+          command.commandLine().getErr().println(server.base() + " is unavailable; asking again for " + Table.length(limit) + "." + meanwhile);
         }
         if (System.nanoTime() - sinceNanos >= limit.toNanos() || !Server.pause(1)) {
           throw failed;

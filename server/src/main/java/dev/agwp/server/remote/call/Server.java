@@ -10,14 +10,15 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.agwp.server.cli.Table;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.net.http.HttpTimeoutException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.charset.StandardCharsets;
@@ -30,12 +31,16 @@ import java.util.Comparator;
 import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** A server as its operators call it: by the public contract, with a credential of their own. */
 public final class Server {
@@ -49,30 +54,36 @@ public final class Server {
       .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
       .build();
 
-  private static final Duration ANSWER_MAX = Duration.ofSeconds(60);
+  /** For all of an answer: as long as a server lets its client take. */
+  static final Duration ANSWER_MAX = Duration.ofSeconds(60);
+  private static final int REDIRECTED = 300;
   private static final int TOO_MANY_REQUESTS = 429;
+  private static final int SERVER_ERROR = 500;
   private static final int UNAVAILABLE = 503;
-  private static final int REFUSED = 400;
   private static final int TRIES_MAX = 10;
+  private static final long UNTOLD_PAUSE_SECONDS_MAX = 5;
+  private static final String LOOK_AT_SERVER = "Look at the server's log, and at its database: agwp-server doctor --db URL.";
 
   private final URI base;
   private final String token;
   private final HttpClient http;
-  private final String program;
+  private final Duration answerMax;
+  private final CommandSpec command;
   private HttpResponse<byte[]> latest;
   private boolean hasAnswered;
 
   /** @param token null for none */
-  Server(URI base, String token, HttpClient http, String program) {
+  Server(URI base, String token, HttpClient http, Duration answerMax, CommandSpec command) {
     this.base = base;
     this.token = token;
     this.http = http;
-    this.program = program;
+    this.answerMax = answerMax;
+    this.command = command;
   }
 
   /** What the program that calls it is named, for advice on what to run next. */
   public String program() {
-    return program;
+    return command.root().name();
   }
 
   public URI base() {
@@ -111,12 +122,26 @@ public final class Server {
    * @param body null for none
    */
   public JsonNode post(String path, JsonNode body) {
+    return change("POST", path, body);
+  }
+
+  /** As {@link #post}, of a call that changes nothing. */
+  public JsonNode ask(String path, JsonNode body) {
     return call("POST", path, body);
   }
 
   /** As {@link #get}. */
   public JsonNode patch(String path, JsonNode body) {
-    return call("PATCH", path, body);
+    return change("PATCH", path, body);
+  }
+
+  private JsonNode change(String method, String path, JsonNode body) {
+    try {
+      return call(method, path, body);
+    } catch (CallFailed failed) {
+      throw failed.mayHaveArrived() ? CallFailed.unheard(failed.getMessage() + " It may have been done all the same: look before you repeat it.")
+          : failed;
+    }
   }
 
   /**
@@ -152,7 +177,7 @@ public final class Server {
   }
 
   private HttpRequest.Builder request(String path) {
-    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(base.toString().replaceFirst("/+$", "") + path)).timeout(ANSWER_MAX);
+    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(base.toString().replaceFirst("/+$", "") + path));
     return token == null ? request : request.header("Authorization", "Bearer " + token);
   }
 
@@ -167,20 +192,30 @@ public final class Server {
     latest = send(request.build());
     for (int tries = 1; passing.contains(latest.statusCode()) && tries < TRIES_MAX; tries++) {
       // A proxy may name a date.
-      pause(latest.headers().firstValue("Retry-After").filter(wait -> wait.matches("[0-9]{1,18}")).map(Long::parseLong).orElse(1L));
+      long seconds = latest.headers().firstValue("Retry-After").filter(wait -> wait.matches("[0-9]{1,18}")).map(Long::parseLong).orElse(1L);
+      if (seconds > UNTOLD_PAUSE_SECONDS_MAX) {
+        command.commandLine().getErr().println(base + " answered " + latest.statusCode() + "; waiting the " + seconds + " s that it asks for.");
+      }
+      pause(seconds);
       latest = send(request.build());
     }
     return message();
   }
 
   private HttpResponse<byte[]> send(HttpRequest request) {
+    // The time-out of a request would end with the headers of its answer.
+    CompletableFuture<HttpResponse<byte[]>> answer = http.sendAsync(request, BodyHandlers.ofByteArray());
     try {
-      return http.send(request, BodyHandlers.ofByteArray());
-    } catch (IOException failed) {
-      throw new CallFailed(0, noAnswer(failed));
+      return answer.get(answerMax.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException failed) {
+      throw noAnswer(failed.getCause());
+    } catch (TimeoutException late) {
+      throw CallFailed.unheard(base + " does not answer in time. " + LOOK_AT_SERVER);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new CallFailed(0, "interrupted");
+    } finally {
+      answer.cancel(true);
     }
   }
 
@@ -191,10 +226,11 @@ public final class Server {
     } catch (IOException notJson) {
       message = JSON.nullNode();
     }
-    boolean isRefused = latest.statusCode() >= REFUSED;
-    if (!message.isObject() || (isRefused && !message.has("code"))) {
-      throw new CallFailed(0, base + " answered " + latest.statusCode() + ", and not as an AGWP server does. Name one with --server or AGWP_SERVER, "
-          + "without a path.");
+    boolean isRefused = latest.statusCode() >= REDIRECTED;
+    if (!message.isObject() || isRefused && !(message.path("code").isTextual() && message.path("detail").isTextual())) {
+      String what = base + " answered " + latest.statusCode() + ", and not as an AGWP server does. ";
+      throw latest.statusCode() >= SERVER_ERROR ? CallFailed.unheard(what + "If a proxy gets no answer from the server, see whether that runs.")
+          : CallFailed.withoutAnswer(what + "Name one with --server or AGWP_SERVER, without a path, and see that no proxy before it wants a login.");
     }
     hasAnswered = true;
     if (isRefused) {
@@ -213,7 +249,7 @@ public final class Server {
     }
   }
 
-  private String noAnswer(IOException failed) {
+  private CallFailed noAnswer(Throwable failed) {
     Throwable cause = failed;
     while (cause.getCause() != null) {
       cause = cause.getCause();
@@ -222,23 +258,28 @@ public final class Server {
     String unsaid = cause instanceof ClosedChannelException ? "nothing listens there"
         : cause instanceof UnresolvedAddressException ? "no host is known by that name" : cause.getClass().getSimpleName();
     String why = cause.getMessage() == null ? unsaid : cause.getMessage();
-    if (failed instanceof HttpTimeoutException) {
-      return base + " does not answer in time. Look at its log, and at its database: agwp-server doctor --db URL.";
+    String what = "No answer from " + base + ": " + why + ". ";
+    if (failed instanceof HttpConnectTimeoutException) {
+      return CallFailed.withoutAnswer(base + " takes no connection in time. See whether it runs, and whether a firewall is in the way.");
+    }
+    if (failed instanceof ConnectException) {
+      return CallFailed.withoutAnswer(what + "Start the server, or name another with --server or AGWP_SERVER.");
     }
     if (cause instanceof CertificateExpiredException) {
-      return "No answer from " + base + ": its certificate has ended (" + why + "). Replace the files of its --tls-cert and --tls-key.";
+      return CallFailed.withoutAnswer(
+          "No answer from " + base + ": its certificate has ended (" + why + "). Replace the files of its --tls-cert and --tls-key.");
     }
-    return "No answer from " + base + ": " + why + ". " + (failed instanceof SSLException
-        ? "Name the authority of its certificate with --ca-file; where it has no TLS, say http."
-        : "Start the server, or name another with --server or AGWP_SERVER; where it has TLS, say https.");
+    return failed instanceof SSLException && !hasAnswered
+        ? CallFailed.withoutAnswer(what + "Name the authority of its certificate with --ca-file; where it has no TLS, say http.")
+        : CallFailed.unheard(what + "Where the connection always breaks and the server has TLS, say https.");
   }
 
   private String nextStep(String code) {
     return switch (code) {
       case "unauthenticated" -> "Give a valid token with --token-file or AGWP_TOKEN; agwp-server token list shows those there are.";
       case "permission_denied" -> "Use a token that may; agwp-server token create makes one.";
-      case "not_found" -> "See " + program + " jobs list, queues, schedules or webhooks for what there is.";
-      case "unavailable" -> "Look at the server's log, and at its database: agwp-server doctor --db URL.";
+      case "not_found" -> "See " + program() + " jobs list, queues, schedules or webhooks for what there is.";
+      case "unavailable" -> LOOK_AT_SERVER;
       case "internal" -> "The server's log has the cause.";
       default -> "";
     };

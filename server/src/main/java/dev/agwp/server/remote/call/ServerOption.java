@@ -42,19 +42,23 @@ final class ServerOption {
 
   /** @throws ParameterException when an option cannot be used, with what to give */
   Server connect() {
+    // A user and a password were never sent, and errors would show them.
+    String shown = server.toString().replaceFirst("(?<=//).*@", "");
     if (server.getHost() == null || !String.valueOf(server.getScheme()).matches("https?")) {
-      throw wrong("--server must be an http or https URL such as http://127.0.0.1:8080, got " + server);
+      throw wrong("--server must be an http or https URL such as http://127.0.0.1:8080, got " + shown
+          + (String.valueOf(server.getRawAuthority()).contains("_") ? "; Java takes no _ in the name of a host, so give it another" : ""));
     }
     if (server.getScheme().equals("https") && server.getHost().endsWith(".")) {
       throw wrong("--server must name its host without a dot at the end, which Java does not take with https, got " + server.getHost());
     }
+    server = server.getUserInfo() == null ? server : URI.create(shown);
     HttpClient.Builder http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_MAX);
     try {
       String token = tokenFile == null ? System.getenv("AGWP_TOKEN") : Files.readString(tokenFile).replace("\uFEFF", "");
       if (caFile != null) {
         http.sslContext(PemFiles.trusting(caFile));
       }
-      return new Server(server, token == null || token.isBlank() ? null : checked(token.strip()), http.build(), command.root().name());
+      return new Server(server, token == null || token.isBlank() ? null : checked(token.strip()), http.build(), Server.ANSWER_MAX, command);
     } catch (IOException unreadable) {
       throw wrong("--token-file or --ca-file cannot be used: " + unreadable.getMessage()
           + (unreadable instanceof FileSystemException ? "; is it there, and may you read it?" : ""));

@@ -1,9 +1,9 @@
 package dev.agwp.server.http.entrance;
 
-import org.junit.jupiter.api.Test;
-import dev.agwp.spec.Contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agwp.spec.Contract;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

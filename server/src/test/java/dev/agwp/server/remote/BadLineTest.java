@@ -1,0 +1,81 @@
+package dev.agwp.server.remote;
+
+import static dev.agwp.server.testing.AgwpCommand.here;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.agwp.server.testing.AgwpCommand.Ran;
+import dev.agwp.server.testing.Api;
+import dev.agwp.server.testing.Gateway;
+import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.server.testing.Webhooks;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The commands that call a server, through a gateway that loses answers. */
+final class BadLineTest {
+  private final TestDatabase database = TestDatabase.sqlite();
+  private final Api api = database.serve(Webhooks.LOOPBACK);
+  private final Gateway gateway = new Gateway(api);
+
+  @AfterEach
+  void stop() {
+    gateway.close();
+    database.close();
+  }
+
+  @Test
+  void a_change_of_many_whose_answer_was_lost_is_made_once_and_followed_to_its_end() {
+    api.aQueuedJob();
+    AtomicInteger changes = new AtomicInteger();
+    gateway.answers(call -> call.contains("\"dry_run\":false") && changes.incrementAndGet() == 1, 504, "<p>Too late");
+
+    Ran cancel = call("jobs", "cancel", "--queue", "q", "--yes");
+
+    assertThat(cancel.out()).isEqualTo("Done: 1 of 1.\n");
+    assertThat(cancel.err()).contains("The change may have begun");
+    assertThat(changes).hasValue(2);
+  }
+
+  @Test
+  void what_may_have_been_done_is_told_as_such() {
+    gateway.answers(call -> !call.startsWith("GET"), Gateway.BREAKS, "");
+    assertThat(call("jobs", "enqueue", "q").err()).contains("It may have been done").doesNotContain("Start the server");
+    assertThat(call("webhooks", "set", "ci", "http://127.0.0.1:1/").err()).contains("run it again with --new-secret");
+
+    gateway.answers(call -> true, 504, "<p>Too late");
+    assertThat(call("jobs", "enqueue", "q").err()).contains("It may have been done", "a proxy gets no answer from the server");
+    assertThat(call("queues").err()).contains("a proxy gets no answer from the server").doesNotContain("It may have been done");
+    assertThat(call("jobs", "cancel", "--queue", "q").err()).as("which only counts").contains("504").doesNotContain("It may have been done");
+  }
+
+  @Test
+  void a_redirect_is_no_success() {
+    gateway.answers(call -> true, 302, "{\"message\": \"log in\"}");
+
+    Ran cancel = call("jobs", "cancel", api.aQueuedJob());
+
+    assertThat(cancel.status()).isEqualTo(69);
+    assertThat(cancel.err()).contains("answered 302", "wants a login");
+  }
+
+  @Test
+  void the_json_of_a_gateway_does_not_fail_a_gate() {
+    String id = api.aClaimedJob("w");
+    AtomicInteger calls = new AtomicInteger();
+    gateway.answers(call -> {
+      boolean isSecond = calls.incrementAndGet() == 2;
+      if (isSecond) {
+        api.call("complete", id, "w").ok();
+      }
+      return isSecond;
+    }, 502, "{\"code\": 502}");
+
+    assertThat(call("jobs", "wait", id).status()).isZero();
+  }
+
+  private Ran call(String... words) {
+    return here(Stream.concat(Stream.of(words), Stream.of("--server", gateway.uri().toString())).toArray(String[]::new));
+  }
+}
