@@ -199,7 +199,7 @@ public final class FileLease implements AutoCloseable {
     return lease.getFencingToken();
   }
 
-  /** Whether others may have had the paths. Of a program that was paused only the answer after {@link #close} is sure. */
+  /** Whether others may have had the paths. A program that was paused may learn that only by {@link #close}: ask after that too. */
   public synchronized boolean isLost() {
     return state == State.LOST;
   }
