@@ -29,8 +29,9 @@ final class ProcessTreeTest {
 
   @Test
   void what_it_starts_in_another_session_as_it_is_asked_to_end_is_killed_too() throws IOException {
-    List<String> said =
-        saidUntilItsEnd("trap 'setsid sleep 600 > /dev/null 2>&1 & echo $!; read -r' TERM; echo ready; while :; do read -rt 0.05; done");
+    // It ends with its input, or it would spin for ever once a build is broken off.
+    List<String> said = saidUntilItsEnd(
+        "trap 'setsid sleep 600 > /dev/null 2>&1 & echo $!; read -r' TERM; echo ready; while read -rt 0.05; [ $? -gt 128 ]; do :; done");
 
     await().until(() -> isGone(said.get(1)));
   }
