@@ -255,6 +255,7 @@ final class MainTest {
     assertThat(here("serve", "--database=" + url).err()).contains("'--database=jdbc:postgresql:...'").doesNotContain("secret");
     assertThat(here("serve", "postgres://me:secret@db/agwp").err()).contains("'postgres:...'").doesNotContain("secret");
     assertThat(here("serve", "--database", "jdbc:mariadb://db/a?password=secret").err()).contains("'jdbc:mariadb:...'").doesNotContain("secret");
+    assertThat(here("jobs", "list", "--sever", "http://me:secret@agwp").err()).contains("'http://...'").doesNotContain("secret");
     for (String server : List.of("http://me:a/secret@agwp", "http://me:secret@127.0.0.1:1")) {
       assertThat(here("jobs", "list", "--server", server).err()).contains("http://").doesNotContain("secret");
     }
