@@ -40,12 +40,9 @@ survivors:
     - line: bytes.addAndGet(more) > BYTES_MAX
       change: boundary
       why: It differs in one byte of an estimate.
-    - line: AskedRange.of(waiter.asked(), waiter.ticket())
-      change: Stream.empty
-      why: All who wait then try, and each try decides by itself.
     - line: LeaseMapper.of(tx).blocked(repo, asked)
       change: emptyList
-      why: As above.
+      why: All who wait then try, and each try decides by itself.
     - line: '!blocked.contains(waiter.ticket())'
       change: with true
       why: As above.

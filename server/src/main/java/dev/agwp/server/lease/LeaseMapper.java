@@ -24,7 +24,7 @@ public interface LeaseMapper {
   Blocker blocker(@Param("repo") String repo, @Param("rows") List<AskedRange> ranges, @Param("nowMs") long nowMs);
 
   /** The tickets of those in whose way something stands. */
-  List<Long> blocked(@Param("repo") String repo, @Param("rows") List<AskedRange> ranges);
+  List<Long> blocked(@Param("repo") String repo, @Param("rows") List<WaitingRanges> waiting);
 
   /** The tickets of those whose request was given its lease meanwhile. */
   List<Long> given(@Param("repo") String repo, @Param("rows") List<WaitingRequest> requests);

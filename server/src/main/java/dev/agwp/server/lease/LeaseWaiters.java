@@ -104,7 +104,7 @@ public final class LeaseWaiters implements AutoCloseable {
     if (inOrder.isEmpty()) {
       return;
     }
-    List<AskedRange> asked = inOrder.stream().flatMap(waiter -> AskedRange.of(waiter.asked(), waiter.ticket())).toList();
+    List<WaitingRanges> asked = inOrder.stream().map(waiter -> new WaitingRanges(waiter.ticket(), waiter.asked().ranges())).toList();
     try {
       Set<Long> blocked = new HashSet<>(database.read(tx -> LeaseMapper.of(tx).blocked(repo, asked)));
       blocked.removeAll(given(repo, inOrder));

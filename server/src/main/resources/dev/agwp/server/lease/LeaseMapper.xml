@@ -110,29 +110,40 @@
      limit 1
   </select>
 
+  <sql id="each_of_its_ranges" databaseId="postgresql">jsonb_array_elements(waiting.ranges)</sql>
+  <sql id="each_of_its_ranges" databaseId="sqlite">json_each(waiting.ranges)</sql>
+
   <!--
-    Of acquires that wait, those that would wait on: asked for all at once, so that only the others try. The first thing in the way of a range is
-    enough; all of them would be as many as pairs of those who wait for one path.
+    Of acquires that wait, those that would wait on: asked for all at once, so that only the others try. The first thing in the way of an acquire is
+    enough. All of them would be as many as pairs of those who wait for one path, and at each look-up PostgreSQL reads a whole page of them.
   -->
   <select id="blocked" resultType="java.lang.Long">
     with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms),
-    <include refid="ranges"/>
-    select distinct ticket
-      from asked
-     where (select path
-              from lease_path
-             where <include refid="is_held_in_range"/>
-               and (select expires_at from lease where repo = #{repo} and fencing_token = lease_path.fencing_token) &gt; (select now_ms from clock)
-             order by path
-             limit 1) is not null
-        or (select path
-              from lease_ticket_path as wanted
-             where repo = #{repo}
-               and path &gt;= from_path
-               and path &lt; before_path
-               and wanted.ticket &lt; asked.ticket
-               and (select alive_until from lease_ticket where seq = wanted.ticket) &gt; (select now_ms from clock)
-             order by path, wanted.ticket
+    waiting as materialized (
+      select cast(value->>'ticket' as bigint) as ticket, value->'ranges' as ranges
+        from <include refid="dialect.rows"/>
+    )
+    select ticket
+      from waiting
+     where (select 1
+              from (select value->>'from_path' as from_path, value->>'before_path' as before_path
+                      from <include refid="each_of_its_ranges"/>) as asked
+             where (select path
+                      from lease_path
+                     where <include refid="is_held_in_range"/>
+                       and (select expires_at from lease where repo = #{repo} and fencing_token = lease_path.fencing_token)
+                           &gt; (select now_ms from clock)
+                     order by path
+                     limit 1) is not null
+                or (select path
+                      from lease_ticket_path as wanted
+                     where repo = #{repo}
+                       and path &gt;= from_path
+                       and path &lt; before_path
+                       and wanted.ticket &lt; waiting.ticket
+                       and (select alive_until from lease_ticket where seq = wanted.ticket) &gt; (select now_ms from clock)
+                     order by path, wanted.ticket
+                     limit 1) is not null
              limit 1) is not null
   </select>
 

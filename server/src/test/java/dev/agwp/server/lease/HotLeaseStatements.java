@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /** The statements of leases and integrations that read what many calls have left, with parameters as a busy server has them. */
 public final class HotLeaseStatements {
@@ -21,7 +20,7 @@ public final class HotLeaseStatements {
     long token = middle(leases);
     List<String> paths = paths(leases);
     Acquiring asked = new Acquiring("r", paths, PathRange.overlapping(paths), "local|w", 60, "request", "call");
-    List<AskedRange> waiting = Stream.of(leases - 1L, (long) leases).flatMap(ticket -> AskedRange.of(asked, ticket)).toList();
+    List<WaitingRanges> waiting = List.of(new WaitingRanges(leases - 1L, asked.ranges()), new WaitingRanges(leases, asked.ranges()));
     Map<String, Map<String, Object>> statements = new LinkedHashMap<>();
     statements.put("lock", Map.of("repo", "r"));
     statements.put("findRepeated", Map.of("repo", "r", "holder", "local|w", "requestId", "request", "nowMs", 1_000L));
@@ -42,6 +41,12 @@ public final class HotLeaseStatements {
     statements.put("dropTicketPaths", Map.of("tickets", List.of(1L, 2L)));
     statements.put("staleTickets", Map.of("repo", "r", "deadSince", 1L));
     return statements;
+  }
+
+  /** The parameters of {@link LeaseMapper#blocked} where the tickets from 1 to the last wait for the same paths. */
+  public static Map<String, Object> ofThoseWhoWaitFor(List<String> paths, int lastTicket) {
+    List<PathRange> ranges = PathRange.overlapping(paths);
+    return Map.of("repo", "r", "rows", LongStream.rangeClosed(1, lastTicket).mapToObj(ticket -> new WaitingRanges(ticket, ranges)).toList());
   }
 
   /** Of {@link IntegrationMapper}. */

@@ -255,11 +255,29 @@ final class LeaseWaitTest {
     try (Database database = AgwpDatabase.open(file.url())) {
       List<Long> tickets = database.inTransaction(tx -> Stream.generate(() -> Tickets.take(tx, asked)).limit(640).toList());
       file.change("update lease_ticket set alive_until = alive_until + 600000");
-      List<AskedRange> ranges = tickets.stream().flatMap(ticket -> AskedRange.of(asked, ticket)).toList();
+      List<WaitingRanges> waiting = tickets.stream().map(ticket -> new WaitingRanges(ticket, asked.ranges())).toList();
 
-      List<Long> blocked = assertTimeout(Duration.ofSeconds(5), () -> database.read(tx -> LeaseMapper.of(tx).blocked("r", ranges)));
+      List<Long> blocked = assertTimeout(Duration.ofSeconds(5), () -> database.read(tx -> LeaseMapper.of(tx).blocked("r", waiting)));
 
       assertThat(Set.copyOf(blocked)).isEqualTo(Set.copyOf(tickets.subList(1, tickets.size())));
+    }
+  }
+
+  @EveryDatabase
+  void an_acquire_waits_on_whichever_of_its_paths_is_held_or_waited_for(TestDatabase file) {
+    Leases.of(file.serve()).given("alice", "held");
+    List<List<String>> inOrder =
+        List.of(List.of("a", "b/"), List.of("c", "d", "held"), List.of("e", "f", "b/g"), List.of("h", "i"), List.of("j", "c"));
+    try (Database database = AgwpDatabase.open(file.url())) {
+      List<WaitingRanges> waiting = inOrder.stream()
+          .map(paths -> new Acquiring("r", paths, PathRange.overlapping(paths), "local|bob", 60, null, "call"))
+          .map(asked -> new WaitingRanges(database.inTransaction(tx -> Tickets.take(tx, asked)), asked.ranges()))
+          .toList();
+      file.change("update lease_ticket set alive_until = alive_until + 600000");
+
+      List<Long> blocked = database.read(tx -> LeaseMapper.of(tx).blocked("r", waiting));
+
+      assertThat(blocked).containsExactlyInAnyOrder(waiting.get(1).ticket(), waiting.get(2).ticket(), waiting.get(4).ticket());
     }
   }
 

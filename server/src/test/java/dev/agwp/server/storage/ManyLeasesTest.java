@@ -84,6 +84,23 @@ final class ManyLeasesTest {
     }
   }
 
+  @Test
+  void of_those_who_wait_for_the_same_paths_only_the_first_has_all_of_them_looked_up() throws SQLException {
+    List<String> paths = IntStream.rangeClosed(1, 30).mapToObj(i -> "f" + i).toList();
+    int waiting = 50;
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      database.change("insert into lease_ticket (repo, holder, alive_until) select 'r', 'local|w', 4102444800000 from generate_series(1, "
+          + waiting + ")");
+      database.change("insert into lease_ticket_path (repo, path, ticket) select 'r', 'f' || n, seq from lease_ticket, generate_series(1, "
+          + paths.size() + ") as n");
+
+      HotStatement blocked = new HotStatement(database.url(), "dev.agwp.server.lease.LeaseMapper.blocked",
+          HotLeaseStatements.ofThoseWhoWaitFor(paths, waiting), List.of("lease_ticket_path"));
+
+      assertThat(blocked.scans()).isEqualTo(paths.size() + waiting - 1);
+    }
+  }
+
   private static List<JsonNode> scans(JsonNode plan, String tables) {
     return plan.findParents("Index Name").stream().filter(scan -> scan.path("Relation Name").asText().matches(tables)).toList();
   }
