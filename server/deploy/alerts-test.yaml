@@ -67,6 +67,18 @@ tests:
           - {labels: '{alertname="AgwpOldTransaction"}', value: 1}
           - {labels: '{alertname="AgwpRetentionBehind"}', value: 1}
           - {labels: '{alertname="AgwpCertificateEnds"}', value: 1}
+  - name: retention fails until a try after an hour, and later for good
+    interval: 1m
+    input_series:
+      - {series: agwp_retention_failing, values: 1x70 0x9 1x130}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertname="AgwpRetentionFails", alertstate="firing"})
+        eval_time: 190m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertname="AgwpRetentionFails", alertstate="firing"})
+        eval_time: 205m
+        exp_samples:
+          - {labels: '{alertname="AgwpRetentionFails"}', value: 1}
   - name: a certificate for a year has two weeks and half an hour left
     interval: 1m
     input_series:

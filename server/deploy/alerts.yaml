@@ -113,6 +113,16 @@ groups:
           summary: 'A job should have been removed {{ $value | humanizeDuration }} ago.'
           runbook: server/docs/alerts.md#agwpretentionbehind
 
+      - alert: AgwpRetentionFails
+        # After a failure it may take an hour until the next try.
+        expr: max(agwp_retention_failing) > 0
+        for: 2h
+        labels:
+          severity: warning
+        annotations:
+          summary: The audit log is not cut, or old attestations, leases or integrations are not removed.
+          runbook: server/docs/alerts.md#agwpretentionfails
+
       - alert: AgwpCertificateEnds
         # In the last sixth of its life, when whoever renews it should have done so, and two weeks ahead at most.
         expr: >-

@@ -68,7 +68,7 @@ func hasFirstField(message reflect.Value, body []byte) error {
 	}
 	name, _, isOptional := strings.Cut(message.Type().Field(0).Tag.Get("json"), ",")
 	var given map[string]json.RawMessage
-	if !isOptional && (json.Unmarshal(body, &given) != nil || given[name] == nil) {
+	if !isOptional && (json.Unmarshal(body, &given) != nil || given[name] == nil || string(given[name]) == "null") {
 		return fmt.Errorf("it has no %s", name)
 	}
 	return nil
@@ -105,6 +105,9 @@ func (op operation) after(page any, by paging) (*operation, error) {
 	query, err := fieldsOf(op.query)
 	if err != nil {
 		return nil, err
+	}
+	if query[by.parameter] == next[len(next)-1] {
+		return nil, noAnswer("the same page came again; see that no cache or proxy before the server ignores the query", nil)
 	}
 	query[by.parameter] = next[len(next)-1]
 	op.query = query

@@ -69,6 +69,15 @@ func Test_ranging_passes_an_empty_page_and_ends_with_an_error_or_a_break(t *test
 	equal(t, "seen", seen, "(j1 <nil>)( no more)")
 }
 
+func Test_a_page_that_comes_again_ends_a_list_and_no_item_comes_twice(t *testing.T) {
+	page := `{"events":[{"seq":7}]}`
+	var seen []string
+	for event, err := range aClient(t, aStubOfPages(t, page, page).address).ListAuditEventsAll(context.Background(), agwp.ListAuditEventsQuery{}) {
+		seen = append(seen, fmt.Sprintf("%d %.24v", event.Seq, err))
+	}
+	equal(t, "seen", fmt.Sprint(seen), "[7 <nil> 0 the same page came again]")
+}
+
 func Test_the_audit_log_goes_on_after_its_last_event(t *testing.T) {
 	s := aStubOfPages(t, `{"events":[{"seq":1},{"seq":9007199254740993}]}`, `{"events":[]}`)
 	equal(t, "events", len(collected(t, aClient(t, s.address).ListAuditEventsAll(context.Background(), agwp.ListAuditEventsQuery{}))), 2)

@@ -277,6 +277,7 @@ func Test_an_answer_that_is_not_of_the_contract_is_no_answer(t *testing.T) {
 		"a page":         answers(200, "<html>"),
 		"another object": answers(200, `{"name":"gateway","status":"ok"}`),
 		"null":           answers(200, "null"),
+		"an id of null":  answers(200, `{"job_id":null}`),
 		"a redirect": func(writer http.ResponseWriter, _ call) {
 			writer.Header().Set("Location", "/elsewhere")
 			writer.WriteHeader(302)

@@ -136,10 +136,10 @@ func isOfNoOperation(err error) bool {
 		(refused.Status == http.StatusNotFound || refused.Status == http.StatusMethodNotAllowed)
 }
 
-// isPageOfProxy is true for a 404 or 409 without a code: the page of a proxy, which knows of no claim and says nothing of the call.
+// isPageOfProxy is true for a 404 or 409 without a code, or with one that is not spelled as those of the contract: the page of a proxy.
 func isPageOfProxy(err error) bool {
 	var refused *Error
-	return errors.As(err, &refused) && refused.Code == CodeInternal &&
+	return errors.As(err, &refused) && (refused.Code == CodeInternal || strings.Trim(refused.Code, "abcdefghijklmnopqrstuvwxyz_") != "") &&
 		(refused.Status == http.StatusNotFound || refused.Status == http.StatusConflict)
 }
 

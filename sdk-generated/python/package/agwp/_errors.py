@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass
 from typing import Any, Dict, List, Optional, Sequence, Tuple, Type, cast
 
@@ -99,8 +100,8 @@ def may_pass(error: AgwpError) -> bool:
 
 
 def is_page_of_proxy(error: AgwpError) -> bool:
-    """Whether it is a 404 or 409 without a code: the page of a proxy, which knows of no claim and says nothing of the call."""
-    return error.status in (404, 409) and error.code == "internal"
+    """Whether it is a 404 or 409 without a code, or with one that is not spelled as those of the contract: the page of a proxy."""
+    return error.status in (404, 409) and (error.code == "internal" or not re.fullmatch("[a-z_]+", error.code))
 
 
 def is_of_no_operation(error: AgwpError) -> bool:

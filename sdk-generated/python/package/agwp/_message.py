@@ -103,16 +103,21 @@ def items_of(page: Page) -> List[Any]:
 
 def next_of(page: Page) -> Optional[Callable[[], Page]]:
     """What asks for the next page. None: this is the last, or one that no call answered."""
+    following, ask = following_of(page), getattr(page, "_ask", None)
+    return None if following is None or ask is None else lambda: ask(following)
+
+
+def following_of(page: Page) -> Optional[Dict[str, Any]]:
+    """The parameter that asks for the next page. None: this is the last."""
     _, following, parameter = _paging(page)
     value: object = page
     for name in following.split("."):
         value = getattr(value, name)
         if isinstance(value, list):
             value = cast(List[object], value)[-1] if value else None
-        if value is None:
+        if value in (None, ""):
             return None
-    ask = getattr(page, "_ask", None)
-    return None if ask is None else lambda: ask({parameter: value})
+    return {parameter: value}
 
 
 def _paging(page: Page) -> Tuple[str, str, str]:

@@ -9,7 +9,7 @@ import random
 import ssl
 import sys
 import threading
-from typing import Any, Callable, Dict, NamedTuple, Optional, Protocol, Type, TypeVar, cast
+from typing import TYPE_CHECKING, Any, Callable, Dict, NamedTuple, Optional, Protocol, Type, TypeVar, cast
 from urllib.parse import quote, urlencode
 
 import urllib3
@@ -20,6 +20,9 @@ from agwp._connection import Alarms, Breaker, call_within
 from agwp._errors import AccessRefused, AgwpError, LostClaim, NoAnswer, field_errors_in, is_loss, is_page_of_proxy, retry_after, with_retry_after
 from agwp._pools import pools_for
 from agwp._token import Bearer, NoToken, forget_variables
+
+if TYPE_CHECKING:
+    from agwp._message import Page
 
 _NOT_TRUSTED = "its certificate is not trusted, or is for another host; check the URL, or give the client the CA file of its authority"
 _BROKE = "the connection broke; if it always does, check whether the URL needs http or https, and any proxy before the server"
@@ -113,7 +116,7 @@ class Transport:
             try:
                 answer = self._read(call.answer, self._try(call, _target(call.path, parameters), body, within, breaker))
                 if isinstance(answer, Page):
-                    follow_by(answer, lambda following: cast(Page, self.carry(call.asking_for(following), breaker)))
+                    follow_by(answer, lambda following: self._page_after(call, following, breaker))
                 return answer
             except _Failed as failed:
                 forget_variables(failed, of_caller)
@@ -125,6 +128,14 @@ class Transport:
                 # As a time limit of Celery or gevent, or Ctrl-C.
                 forget_variables(foreign, of_caller)
                 raise
+
+    def _page_after(self, call: Call[Any], following: Dict[str, Any], breaker: Optional[Breaker]) -> Page:
+        from agwp._message import following_of
+
+        page: Page = self.carry(call.asking_for(following), breaker)
+        if following_of(page) == following:
+            raise NoAnswer("the same page came again; see that no cache or proxy before the server ignores the query")
+        return page
 
     def _try(self, call: Call[Any], target: str, body: Optional[bytes], within: float, breaker: Optional[Breaker]) -> bytes:
         # Each address of a name gets that time, and one that is dead must leave some for the next.
@@ -166,7 +177,7 @@ class Transport:
             return cast(A, body)
         try:
             return cast("_Readable[A]", answer).from_dict(json.loads(body))
-        except (ValueError, TypeError, AttributeError) as unreadable:
+        except (ValueError, TypeError, AttributeError, RecursionError) as unreadable:
             error = NoAnswer(f"{self._server} answered what is not of its contract: {unreadable}{_CHECK_THE_URL}")
             raise _Failed(error) from unreadable
 
@@ -199,7 +210,7 @@ def _object_in(body: bytes) -> Dict[str, Any]:
     # A proxy on the way may answer with a page of its own, so nothing is taken for granted.
     try:
         said = json.loads(body)
-    except ValueError:
+    except (ValueError, RecursionError):
         return {}
     return cast(Dict[str, Any], said) if isinstance(said, dict) else {}
 

@@ -91,6 +91,17 @@ class PagesTest(unittest.TestCase):
             self.assertEqual([4, 5, 6], [event.seq for event in client.list_audit_events(after=3, limit=2)])
         self.assertEqual(["after=3&limit=2", "after=5&limit=2", "after=6&limit=2"], [each["path"].split("?")[1] for each in stub.requests])
 
+    def test_a_page_that_comes_again_ends_a_list_and_no_item_comes_twice(self) -> None:
+        with Stub(THREE_PAGES[0], THREE_PAGES[0]) as cache, agwp.Client(cache.url) as client:
+            jobs = iter(client.list_jobs())
+            self.assertEqual(["j1", "j2"], [next(jobs).job_id, next(jobs).job_id])
+            with self.assertRaisesRegex(agwp.NoAnswer, "the same page came again"):
+                next(jobs)
+
+    def test_an_empty_token_names_no_page(self) -> None:
+        with Stub(a_page("j1", next_page_token=""), a_page("j1")) as stub, agwp.Client(stub.url) as client:
+            self.assertEqual(["j1"], [job.job_id for job in client.list_jobs()])
+
     def test_a_refusal_on_the_way_is_raised_there(self) -> None:
         with Stub(THREE_PAGES[0], problem(403, "permission_denied")) as stub, agwp.Client(stub.url) as client:
             seen: List[str] = []

@@ -149,6 +149,19 @@ class ErrorTest(unittest.TestCase):
                 client.get_job("j1")
         self.assertEqual(("teapot", "too_short"), (caught.exception.code, caught.exception.reason))
 
+    def test_json_that_is_nested_without_end_is_an_error_like_any_other(self) -> None:
+        def nested(status: int) -> Any:
+            def page(handler: Any) -> None:
+                handler.send_response(status)
+                handler.end_headers()
+                handler.wfile.write(b"[" * 200_000)
+
+            return page
+
+        for status in (200, 400):
+            with Stub(nested(status)) as stub, agwp.Client(stub.url) as client, self.assertRaises(agwp.AgwpError):
+                client.get_job("j1")
+
     def test_a_page_of_a_proxy_is_an_error_as_well(self) -> None:
         def page(handler: Any) -> None:
             handler.send_response(502)

@@ -111,14 +111,17 @@ impl Call {
         Paged::new(stream::try_unfold(Some(self), move |call| async move {
             let Some(call) = call else { return Ok(None) };
             let page = readable(call.send(JSON).await?);
-            Ok(Some((call.read(&page)?, call.after(&page, paging))))
+            Ok(Some((call.read(&page)?, call.after(&page, paging)?)))
         }))
     }
 
     /// The call for the page after this one, `None` when it is the last.
-    fn after(self, page: &[u8], paging: Paging) -> Option<Self> {
-        let next = values_at(page, paging.next).pop()??;
-        Some(self.parameter(paging.parameter, [next]))
+    fn after(self, page: &[u8], paging: Paging) -> Result<Option<Self>, Error> {
+        let Some(next) = values_at(page, paging.next).pop().flatten() else { return Ok(None) };
+        if self.query.iter().any(|(name, asked)| *name == paging.parameter && *asked == next) {
+            return Err(Error::no_answer("the same page came again; see that no cache or proxy before the server ignores the query".into(), None));
+        }
+        Ok(Some(self.parameter(paging.parameter, [next])))
     }
 
     fn send(&self, accept: &'static str) -> BoxFuture<'_, Result<Bytes, Error>> {

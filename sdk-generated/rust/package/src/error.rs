@@ -128,9 +128,10 @@ impl Error {
 }
 
 impl Refusal {
-    /// Whether it is a 404 or 409 without a code: the page of a proxy, which knows of no claim and says nothing of the call.
+    /// Whether it is a 404 or 409 without a code, or with one that is not spelled as those of the contract: the page of a proxy.
     pub(crate) fn is_page_of_proxy(&self) -> bool {
-        matches!(self.status, 404 | 409) && self.code == Code::Internal
+        let is_spelled_so = self.code.as_str().bytes().all(|letter| letter.is_ascii_lowercase() || letter == b'_');
+        matches!(self.status, 404 | 409) && (self.code == Code::Internal || !is_spelled_so)
     }
 
     /// Whether the reason means that the claim is gone. A missing token, or an attestation that the queue does not take, is no loss.

@@ -1,5 +1,6 @@
 import type { CallOptions, Paged, StoredAttestation } from './call.js';
 import { camelCase, checked, integer, positiveSeconds } from './check.js';
+import { NoAnswer } from './errors.js';
 import { checkedMessage } from './requests.js';
 import type { Fields, Shape } from './requests.js';
 import type { RequestOpts } from './runtime.js';
@@ -65,12 +66,16 @@ export class Caller {
     const query = { ...call.query };
     const after = (next: unknown) => this.json({ ...call, query: { ...query, [camelCase(paging.parameter)]: next } }, read);
     async function* items(): AsyncGenerator<Item> {
-      for (let page = await first; ; ) {
+      for (let page = await first, asked = query[camelCase(paging.parameter)]; ; ) {
         const next = valuesAt(page, camelCase(paging.next)).at(-1);
+        if (next && next === asked) {
+          throw new NoAnswer('the same page came again; see that no cache or proxy before the server ignores the query');
+        }
         yield* page[camelCase(paging.items)];
         if (!next) {
           return;
         }
+        asked = next;
         page = await after(next);
       }
     }

@@ -106,9 +106,9 @@ export function mayPass(failed: unknown): failed is AgwpError {
   return failed instanceof AgwpError && ([0, REQUEST_TIMEOUT, TOO_MANY_REQUESTS].includes(failed.status) || failed.status >= SERVER_ERROR);
 }
 
-/** Whether it is a 404 or 409 without a code: the page of a proxy, which knows of no claim and says nothing of the call. */
+/** Whether it is a 404 or 409 without a code, or with one that is not spelled as those of the contract: the page of a proxy. */
 export function isPageOfProxy(failed: { readonly status: number; readonly code: string }): boolean {
-  return [404, 409].includes(failed.status) && failed.code === 'internal';
+  return [404, 409].includes(failed.status) && (failed.code === 'internal' || /[^a-z_]/.test(failed.code));
 }
 
 /** The time that the server asked for; 0 where it did not. */

@@ -50,6 +50,13 @@ test('the_audit_log_goes_on_after_its_last_event', async (t) => {
   assert.deepEqual(stub.seen.map(({ url }) => url), ['/v1/audit/events', '/v1/audit/events?after=9007199254740993']);
 });
 
+test('a_page_that_comes_again_ends_a_list_and_no_item_comes_twice', async (t) => {
+  const cache = await aStub(t, (_seen, response) => answerJson(response, `{"jobs":[${JOB}],"next_page_token":"t"}`));
+  const jobs = aClient(cache.url).listJobs()[Symbol.asyncIterator]();
+  await jobs.next();
+  await assert.rejects(jobs.next(), { name: 'NoAnswer', message: /the same page came again/ });
+});
+
 test('a_signal_breaks_off_later_pages_too', async (t) => {
   const stub = await aStub(t, (_seen, response) => answerJson(response, `{"jobs":[${JOB}],"next_page_token":"t"}`));
   const stop = new AbortController();

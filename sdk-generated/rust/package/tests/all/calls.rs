@@ -6,7 +6,7 @@ use agwp::{Client, Error, Object};
 use futures_util::TryStreamExt;
 use serde_json::json;
 
-use crate::support::{Proxy, a_job, a_name, client, given};
+use crate::support::{Fault, Proxy, a_job, a_name, client, given};
 
 #[tokio::test]
 async fn every_item_of_a_list_comes_and_a_page_is_asked_for_only_when_it_is_needed() {
@@ -41,6 +41,15 @@ async fn a_list_that_goes_on_after_a_number_gives_each_item_once() {
     for seq in before + 1..=before + 5 {
         assert_eq!(events.try_next().await.unwrap().unwrap().seq, seq);
     }
+}
+
+#[tokio::test]
+async fn a_page_that_comes_again_ends_a_list_and_no_item_comes_twice() {
+    const PAGE: Fault = Fault::Says(r#"{"groups": [{"value": "a", "jobs": 1}], "next_page_token": "t"}"#);
+    let mut groups = Proxy::with(&[PAGE, PAGE]).client().count_jobs().items();
+
+    assert!(groups.try_next().await.unwrap().is_some());
+    assert!(groups.try_next().await.unwrap_err().to_string().contains("the same page came again"));
 }
 
 #[tokio::test]

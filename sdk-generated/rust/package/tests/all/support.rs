@@ -40,6 +40,8 @@ pub(crate) enum Fault {
     Swallow,
     /// Answers for the server: the status, and any headers on lines after it.
     Answer(&'static str),
+    /// Answers for the server with status 200 and this body.
+    Says(&'static str),
 }
 
 #[derive(Clone)]
@@ -105,6 +107,7 @@ impl Proxy {
             Some(Fault::LoseAnswer) => io::copy(&mut server()?, &mut io::sink()),
             Some(Fault::Swallow) => io::copy(&mut caller, &mut io::sink()),
             Some(Fault::Answer(head)) => write!(caller, "HTTP/1.1 {head}\r\nconnection: close\r\ncontent-length: 0\r\n\r\n").map(|()| 0),
+            Some(Fault::Says(body)) => write!(caller, "HTTP/1.1 200 OK\r\nconnection: close\r\n\r\n{body}").map(|()| 0),
         }
     }
 }

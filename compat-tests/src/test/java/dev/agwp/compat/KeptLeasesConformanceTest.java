@@ -93,6 +93,11 @@ final class KeptLeasesConformanceTest extends DrivenWorker {
     assertKeptThough(Fault.JSON_404);
   }
 
+  @Test
+  void the_json_of_a_gateway_whose_code_is_a_text_is_no_lost_claim() {
+    assertKeptThough(Fault.TEXT_404);
+  }
+
   private void assertKeptThough(Fault ofFirstHeartbeat) {
     faults("/heartbeat ", ofFirstHeartbeat);
     String jobId = enqueue();

@@ -237,6 +237,11 @@ public final class AgwpClient extends Operations implements AutoCloseable {
     return new AgwpClient(transport.within(most));
   }
 
+  /** All tries of a call in the time that one has. */
+  AgwpClient withinOneTimeout() {
+    return within(transport.requestTimeout());
+  }
+
   /** Ends the pauses between tries; calls that run then end with {@link NoAnswerException}. */
   @Override
   public void close() {

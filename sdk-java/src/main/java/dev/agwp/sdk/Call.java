@@ -139,11 +139,16 @@ public final class Call<T> {
    *
    * @param next the field that says what is next; of a list, its last item says
    * @param parameter what takes that
+   * @throws NoAnswerException when it would be this read again, and so for ever
    */
   public @Nullable Call<T> after(T page, String next, String parameter) {
     JsonNode value = valuesAt(page, next).reduce((earlier, later) -> later).filter(Call::isGiven).orElse(null);
     if (value == null) {
       return null;
+    }
+    if (value.asText().equals(query.path(parameter).asText())) {
+      throw new NoAnswerException(Refusal.unavailable("the same page came again; see that no cache or proxy before the server ignores the query"),
+          null);
     }
     Call<T> following = new Call<>(answer, method, path);
     following.query = query.deepCopy().set(parameter, value);

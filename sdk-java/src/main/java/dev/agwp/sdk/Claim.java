@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One claim from when it was given until it is ended or lost. Heartbeats at a third of the lease; when the server cannot be reached
- * the claim is kept until its lease has run out by this machine's own monotonic clock, since until then nobody else gets the job.
+ * the claim is kept until its lease has run out by this machine's own monotonic clock, which counts the first from when the answer came.
  */
 final class Claim {
   private static final Logger LOG = LoggerFactory.getLogger(Claim.class);

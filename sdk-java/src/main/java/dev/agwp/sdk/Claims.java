@@ -117,7 +117,7 @@ final class Claims {
   private void takeBack(ClaimJobRequest request) {
     Thread.interrupted();
     try {
-      for (Job job : client.claimJob(request.waitSeconds(0))) {
+      for (Job job : client.withinOneTimeout().claimJob(request.waitSeconds(0))) {
         release(held(job, false));
       }
     } catch (AgwpException unreachable) {

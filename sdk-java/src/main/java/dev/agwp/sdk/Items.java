@@ -34,8 +34,8 @@ public final class Items<T> implements Iterable<T> {
         // A search may answer an empty page that is not the last.
         while (!ofPage.hasNext() && call != null) {
           P page = transport.carry(call);
-          ofPage = items.apply(page).iterator();
           call = call.after(page, next, parameter);
+          ofPage = items.apply(page).iterator();
         }
         return ofPage.hasNext();
       }

@@ -1,6 +1,7 @@
 package dev.agwp.sdk;
 
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * No answer came, so whether the server did what was asked is not known. Its code is {@code unavailable} and its status 0.
@@ -11,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 public final class NoAnswerException extends AgwpException {
   private static final long serialVersionUID = 1;
 
-  NoAnswerException(Refusal refusal, Throwable cause) {
+  NoAnswerException(Refusal refusal, @Nullable Throwable cause) {
     super(refusal, cause);
   }
 }

@@ -88,6 +88,10 @@ final class Transport {
     return new Transport(this, requestTimeout, tries, inAll);
   }
 
+  Duration requestTimeout() {
+    return requestTimeout;
+  }
+
   Transport within(Duration most) {
     return new Transport(this, requestTimeout, triesMax, most);
   }
@@ -199,9 +203,9 @@ final class Transport {
     }
   }
 
-  /** Whether it is a 404 or 409 without a code: the page of a proxy, which knows of no claim and says nothing of the call. */
+  /** Whether it is a 404 or 409 without a code, or with one that is not spelled as those of the contract: the page of a proxy. */
   static boolean isPageOfProxy(AgwpException refused) {
-    return (refused.status() == NOT_FOUND || refused.status() == CONFLICT) && NO_CODE.equals(refused.code());
+    return (refused.status() == NOT_FOUND || refused.status() == CONFLICT) && (NO_CODE.equals(refused.code()) || !refused.code().matches("[a-z_]+"));
   }
 
   private AgwpException problem(ApiException failed) {

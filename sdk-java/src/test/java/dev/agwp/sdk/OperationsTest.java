@@ -81,6 +81,18 @@ final class OperationsTest {
   }
 
   @Test
+  void a_page_that_comes_again_ends_a_list_and_no_item_comes_twice() {
+    Iterator<String> pages = Collections.nCopies(2, "{\"events\": [{\"seq\": 7}]}").iterator();
+    try (RecordingServer cache = new RecordingServer(seen -> new Answer(200, pages.next()));
+        AgwpClient reader = AgwpClient.builder(cache.uri()).build()) {
+      Iterator<?> events = reader.listAuditEventsAll(new ListAuditEventsQuery()).iterator();
+      events.next();
+
+      assertThatThrownBy(events::hasNext).isInstanceOf(NoAnswerException.class).hasMessageContaining("the same page came again");
+    }
+  }
+
+  @Test
   void a_query_finds_jobs_by_labels_and_times() {
     Job job = client.enqueueJob(new EnqueueJobRequest().queue(queue).labels(List.of("team=a+b")));
     aJob();

@@ -3,6 +3,7 @@ package dev.agwp.sdk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.agwp.sdk.testing.FaultProxy.Fault;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +26,19 @@ final class WorkerGraceTest extends WorkerOnServer {
     assertThat(heard).containsExactly("released " + jobId);
     assertThat(producer.getJob(jobId).getState()).isEqualTo(JobState.QUEUED);
     await().until(() -> !patient.isAlive());
+  }
+
+  @Test
+  void where_nothing_answers_it_asks_for_the_jobs_of_its_last_claim_as_long_as_one_call_may_take() {
+    proxy.faults(request -> Fault.STALLED_BODY);
+    try (AgwpClient hasty = AgwpClient.builder(proxy.uri()).requestTimeout(Duration.ofSeconds(2)).build()) {
+      run(Worker.builder(hasty, "w1", List.of("q")).waitSeconds(60).handler(this::workUntilFinish));
+      await().until(() -> seen(CLAIM).size() == 1);
+
+      worker.close();
+
+      assertThat(seen(CLAIM)).hasSize(2);
+    }
   }
 
   @Test

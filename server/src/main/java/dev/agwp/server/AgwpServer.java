@@ -124,9 +124,9 @@ public final class AgwpServer implements RunningServer {
     ReadAudit readAudit = new ReadAudit(database, options.audit().key());
     endedJobs = new EndedJobs(database, options.retention(), archive,
         counter(metrics, "agwp.jobs.removed", "Ended jobs that this server removed"));
-    gauges(metrics);
     oldRecords = new OldRecords(database, options.retention(), archive);
     cutLog = new CutLog(database, options.retention(), options.audit().key(), options.audit().otherKeys(), archive);
+    gauges(metrics);
     checkpoints = options.audit().folder() == null ? null
         : new CheckpointFiles(database, options.audit().key(), options.audit().folder());
     endedCounts = new EndedCounts(database);
@@ -169,6 +169,8 @@ public final class AgwpServer implements RunningServer {
     gauge(metrics, "agwp.leases.waiting", "Acquires that wait for a file lease", leaseWaiters::waiting);
     gauge(metrics, "agwp.events.waited", "Calls and streams that wait for events", eventWaiters::waiting);
     gauge(metrics, "agwp.retention.overdue.seconds", "For how long the oldest job should have been removed", endedJobs::overdueSeconds);
+    gauge(metrics, "agwp.retention.failing", "1 while this server cannot cut the audit log, or remove old attestations, leases or integrations",
+        () -> cutLog.isFailing() || oldRecords.isFailing() ? 1 : 0);
     FunctionCounter.builder("agwp.log.lines.dropped", LogBuffer.class, ofProcess -> LogBuffer.dropped())
         .description("Lines of the log that were dropped, since standard error did not take them")
         .register(metrics);

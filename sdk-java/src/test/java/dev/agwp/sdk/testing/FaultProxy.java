@@ -26,7 +26,7 @@ public final class FaultProxy implements AutoCloseable {
   /** What becomes of a request. */
   public enum Fault {
     PASS, DROP_REQUEST, DROP_ANSWER, ANSWER_503, ANSWER_429, ANSWER_405, ANSWER_400, UNSENT_503, PAGE_404, PAGE_408, STALLED_BODY, TWO_LENGTHS,
-    JSON_404, JSON_200, PAGE_502, PAGE_504
+    JSON_404, TEXT_404, JSON_200, PAGE_502, PAGE_504
   }
 
   /**
@@ -43,6 +43,7 @@ public final class FaultProxy implements AutoCloseable {
       Fault.PAGE_404, "HTTP/1.1 404 Not Found\r\nContent-Type: text/html\r\nContent-Length: 11\r\nConnection: close\r\n\r\n<p>No route",
       Fault.PAGE_408, "HTTP/1.1 408 Request Timeout\r\nContent-Type: text/html\r\nContent-Length: 11\r\nConnection: close\r\n\r\n<p>Too slow",
       Fault.JSON_404, "HTTP/1.1 404 Not Found\r\nContent-Type: application/json\r\nContent-Length: 12\r\nConnection: close\r\n\r\n{\"code\":404}",
+      Fault.TEXT_404, "HTTP/1.1 404 Not Found\r\nContent-Length: 33\r\nConnection: close\r\n\r\n{\"code\":\"404\",\"message\":\"No API\"}",
       Fault.JSON_200, "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: 11\r\nConnection: close\r\n\r\n{\"ok\":true}",
       Fault.PAGE_502, "HTTP/1.1 502 Bad Gateway\r\nContent-Length: 0\r\nConnection: close\r\n\r\n",
       Fault.PAGE_504, "HTTP/1.1 504 Gateway Timeout\r\nContent-Length: 0\r\nConnection: close\r\n\r\n",

@@ -37,6 +37,9 @@ final class ServerChecks {
       certificate();
       queues(queues);
       server.metric("agwp_retention_overdue_seconds").ifPresent(seconds -> removal(Duration.ofSeconds((long) seconds)));
+      if (server.metric("agwp_retention_failing").orElse(0) > 0) {
+        findings.add(Finding.warning("removal", "of old events, attestations, leases or integrations failed last time. The server's log says why."));
+      }
       auditLog();
     } catch (CallFailed failed) {
       findings.add(Finding.fault("server", failed.getMessage()));

@@ -62,6 +62,11 @@ public final class CutLog implements AutoCloseable {
     }
   }
 
+  /** Whether the last try failed; the log says why. */
+  public boolean isFailing() {
+    return turn.isFailing();
+  }
+
   private void work(boolean last) {
     if (last || !turn.isTime()) {
       return;

@@ -81,6 +81,11 @@ public final class OldRecords implements AutoCloseable {
     repeated.start();
   }
 
+  /** Whether the last try failed; the log says why. */
+  public boolean isFailing() {
+    return turn.isFailing();
+  }
+
   private void work(boolean last) {
     if (last || !turn.isTime()) {
       return;

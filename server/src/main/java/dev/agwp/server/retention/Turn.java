@@ -27,6 +27,7 @@ final class Turn {
   private long takenNanos;
   private long keptNanos;
   private boolean mine;
+  private volatile boolean failing;
 
   private Turn(Database database, Retention retention, long everyMs) {
     this.database = database;
@@ -46,7 +47,7 @@ final class Turn {
   /** Asked between turns. Who still has it was broken off by a failure that nobody foresaw, and rests now. */
   boolean isTime() {
     if (mine) {
-      rest();
+      rest(true);
     }
     return System.nanoTime() - nextNanos >= 0;
   }
@@ -70,6 +71,7 @@ final class Turn {
   /** False while another has it, here or on another replica; then it is soon time again. And false unless it {@link #mayRemove}. */
   boolean take() {
     if (!mayRemove()) {
+      failing = true;
       waitFor(HOUR_MS);
       LOG.warn("this server removes nothing: it has no archive, and a server of its database has had one. Start it with --archive FOLDER, or with "
           + "--no-archive if what is removed is to be gone for good");
@@ -104,6 +106,12 @@ final class Turn {
     waitFor(Math.max(2 * TAKEN_FOR_MS, everyMs - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - takenNanos)));
     giveBack();
     afterFailureMs = MINUTE_MS;
+    failing = false;
+  }
+
+  /** Whether the last one failed, or was not allowed. Any thread may ask. */
+  boolean isFailing() {
+    return failing;
   }
 
   private void giveBack() {
@@ -115,6 +123,11 @@ final class Turn {
 
   /** For a minute: there is nothing to do, or it cannot be done. */
   void rest() {
+    rest(false);
+  }
+
+  private void rest(boolean afterFailure) {
+    failing = afterFailure;
     waitFor(MINUTE_MS);
     try {
       giveBack();
@@ -127,7 +140,7 @@ final class Turn {
   Duration restAfterFailure() {
     long ms = afterFailureMs;
     afterFailureMs = Math.min(2 * ms, everyMs);
-    rest();
+    rest(true);
     waitFor(ms);
     return Duration.ofMillis(ms);
   }

@@ -117,6 +117,23 @@ final class DashboardGatewayTest {
     assertThat(browser.text()).contains("not the attestation that the job names").doesNotContain("Please log in");
   }
 
+  @Test
+  void the_ok_of_a_gateway_is_not_told_as_done() {
+    open("jobs/" + aJob("ok"));
+    gateway.answers(call -> call.startsWith("POST"), 200, "{\"status\": \"ok\"}");
+
+    assertThat(browser.agree("Cancel")).contains("what came is not of its contract").doesNotContain("is cancelled");
+  }
+
+  @Test
+  void a_page_that_comes_again_ends_a_list() {
+    gateway.answers(call -> call.startsWith("GET /v1/schedules"), 200, "{\"schedules\": [], \"next_page_token\": \"t\"}");
+
+    open("schedules");
+
+    patiently().until(() -> browser.text().contains("the same page came again"));
+  }
+
   private void open(String page) {
     browser.open(gateway.uri().resolve("/ui#/" + page));
   }

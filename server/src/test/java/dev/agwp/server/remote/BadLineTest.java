@@ -8,6 +8,7 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.Gateway;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Webhooks;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -58,6 +59,24 @@ final class BadLineTest {
 
     assertThat(cancel.status()).isEqualTo(69);
     assertThat(cancel.err()).contains("answered 302", "wants a login");
+  }
+
+  @Test
+  void the_ok_of_a_gateway_is_neither_a_job_nor_an_empty_list() {
+    gateway.answers(call -> true, 200, "{\"status\": \"ok\"}");
+
+    for (Ran ran : List.of(call("jobs", "enqueue", "q"), call("jobs", "cancel", api.aQueuedJob()), call("queues"))) {
+      assertThat(ran.status()).isEqualTo(69);
+      assertThat(ran.err()).contains("answered 200, and not as an AGWP server does");
+    }
+  }
+
+  @Test
+  void a_page_that_comes_again_ends_a_list() {
+    AtomicInteger pages = new AtomicInteger();
+    gateway.answers(call -> pages.incrementAndGet() <= 2, 200, "{\"queues\": [], \"next_page_token\": \"t\"}");
+
+    assertThat(call("queues").err()).contains("answered the same page again");
   }
 
   @Test

@@ -11,14 +11,17 @@ import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.AgwpCommand.Running;
 import dev.agwp.server.testing.Api;
+import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.LogLines;
 import dev.agwp.server.testing.Signer;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.spec.audit.CheckpointKey;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,13 +88,12 @@ final class TurnTest {
     await().until(() -> database.number("select count(*) from had_archive") == 1);
     archives.server().close();
     database.change("update job set created_at = 1000, finished_at = 1000");
-    byte[] secret = KeyPairGenerator.getInstance("Ed25519").generateKeyPair().getPrivate().getEncoded();
-    AuditOptions signed = new AuditOptions(CheckpointKey.ofPrivate(Signer.pem("PRIVATE KEY", secret)), null);
 
     try (LogLines log = LogLines.of(Turn.class)) {
-      Api forgot = database.serve(signed, new Retention(null, null, MOMENT, null, MOMENT, null, Duration.ZERO, null));
+      Api forgot = database.serve(signed(), new Retention(null, null, MOMENT, null, MOMENT, null, Duration.ZERO, null));
       await().untilAsserted(() -> assertThat(log.lines()).filteredOn(line -> line.getFormattedMessage().contains("--no-archive"))
           .extracting(ILoggingEvent::getThreadName).contains("agwp-retention", "agwp-old-records", "agwp-audit-cut"));
+      assertThat(isFailing(forgot)).isTrue();
       forgot.server().close();
     }
     assertThat(database.rows("select (select count(*) from job), (select count(*) from lease), (select count(*) from audit_cut)"))
@@ -99,6 +101,51 @@ final class TurnTest {
 
     try (Running told = new AgwpCommand(folder).start("serve", "--port=0", "--db", database.url(), "--retain-cancelled=1d", "--no-archive")) {
       await().until(() -> database.number("select count(*) from job") == 0);
+    }
+  }
+
+  @EveryDatabase
+  void a_log_that_is_no_longer_cut_shows_in_the_metrics_and_to_the_doctor(TestDatabase database) throws GeneralSecurityException {
+    Api before = database.serve();
+    before.aClaimedJob("w");
+    AuditRows.awaitSealed(database);
+    assertThat(isFailing(before)).isFalse();
+    before.server().close();
+    database.change("insert into audit_cut select 1, seq, chain_hash, 'forged' from audit_event where seq = 1");
+
+    Api cuts = database.serve(signed(), new Retention(null, null, null, null, null, null, Duration.ZERO, null));
+
+    await().until(() -> isFailing(cuts));
+    assertThat(AgwpCommand.here("doctor", "--server", cuts.base().toString()).out()).containsPattern("warning +removal +of old events");
+  }
+
+  @Test
+  void old_leases_that_cannot_be_removed_show_in_the_metrics() {
+    try (TestDatabase database = TestDatabase.sqlite()) {
+      Api before = database.serve();
+      Leases.expire(database, new Leases(before, "repo").given("alice", "a"));
+      before.server().close();
+      database.change("create trigger in_the_way before delete on lease begin select raise(abort, 'no'); end");
+
+      Api removes = database.serve(new Retention(null, null, null, null, MOMENT, null, null, null));
+
+      await().until(() -> isFailing(removes));
+    }
+  }
+
+  @Test
+  void a_failure_is_over_with_a_turn_that_ends_well_or_with_nothing_to_do() {
+    try (TestDatabase file = TestDatabase.sqlite(); Database database = AgwpDatabase.open(file.url())) {
+      Turn turn = Turn.eachHour(database, Retention.FOR_EVER);
+      for (Runnable end : List.<Runnable>of(turn::release, turn::rest)) {
+        turn.restAfterFailure();
+        turn.take();
+        assertThat(turn.isFailing()).isTrue();
+
+        end.run();
+
+        assertThat(turn.isFailing()).isFalse();
+      }
     }
   }
 
@@ -127,5 +174,14 @@ final class TurnTest {
       turn.release();
       assertThat(turn.restAfterFailure()).as("after a turn that went well").hasMinutes(1);
     }
+  }
+
+  private static AuditOptions signed() throws GeneralSecurityException {
+    byte[] secret = KeyPairGenerator.getInstance("Ed25519").generateKeyPair().getPrivate().getEncoded();
+    return new AuditOptions(CheckpointKey.ofPrivate(Signer.pem("PRIVATE KEY", secret)), null);
+  }
+
+  private static boolean isFailing(Api api) {
+    return api.get("/metrics").text().contains("\nagwp_retention_failing 1.0");
   }
 }

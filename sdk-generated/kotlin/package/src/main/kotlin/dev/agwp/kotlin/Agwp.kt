@@ -10,8 +10,12 @@ import com.fasterxml.jackson.module.kotlin.readValue
 import dev.agwp.kotlin.infrastructure.ApiClient
 import dev.agwp.kotlin.infrastructure.Serializer
 import dev.agwp.kotlin.models.Problem
+import java.io.IOException
+import java.math.BigInteger
 import java.util.concurrent.TimeUnit
+import okhttp3.Interceptor
 import okhttp3.OkHttpClient
+import okhttp3.Response
 import retrofit2.Call
 
 /** Calls that block and are sent once: one property for each tag of the contract. Threads may share it. [AgwpClient] suspends and repeats. */
@@ -23,12 +27,27 @@ class Agwp(server: String, http: OkHttpClient.Builder = http()) : Tags(ApiClient
     /** To build on, for a proxy or an interceptor. OkHttp would send a call again on a new connection, which is not safe for all of them. */
     @JvmStatic
     fun http(): OkHttpClient.Builder =
-      OkHttpClient.Builder().readTimeout(ANSWER_SECONDS, TimeUnit.SECONDS).retryOnConnectionFailure(false).addNetworkInterceptor { chain ->
-        // After a 503 that names no time to wait it would do so all the same.
-        val answer = chain.proceed(chain.request())
-        if (answer.header("Retry-After")?.toIntOrNull() == 0) answer.newBuilder().header("Retry-After", "1").build() else answer
-      }
+      OkHttpClient.Builder().readTimeout(ANSWER_SECONDS, TimeUnit.SECONDS).retryOnConnectionFailure(false)
+        .addInterceptor(Interceptor(::unlessMadeARead))
+        .addNetworkInterceptor(Interceptor(::withSomeTimeToWait))
   }
+}
+
+/** After 301 to 303 OkHttp asks with GET, and what that reads would pass for the answer to a change. */
+private fun unlessMadeARead(chain: Interceptor.Chain): Response {
+  val answer = chain.proceed(chain.request())
+  if (answer.priorResponse != null && answer.request.method == "GET" && chain.request().method != "GET") {
+    answer.close()
+    throw IOException("a redirect has made a GET of the ${chain.request().method}; name the server by the address where it is, and with https if so")
+  }
+  return answer
+}
+
+/** After a 503 that names no time to wait OkHttp would send the call again, and at more seconds than an Int has it throws. */
+private fun withSomeTimeToWait(chain: Interceptor.Chain): Response {
+  val answer = chain.proceed(chain.request())
+  val seconds = answer.header("Retry-After")?.toBigIntegerOrNull() ?: return answer
+  return answer.newBuilder().header("Retry-After", "${seconds.coerceIn(BigInteger.ONE, Int.MAX_VALUE.toBigInteger())}").build()
 }
 
 /** No key and no number is longer than its payload may be. */
@@ -47,12 +66,14 @@ private fun readerOfAnyPayload(): ObjectMapper {
  * Sends the call and waits for the answer.
  *
  * @throws AgwpException when the server refused it
- * @throws java.io.IOException when no answer came, or none that can be read: whether the server did it is not known
+ * @throws IOException when no answer came, or none that can be read: whether the server did it is not known
  */
 fun <T : Any> Call<T>.answer(): T {
   val response = execute()
-  return response.body()
-    ?: throw AgwpException(response.code(), problemIn(response.errorBody()?.string().orEmpty()), response.headers()["X-Request-Id"])
+  if (!response.isSuccessful) {
+    throw AgwpException(response.code(), problemIn(response.errorBody()?.string().orEmpty()), response.headers()["X-Request-Id"])
+  }
+  return response.body() ?: throw IOException("${response.code()} came without an answer of the contract; check any proxy before the server")
 }
 
 internal fun problemIn(body: String): Problem? =

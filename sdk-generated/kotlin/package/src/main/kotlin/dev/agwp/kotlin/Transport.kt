@@ -23,8 +23,12 @@ internal class Transport(val java: dev.agwp.sdk.AgwpClient) {
     var call: Call<P>? = first
     while (call != null) {
       val page = carry(call)
+      call = try {
+        call.after(page, next, parameter)
+      } catch (cameAgain: dev.agwp.sdk.AgwpException) {
+        throw cameAgain.inKotlin()
+      }
       itemsOf(page).forEach { emit(it) }
-      call = call.after(page, next, parameter)
     }
   }
 }

@@ -52,6 +52,19 @@ class AgwpClientTest {
   }
 
   @Test
+  fun a_page_that_comes_again_ends_a_list_and_no_item_comes_twice() = inTime {
+    val page = Answer(200, """{"groups": [{"value": "a", "jobs": 1}], "next_page_token": "c"}""")
+    Stub(page, page).use { cache ->
+      val seen = mutableListOf<String>()
+
+      val failed = assertThrows<NoAnswerException> { AgwpClient(cache.url).countJobsAll().take(2).collect { seen += it.value } }
+
+      assertTrue("the same page came again" in failed.message.orEmpty(), failed.message)
+      assertEquals(listOf("a"), seen)
+    }
+  }
+
+  @Test
   fun a_flow_asks_for_no_page_before_it_is_needed_and_goes_on_after_an_empty_one() = inTime {
     val group = """{"groups": [{"value": "a", "jobs": 1}], "next_page_token": "c"}"""
     Stub(Answer(200, """{"groups": [], "next_page_token": "a+b"}"""), Answer(200, group)).use { stub ->

@@ -57,6 +57,32 @@ class AgwpTest {
   }
 
   @Test
+  fun a_time_to_wait_that_no_int_holds_is_a_refusal_like_any_other() {
+    Stub(Stub.Answer(503, retryAfterSeconds = 99_999_999_999)).use { proxy ->
+      assertThrows(AgwpException::class.java) { Agwp(proxy.url).jobs.getJob("j1").answer() }
+    }
+  }
+
+  @Test
+  fun a_change_that_a_redirect_has_made_a_read_does_not_pass_for_done() {
+    aJob()
+    Stub(Stub.Answer(301, location = "${SERVER.trimEnd('/')}/v1/queues/$queue")).use { proxy ->
+      val queues = Agwp(proxy.url).queues
+
+      assertThrows(IOException::class.java) { queues.updateQueue(queue, UpdateQueueRequest(paused = true)).answer() }
+
+      assertFalse(queues.getQueue(queue).answer().paused)
+    }
+  }
+
+  @Test
+  fun a_success_without_a_message_is_no_refusal() {
+    Stub(Stub.Answer(200, "null")).use { proxy ->
+      assertThrows(IOException::class.java) { Agwp(proxy.url).jobs.enqueueJob(EnqueueJobRequest(queue)).answer() }
+    }
+  }
+
+  @Test
   fun a_stale_fencing_token_is_refused_and_the_current_one_completes() {
     aJob()
     val stale = aClaim()

@@ -62,6 +62,10 @@ public final class Server {
   private static final int UNAVAILABLE = 503;
   private static final int TRIES_MAX = 10;
   private static final long UNTOLD_PAUSE_SECONDS_MAX = 5;
+  private static final String NEXT = "next_page_token";
+  /** Each answer that a command asks for begins with one of these. The {"status": "ok"} of a gateway does not. */
+  private static final Set<String> FIRST_FIELDS = Set.of("job_id", "jobs", "job_change_id", "groups", "queue", "queues", "schedule", "schedules",
+      "webhook", "webhooks", "leases", "integrations", "events", "seq");
   private static final String LOOK_AT_SERVER = "Look at the server's log, and at its database: agwp-server doctor --db URL.";
 
   private final URI base;
@@ -151,14 +155,17 @@ public final class Server {
    * @param field where the answers have it
    */
   public Stream<JsonNode> list(String path, String field) {
-    return Stream.iterate(get(path), Objects::nonNull,
-        page -> page.has("next_page_token") ? nextPage(path + "&page_token=" + encoded(page.path("next_page_token").asText())) : null)
+    return Stream.iterate(get(path), Objects::nonNull, page -> page.has(NEXT) ? nextPage(path, page.path(NEXT).asText()) : null)
         .flatMap(page -> items(page, field));
   }
 
   /** Worth waiting for, since a list that breaks off must be begun anew. */
-  private JsonNode nextPage(String path) {
-    return call("GET", path, null, Set.of(TOO_MANY_REQUESTS, UNAVAILABLE));
+  private JsonNode nextPage(String path, String pageToken) {
+    JsonNode page = call("GET", path + "&page_token=" + encoded(pageToken), null, Set.of(TOO_MANY_REQUESTS, UNAVAILABLE));
+    if (pageToken.equals(page.path(NEXT).textValue())) {
+      throw CallFailed.withoutAnswer(base + " answered the same page again. See that no cache or proxy before it ignores the query.");
+    }
+    return page;
   }
 
   public static Stream<JsonNode> items(JsonNode message, String field) {
@@ -227,7 +234,9 @@ public final class Server {
       message = JSON.nullNode();
     }
     boolean isRefused = latest.statusCode() >= REDIRECTED;
-    if (!message.isObject() || isRefused && !(message.path("code").isTextual() && message.path("detail").isTextual())) {
+    boolean isOfTheContract =
+        isRefused ? message.path("code").isTextual() && message.path("detail").isTextual() : FIRST_FIELDS.stream().anyMatch(message::hasNonNull);
+    if (!isOfTheContract) {
       String what = base + " answered " + latest.statusCode() + ", and not as an AGWP server does. ";
       throw latest.statusCode() >= SERVER_ERROR ? CallFailed.unheard(what + "If a proxy gets no answer from the server, see whether that runs.")
           : CallFailed.withoutAnswer(what + "Name one with --server or AGWP_SERVER, without a path, and see that no proxy before it wants a login.");

@@ -8,6 +8,9 @@ const BAD_REQUEST = 400;
 const TOO_MANY_REQUESTS = 429;
 const INTERNAL = 500;
 const RELOAD = "if a proxy before it wants a login, reload the page";
+/** Each answer that a page asks for begins with one of these. The {"status": "ok"} of a gateway does not. */
+const FIRST_FIELDS = ["job_id", "jobs", "job_change_id", "groups", "queue", "queues", "schedule", "schedules", "webhook", "webhooks", "leases",
+  "integrations", "events", "seq"];
 
 let aheadMs = 0;
 
@@ -96,6 +99,9 @@ export async function* list(path, field, parameters = {}) {
   let page_token;
   do {
     const page = await get(path, { page_size: 1000, ...parameters, page_token });
+    if (page_token && page.next_page_token === page_token) {
+      throw new NoAnswer("GET", "the same page came again; see that no cache or proxy before it ignores the query");
+    }
     yield* page[field] ?? [];
     page_token = page.next_page_token;
   } while (page_token);
@@ -140,7 +146,14 @@ async function call(method, path, { body, accept = "application/json", signal, r
 }
 
 export const parse = (json) => JSON.parse(json, exact);
-const message = async (answer) => parse(await answer.text());
+
+async function message(answer) {
+  const said = parse(await answer.text());
+  if (!FIRST_FIELDS.some((field) => said?.[field] !== undefined)) {
+    throw new Error(`what came is not of its contract; ${RELOAD}`);
+  }
+  return said;
+}
 
 // A number of a payload may have more digits than JavaScript keeps: it stays as it was written.
 function exact(key, value, { source } = {}) {
