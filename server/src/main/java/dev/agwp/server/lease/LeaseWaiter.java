@@ -24,6 +24,15 @@ final class LeaseWaiter extends Waiter<Attempt> {
     return ticket;
   }
 
+  WaitingRanges allRanges() {
+    return new WaitingRanges(ticket, asked.ranges());
+  }
+
+  /** The path that stood in its way when it last tried. */
+  WaitingRanges lastInTheWay() {
+    return new WaitingRanges(ticket, List.of(PathRange.only(blocker.place(), blocker.path())));
+  }
+
   void hasTicket(long number) {
     ticket = number;
   }

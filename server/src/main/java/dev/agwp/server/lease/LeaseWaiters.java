@@ -104,14 +104,19 @@ public final class LeaseWaiters implements AutoCloseable {
     if (inOrder.isEmpty()) {
       return;
     }
-    List<WaitingRanges> asked = inOrder.stream().map(waiter -> new WaitingRanges(waiter.ticket(), waiter.asked().ranges())).toList();
     try {
-      Set<Long> blocked = new HashSet<>(database.read(tx -> LeaseMapper.of(tx).blocked(repo, asked)));
+      // Mostly what was in the way still is, and a thousand paths before it need not be looked at each second.
+      Set<Long> blocked = new HashSet<>(blocked(repo, inOrder.stream().map(LeaseWaiter::lastInTheWay).toList()));
+      blocked.addAll(blocked(repo, inOrder.stream().filter(waiter -> !blocked.contains(waiter.ticket())).map(LeaseWaiter::allRanges).toList()));
       blocked.removeAll(given(repo, inOrder));
       inOrder.stream().filter(waiter -> !blocked.contains(waiter.ticket())).forEach(this::tryNow);
     } catch (ApiException | PersistenceException databaseFailed) {
       LOG.debug("could not look for free paths, trying again: {}", databaseFailed.getMessage());
     }
+  }
+
+  private List<Long> blocked(String repo, List<WaitingRanges> asked) {
+    return asked.isEmpty() ? List.of() : database.read(tx -> LeaseMapper.of(tx).blocked(repo, asked));
   }
 
   /** A client that lost its connection asks again: its own lease, given to its first call, must not stand in its way. */

@@ -29,11 +29,16 @@ record PathRange(int place, String fromPath, String beforePath) {
     return fromPath.length() + beforePath.length() + BYTES_BESIDE_TEXT;
   }
 
+  /** This path alone. */
+  static PathRange only(int place, String path) {
+    return new PathRange(place, path, path + FIRST);
+  }
+
   static List<PathRange> overlapping(int place, String path) {
     List<PathRange> ranges = new ArrayList<>();
     for (String name : RepoPath.andFoldersAbove(path)) {
       boolean within = name.equals(path) && RepoPath.isFolder(path);
-      ranges.add(new PathRange(place, name, within ? name.substring(0, name.length() - 1) + AFTER_SLASH : name + FIRST));
+      ranges.add(within ? new PathRange(place, name, name.substring(0, name.length() - 1) + AFTER_SLASH) : only(place, name));
     }
     return ranges;
   }

@@ -69,44 +69,51 @@
   <sql id="with_held_paths" databaseId="sqlite">asked left join lease_path on <include refid="is_held_in_range"/></sql>
 
   <!--
-    Unexpired leases on these ranges, and those who wait for one since before: clock is a step that names the time. No planner can guess how few
-    paths a range holds, so nothing is left to it: the ranges come first (an outer join has no other order), their
-    paths in a step of their own, and each lease is a look-up, which drops the ranges that hold none.
+    In a range that is asked for: the first path of an unexpired lease, and the first that another waits for since before; clock is a step that names
+    the time. The first is enough: a folder may hold any number of paths, and those who wait for one path are as many as their pairs.
   -->
-  <sql id="in_the_way">
-    leased as materialized (
-      select place, path, fencing_token as held_by
-        from <include refid="with_held_paths"/>
-    ),
-    awaited as materialized (
-      select place, path, wanted.ticket as awaited_by
-        from asked left join lease_ticket_path as wanted
-          on repo = #{repo}
-         and path &gt;= from_path
-         and path &lt; before_path
-         and (asked.ticket is null or wanted.ticket &lt; asked.ticket)
-    ),
-    in_the_way as materialized (
-      select place, path,
-             (select holder from lease where repo = #{repo} and fencing_token = held_by) as holder,
-             (select expires_at from lease where repo = #{repo} and fencing_token = held_by) as expires_at
-        from leased
-       where (select expires_at from lease where repo = #{repo} and fencing_token = held_by) &gt; (select now_ms from clock)
-      union all
-      select place, path, (select holder from lease_ticket where seq = awaited_by), null
-        from awaited
-       where (select alive_until from lease_ticket where seq = awaited_by) &gt; (select now_ms from clock)
-    )
+  <sql id="of_first_held">
+    from lease_path
+   where <include refid="is_held_in_range"/>
+     and (select expires_at from lease where repo = #{repo} and fencing_token = lease_path.fencing_token) &gt; (select now_ms from clock)
+   order by path
+   limit 1
+  </sql>
+  <sql id="of_first_wanted">
+    from lease_ticket_path as wanted
+   where repo = #{repo}
+     and path &gt;= from_path
+     and path &lt; before_path
+     and wanted.ticket &lt; coalesce(asked.ticket, 9223372036854775807)
+     and (select alive_until from lease_ticket where seq = wanted.ticket) &gt; (select now_ms from clock)
+   order by path, wanted.ticket
+   limit 1
+  </sql>
+  <!-- Those who wait first: then one of them alone walks the paths that have expired. -->
+  <sql id="is_blocked">
+    ((select path <include refid="of_first_wanted"/>) is not null or (select path <include refid="of_first_held"/>) is not null)
   </sql>
 
-  <!-- What stands in the way of the first path; leases before those who wait. No row: nothing does. -->
+  <!-- What stands in the way of the first path, as the ranges come in their order; leases before those who wait. No row: nothing does. -->
   <select id="blocker" resultType="dev.agwp.server.lease.Blocker">
     with clock as materialized (select cast(#{nowMs} as bigint) as now_ms),
     <include refid="ranges"/>,
-    <include refid="in_the_way"/>
-    select place, path, holder, expires_at
+    in_the_way as materialized (
+      select place,
+             (select path <include refid="of_first_held"/>) as held_path,
+             (select fencing_token <include refid="of_first_held"/>) as held_by,
+             (select path <include refid="of_first_wanted"/>) as wanted_path,
+             (select wanted.ticket <include refid="of_first_wanted"/>) as wanted_by
+        from asked
+       where place = (select place from asked where <include refid="is_blocked"/> limit 1)
+    )
+    select place, coalesce(held_path, wanted_path) as path,
+           coalesce((select holder from lease where repo = #{repo} and fencing_token = held_by),
+                    (select holder from lease_ticket where seq = wanted_by)) as holder,
+           (select expires_at from lease where repo = #{repo} and fencing_token = held_by) as expires_at
       from in_the_way
-     order by place, expires_at is null, path
+     where coalesce(held_path, wanted_path) is not null
+     order by held_path is null, path
      limit 1
   </select>
 
@@ -114,8 +121,8 @@
   <sql id="each_of_its_ranges" databaseId="sqlite">json_each(waiting.ranges)</sql>
 
   <!--
-    Of acquires that wait, those that would wait on: asked for all at once, so that only the others try. The first thing in the way of an acquire is
-    enough. All of them would be as many as pairs of those who wait for one path, and at each look-up PostgreSQL reads a whole page of them.
+    Of acquires that wait, those that would wait on: asked for all at once, so that only the others try. One range of each is enough, and at each
+    look-up that finds something PostgreSQL reads a whole page of its index.
   -->
   <select id="blocked" resultType="java.lang.Long">
     with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms),
@@ -126,24 +133,9 @@
     select ticket
       from waiting
      where (select 1
-              from (select value->>'from_path' as from_path, value->>'before_path' as before_path
+              from (select waiting.ticket, value->>'from_path' as from_path, value->>'before_path' as before_path
                       from <include refid="each_of_its_ranges"/>) as asked
-             where (select path
-                      from lease_path
-                     where <include refid="is_held_in_range"/>
-                       and (select expires_at from lease where repo = #{repo} and fencing_token = lease_path.fencing_token)
-                           &gt; (select now_ms from clock)
-                     order by path
-                     limit 1) is not null
-                or (select path
-                      from lease_ticket_path as wanted
-                     where repo = #{repo}
-                       and path &gt;= from_path
-                       and path &lt; before_path
-                       and wanted.ticket &lt; waiting.ticket
-                       and (select alive_until from lease_ticket where seq = wanted.ticket) &gt; (select now_ms from clock)
-                     order by path, wanted.ticket
-                     limit 1) is not null
+             where <include refid="is_blocked"/>
              limit 1) is not null
   </select>
 

@@ -49,6 +49,11 @@ public final class HotLeaseStatements {
     return Map.of("repo", "r", "rows", LongStream.rangeClosed(1, lastTicket).mapToObj(ticket -> new WaitingRanges(ticket, ranges)).toList());
   }
 
+  /** The parameters of {@link LeaseMapper#blocker} for an acquire that has just come. */
+  public static Map<String, Object> ofWhoAsksFor(List<String> paths) {
+    return Map.of("repo", "r", "rows", PathRange.overlapping(paths).stream().map(range -> new AskedRange(null, range)).toList(), "nowMs", 1_000L);
+  }
+
   /** Of {@link IntegrationMapper}. */
   public static Map<String, Map<String, Object>> ofIntegrations(int leases) {
     List<String> paths = paths(leases);

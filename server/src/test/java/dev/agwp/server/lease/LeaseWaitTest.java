@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -279,6 +280,37 @@ final class LeaseWaitTest {
 
       assertThat(blocked).containsExactlyInAnyOrder(waiting.get(1).ticket(), waiting.get(2).ticket(), waiting.get(4).ticket());
     }
+  }
+
+  @EveryDatabase
+  void a_refusal_names_the_first_path_that_cannot_be_had_and_of_what_is_in_its_way_a_lease_before_who_waits(TestDatabase database) {
+    Leases leases = Leases.of(database.serve());
+    Leases.expire(database, leases.given("gone", "src/a"));
+    leases.given("dave", "src/d");
+    leases.given("carol", "src/c");
+    leases.given("erin", "lock");
+    leases.acquireLater("bob", List.of("src/b", "docs/", "lock"), WAIT);
+    awaitTickets(database, 1);
+    Function<List<String>, String> refusal = paths -> leases.acquire("alice", paths).json().get("detail").asText();
+
+    assertThat(refusal.apply(List.of("free", "src/", "lock"))).startsWith("paths[1] src/ overlaps src/c, which local|carol holds until");
+    assertThat(refusal.apply(List.of("src/a", "docs/x/y", "lock"))).startsWith("paths[1] docs/x/y overlaps docs/, which local|bob waits for");
+    assertThat(refusal.apply(List.of("lock", "src/"))).startsWith("paths[0] lock overlaps lock, which local|erin holds until");
+  }
+
+  @EveryDatabase
+  void who_waits_for_two_paths_is_given_them_once_the_second_is_free_too(TestDatabase database) {
+    Leases leases = Leases.of(database.serve());
+    ObjectNode first = leases.given("alice", "a");
+    ObjectNode second = leases.given("bob", "b");
+    CompletableFuture<Api.Answer> both = leases.acquireLater("carol", List.of("a", "b"), WAIT);
+    awaitTickets(database, 1);
+
+    leases.release(first).ok();
+    assertThat(leases.acquire("dave", List.of("a")).json().get("detail").asText()).contains("local|carol waits");
+    leases.release(second).ok();
+
+    assertThat(granted(both).get("fencing_token").asLong()).isEqualTo(3);
   }
 
   private static void assertSentAgainIsAnswered(TestDatabase database, Leases here, Leases there) {

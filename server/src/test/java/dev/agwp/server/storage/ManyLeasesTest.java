@@ -101,6 +101,19 @@ final class ManyLeasesTest {
     }
   }
 
+  @Test
+  void to_name_what_is_in_the_way_of_many_folders_a_few_of_their_paths_are_read() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      fill(database, 3_000);
+      List<String> folders = IntStream.range(0, 1_000).mapToObj(i -> "d" + i + "/").toList();
+
+      HotStatement blocker =
+          new HotStatement(database.url(), "dev.agwp.server.lease.LeaseMapper.blocker", HotLeaseStatements.ofWhoAsksFor(folders), TABLES);
+
+      assertThat(blocker.rowsRead()).isLessThanOrEqualTo(100);
+    }
+  }
+
   private static List<JsonNode> scans(JsonNode plan, String tables) {
     return plan.findParents("Index Name").stream().filter(scan -> scan.path("Relation Name").asText().matches(tables)).toList();
   }

@@ -14,8 +14,10 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -154,9 +156,15 @@ public final class ClaimWaiters implements AutoCloseable {
         return;
       }
       // Their other queues may hold more for others.
-      answered.get(0).names().stream().filter(other -> !other.equals(queue)).forEach(this::wake);
+      wakeEachOnce(answered.get(0).names().stream().filter(other -> !other.equals(queue)).toList());
       next = waiters.first(queue, Math.min(2 * answered.size(), TOGETHER_MAX));
     }
+  }
+
+  /** A claim tries all its queues at once, so one signal does for those for which the same has waited longest. */
+  private void wakeEachOnce(List<String> queues) {
+    Set<ClaimWaiter> woken = new HashSet<>();
+    queues.stream().filter(queue -> woken.add(waiters.first(queue))).forEach(this::wake);
   }
 
   /** One query for all that wait, not one for each. */
@@ -166,7 +174,7 @@ public final class ClaimWaiters implements AutoCloseable {
       return;
     }
     try {
-      database.read(tx -> QueueMapper.of(tx).claimableAmong(waited.toArray(String[]::new))).forEach(this::wake);
+      wakeEachOnce(database.read(tx -> QueueMapper.of(tx).claimableAmong(waited.toArray(String[]::new))));
     } catch (ApiException | PersistenceException databaseFailed) {
       LOG.debug("could not look for claimable jobs, trying again: {}", databaseFailed.getMessage());
     }

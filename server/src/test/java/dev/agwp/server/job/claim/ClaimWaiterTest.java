@@ -16,8 +16,10 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -103,6 +105,28 @@ final class ClaimWaiterTest {
       waiters.wake("q");
 
       assertThat(last).succeedsWithin(Duration.ofSeconds(10)).isEqualTo(A_JOB);
+    }
+  }
+
+  /** As where limits hold the jobs back: the look of each second finds them, and no claim gets one. */
+  @Test
+  void a_claim_for_many_queues_does_not_try_once_for_each_of_them() {
+    try (TestDatabase file = TestDatabase.sqlite(); Database database = AgwpDatabase.open(file.url());
+        ClaimWaiters waiters = new ClaimWaiters(database, request -> {})) {
+      String[] many = IntStream.range(0, 32).mapToObj(i -> "q" + i).toArray(String[]::new);
+      file.serve().post("/v1/jobs/batch", Stream.concat(Stream.of(many), Stream.of("one")).map("{\"queue\": \"%s\"}"::formatted)
+          .collect(Collectors.joining(",", "{\"jobs\": [", "]}"))).ok();
+      AtomicInteger ofOne = new AtomicInteger();
+      waiters.claimOrWait(wanted(1, "one"), 60, () -> false, wanted -> {
+        ofOne.incrementAndGet();
+        return List.of(() -> NONE);
+      });
+      waiters.claimOrWait(wanted(1, many), 60, () -> false, claims);
+
+      await().atMost(Duration.ofSeconds(30)).until(() -> ofOne.get() > 3);
+
+      await().until(() -> triedTogether.size() > 1);
+      assertThat(triedTogether.size()).isLessThanOrEqualTo(2 * ofOne.get());
     }
   }
 
