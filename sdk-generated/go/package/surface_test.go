@@ -18,10 +18,14 @@ var freeze = flag.String("freeze", "", "at a release: the file to write what the
 
 func Test_what_the_released_module_offers_is_offered_with_the_same_types(t *testing.T) {
 	var offered []string
-	for _, name := range must(filepath.Glob("*.go"))(t) {
-		file := must(parser.ParseFile(token.NewFileSet(), name, nil, 0))(t)
-		if file.Name.Name == "agwp" && ast.FileExports(file) {
-			offered = append(offered, surfaceOf(file)...)
+	for folder, prefix := range map[string]string{".": "", "agwptest": "agwptest: "} {
+		for _, name := range must(filepath.Glob(folder + "/*.go"))(t) {
+			file := must(parser.ParseFile(token.NewFileSet(), name, nil, 0))(t)
+			if !strings.HasSuffix(name, "_test.go") && ast.FileExports(file) {
+				for _, line := range surfaceOf(file) {
+					offered = append(offered, prefix+line)
+				}
+			}
 		}
 	}
 	slices.Sort(offered)

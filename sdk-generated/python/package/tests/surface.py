@@ -13,12 +13,14 @@ from typing import Any, Iterator, Set
 import pydantic
 
 import agwp
+import agwp.testing
 
 _FOREIGN = {name for base in (pydantic.BaseModel, BaseException, str, enum.Enum) for name in dir(base)}
 
 
 def surface() -> Set[str]:
-    return {line for name in agwp.__all__ for line in _of_class(name, getattr(agwp, name))}
+    modules = {"": agwp, "testing.": agwp.testing}
+    return {line for prefix, module in modules.items() for name in module.__all__ for line in _of_class(prefix + name, getattr(module, name))}
 
 
 def _of_class(name: str, kind: Any) -> Iterator[str]:

@@ -1,14 +1,13 @@
 /**
  * Prints a program that uses all that a package offers, with the types it has. At a release:
- * `npx tsc tools/surface.ts --module nodenext --outDir build && node build/surface.js dist/index.d.ts` prints the next tests/released.txt,
+ * `npx tsc tools/surface.ts --module nodenext --outDir build && node build/surface.js` prints the next tests/released.txt,
  * which every build compiles.
  */
 import ts from 'typescript';
 
-const entry = process.argv[2];
-const program = ts.createProgram([entry], { strict: true, module: ts.ModuleKind.NodeNext });
+const ENTRIES = { '@agwp/sdk': 'dist/index.d.ts', '@agwp/sdk/testing': 'dist/testing.d.ts', '@agwp/sdk/client': 'dist/portable.d.ts' };
+const program = ts.createProgram(Object.values(ENTRIES), { strict: true, module: ts.ModuleKind.NodeNext });
 const checker = program.getTypeChecker();
-const offered = checker.getExportsOfModule(checker.getSymbolAtLocation(program.getSourceFile(entry)!)!);
 const FORMAT = ts.TypeFormatFlags.NoTruncation | ts.TypeFormatFlags.UseAliasDefinedOutsideCurrentScope;
 
 const text = (type: ts.Type, more = 0): string => checker.typeToString(type, undefined, FORMAT | more);
@@ -17,14 +16,14 @@ const has = (declaration: ts.Declaration, modifier: ts.ModifierFlags): boolean =
 
 function membersOf(type: ts.Type): ts.Symbol[] {
   return type.getProperties().filter(({ name, declarations: [first] = [] }) => {
-    return first && !name.startsWith('#') && !has(first, ts.ModifierFlags.Private) && !first.getSourceFile().fileName.includes('node_modules');
+    // The compiler names with __@ what has a symbol as its key.
+    return first && !/^(#|__@)/.test(name) && !has(first, ts.ModifierFlags.Private) && !first.getSourceFile().fileName.includes('node_modules');
   });
 }
 
 function* usesOf(name: string, symbol: ts.Symbol): Generator<string> {
   const declared = checker.getDeclaredTypeOfSymbol(symbol);
   const value = checker.getTypeOfSymbol(symbol);
-  yield `import { ${name} } from '@agwp/sdk';`;
   if (symbol.flags & ts.SymbolFlags.Function) {
     yield `${name} satisfies ${typeOf(symbol)};`;
   }
@@ -49,6 +48,13 @@ function* usesOf(name: string, symbol: ts.Symbol): Generator<string> {
   }
 }
 
-for (const each of offered) {
-  console.log([...usesOf(each.name, each.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(each) : each)].join('\n'));
+const used = new Set<string>();
+for (const [entry, file] of Object.entries(ENTRIES)) {
+  for (const each of checker.getExportsOfModule(checker.getSymbolAtLocation(program.getSourceFile(file)!)!)) {
+    // What an earlier entry has too need only be there.
+    const isNew = !used.has(each.name);
+    used.add(each.name);
+    const uses = isNew ? usesOf(each.name, each.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(each) : each) : [];
+    console.log([`import { ${each.name}${isNew ? '' : ` as ${each.name}Too`} } from '${entry}';`, ...uses].join('\n'));
+  }
 }
