@@ -87,7 +87,9 @@ final class GrownContractTest {
         "-sourcepath", folder.resolve("generated/java") + File.pathSeparator + sdk.resolve("src/main/java"), "src/test/resources/Grown.java");
     assertThat(status).as(errors.toString()).isZero();
 
-    Finished program = Command.run(new ProcessBuilder(Command.java("-cp", classes + File.pathSeparator + libraries, "Grown", address())));
+    // Among the libraries of these tests SLF4J finds none to log with, and would say so.
+    Finished program = Command.run(new ProcessBuilder(
+        Command.java("-Dslf4j.internal.verbosity=ERROR", "-cp", classes + File.pathSeparator + libraries, "Grown", address())));
 
     assertThat(program.output().lines()).containsExactlyElementsOf(TOLD);
   }
