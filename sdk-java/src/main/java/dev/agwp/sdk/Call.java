@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agwp.sdk.AgwpException.Refusal;
 import dev.agwp.sdk.internal.ApiClient;
 import java.io.IOException;
 import java.net.URI;
