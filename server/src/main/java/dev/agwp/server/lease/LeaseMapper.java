@@ -23,8 +23,8 @@ public interface LeaseMapper {
   /** What stands in the way of the first path that something does; null when nothing stands in the way of any. */
   Blocker blocker(@Param("repo") String repo, @Param("rows") List<AskedRange> ranges, @Param("nowMs") long nowMs);
 
-  /** The tickets of those in whose way something stands. */
-  List<Long> blocked(@Param("repo") String repo, @Param("rows") List<WaitingRanges> waiting);
+  /** One for each of those in whose way something stands. */
+  List<InTheWay> blocked(@Param("repo") String repo, @Param("rows") List<WaitingRanges> waiting);
 
   /** The tickets of those whose request was given its lease meanwhile. */
   List<Long> given(@Param("repo") String repo, @Param("rows") List<WaitingRequest> requests);

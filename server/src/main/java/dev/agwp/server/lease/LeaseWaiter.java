@@ -10,6 +10,7 @@ final class LeaseWaiter extends Waiter<Attempt> {
   private final Acquiring asked;
   private long ticket;
   private Blocker blocker;
+  private String lastInTheWay;
 
   LeaseWaiter(Acquiring asked, BooleanSupplier callerGone) {
     super(List.of(asked.repo()), callerGone);
@@ -28,9 +29,13 @@ final class LeaseWaiter extends Waiter<Attempt> {
     return new WaitingRanges(ticket, asked.ranges());
   }
 
-  /** The path that stood in its way when it last tried. */
+  /** The path that was last found in its way. */
   WaitingRanges lastInTheWay() {
-    return new WaitingRanges(ticket, List.of(PathRange.only(blocker.place(), blocker.path())));
+    return new WaitingRanges(ticket, List.of(PathRange.only(0, lastInTheWay)));
+  }
+
+  void hasInItsWay(String path) {
+    lastInTheWay = path;
   }
 
   void hasTicket(long number) {
@@ -43,6 +48,7 @@ final class LeaseWaiter extends Waiter<Attempt> {
       answer().complete(attempt);
     } else {
       blocker = attempt.blocker();
+      hasInItsWay(blocker.path());
     }
   }
 

@@ -11,11 +11,14 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.apache.ibatis.exceptions.PersistenceException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -106,8 +109,8 @@ public final class LeaseWaiters implements AutoCloseable {
     }
     try {
       // Mostly what was in the way still is, and a thousand paths before it need not be looked at each second.
-      Set<Long> blocked = new HashSet<>(blocked(repo, inOrder.stream().map(LeaseWaiter::lastInTheWay).toList()));
-      blocked.addAll(blocked(repo, inOrder.stream().filter(waiter -> !blocked.contains(waiter.ticket())).map(LeaseWaiter::allRanges).toList()));
+      Set<Long> blocked = new HashSet<>(blocked(repo, inOrder, LeaseWaiter::lastInTheWay));
+      blocked.addAll(blocked(repo, inOrder.stream().filter(waiter -> !blocked.contains(waiter.ticket())).toList(), LeaseWaiter::allRanges));
       blocked.removeAll(given(repo, inOrder));
       inOrder.stream().filter(waiter -> !blocked.contains(waiter.ticket())).forEach(this::tryNow);
     } catch (ApiException | PersistenceException databaseFailed) {
@@ -115,8 +118,13 @@ public final class LeaseWaiters implements AutoCloseable {
     }
   }
 
-  private List<Long> blocked(String repo, List<WaitingRanges> asked) {
-    return asked.isEmpty() ? List.of() : database.read(tx -> LeaseMapper.of(tx).blocked(repo, asked));
+  /** The tickets of those in whose way something stands there, which each remembers. */
+  private List<Long> blocked(String repo, List<LeaseWaiter> some, Function<LeaseWaiter, WaitingRanges> where) {
+    List<WaitingRanges> asked = some.stream().map(where).toList();
+    List<InTheWay> found = asked.isEmpty() ? List.of() : database.read(tx -> LeaseMapper.of(tx).blocked(repo, asked));
+    Map<Long, String> paths = found.stream().collect(Collectors.toMap(InTheWay::ticket, InTheWay::path, (one, other) -> one));
+    some.stream().filter(waiter -> paths.containsKey(waiter.ticket())).forEach(waiter -> waiter.hasInItsWay(paths.get(waiter.ticket())));
+    return List.copyOf(paths.keySet());
   }
 
   /** A client that lost its connection asks again: its own lease, given to its first call, must not stand in its way. */

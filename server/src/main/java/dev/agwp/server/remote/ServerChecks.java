@@ -38,7 +38,7 @@ final class ServerChecks {
       queues(queues);
       server.metric("agwp_retention_overdue_seconds").ifPresent(seconds -> removal(Duration.ofSeconds((long) seconds)));
       if (server.metric("agwp_retention_failing").orElse(0) > 0) {
-        findings.add(Finding.warning("removal", "of old events, attestations, leases or integrations failed last time. The server's log says why."));
+        findings.add(Finding.warning("old records", "could not be removed last time, or the audit log not cut. The server's log says why."));
       }
       auditLog();
     } catch (CallFailed failed) {

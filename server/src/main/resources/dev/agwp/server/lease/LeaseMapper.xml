@@ -89,54 +89,68 @@
    order by path, wanted.ticket
    limit 1
   </sql>
-  <!-- Those who wait first: then one of them alone walks the paths that have expired. -->
-  <sql id="is_blocked">
-    ((select path <include refid="of_first_wanted"/>) is not null or (select path <include refid="of_first_held"/>) is not null)
-  </sql>
 
-  <!-- What stands in the way of the first path, as the ranges come in their order; leases before those who wait. No row: nothing does. -->
+  <!--
+    What stands in the way of the first path; leases before those who wait. No row: nothing does. Who it is, is looked up from the path on that was
+    found, so that what has expired before it is walked once.
+  -->
   <select id="blocker" resultType="dev.agwp.server.lease.Blocker">
     with clock as materialized (select cast(#{nowMs} as bigint) as now_ms),
     <include refid="ranges"/>,
     in_the_way as materialized (
-      select place,
+      select place, ticket, before_path,
              (select path <include refid="of_first_held"/>) as held_path,
-             (select fencing_token <include refid="of_first_held"/>) as held_by,
-             (select path <include refid="of_first_wanted"/>) as wanted_path,
-             (select wanted.ticket <include refid="of_first_wanted"/>) as wanted_by
+             (select path <include refid="of_first_wanted"/>) as wanted_path
         from asked
-       where place = (select place from asked where <include refid="is_blocked"/> limit 1)
+    ),
+    foremost as materialized (
+      select place, ticket, coalesce(held_path, wanted_path) as from_path, before_path, held_path is not null as is_held
+        from in_the_way
+       where coalesce(held_path, wanted_path) is not null
+       order by place, is_held desc, from_path
+       limit 1
+    ),
+    named as materialized (
+      select place, from_path as path,
+             case when is_held then (select fencing_token <include refid="of_first_held"/>) end as held_by,
+             case when not is_held then (select wanted.ticket <include refid="of_first_wanted"/>) end as wanted_by
+        from foremost as asked
     )
-    select place, coalesce(held_path, wanted_path) as path,
+    select place, path,
            coalesce((select holder from lease where repo = #{repo} and fencing_token = held_by),
                     (select holder from lease_ticket where seq = wanted_by)) as holder,
            (select expires_at from lease where repo = #{repo} and fencing_token = held_by) as expires_at
-      from in_the_way
-     where coalesce(held_path, wanted_path) is not null
-     order by held_path is null, path
-     limit 1
+      from named
   </select>
 
   <sql id="each_of_its_ranges" databaseId="postgresql">jsonb_array_elements(waiting.ranges)</sql>
   <sql id="each_of_its_ranges" databaseId="sqlite">json_each(waiting.ranges)</sql>
 
+  <!-- Those who wait first: then one of them alone walks the paths that have expired. -->
+  <sql id="a_path_in_the_way">coalesce((select path <include refid="of_first_wanted"/>), (select path <include refid="of_first_held"/>))</sql>
+
   <!--
-    Of acquires that wait, those that would wait on: asked for all at once, so that only the others try. One range of each is enough, and at each
-    look-up that finds something PostgreSQL reads a whole page of its index.
+    For each acquire that waits, something that it would wait on for: asked for all at once, so that only the others try. One range of each is enough,
+    and at each look-up that finds something PostgreSQL reads a whole page of its index.
   -->
-  <select id="blocked" resultType="java.lang.Long">
+  <select id="blocked" resultType="dev.agwp.server.lease.InTheWay">
     with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms),
     waiting as materialized (
       select cast(value->>'ticket' as bigint) as ticket, value->'ranges' as ranges
         from <include refid="dialect.rows"/>
+    ),
+    found as materialized (
+      select ticket,
+             (select <include refid="a_path_in_the_way"/>
+                from (select waiting.ticket, value->>'from_path' as from_path, value->>'before_path' as before_path
+                        from <include refid="each_of_its_ranges"/>) as asked
+               where <include refid="a_path_in_the_way"/> is not null
+               limit 1) as path
+        from waiting
     )
-    select ticket
-      from waiting
-     where (select 1
-              from (select waiting.ticket, value->>'from_path' as from_path, value->>'before_path' as before_path
-                      from <include refid="each_of_its_ranges"/>) as asked
-             where <include refid="is_blocked"/>
-             limit 1) is not null
+    select ticket, path
+      from found
+     where path is not null
   </select>
 
   <!-- Of acquires that wait, those whose request was given its lease meanwhile, as to an earlier call of the same client. -->

@@ -17,7 +17,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -258,9 +257,9 @@ final class LeaseWaitTest {
       file.change("update lease_ticket set alive_until = alive_until + 600000");
       List<WaitingRanges> waiting = tickets.stream().map(ticket -> new WaitingRanges(ticket, asked.ranges())).toList();
 
-      List<Long> blocked = assertTimeout(Duration.ofSeconds(5), () -> database.read(tx -> LeaseMapper.of(tx).blocked("r", waiting)));
+      List<InTheWay> blocked = assertTimeout(Duration.ofSeconds(5), () -> database.read(tx -> LeaseMapper.of(tx).blocked("r", waiting)));
 
-      assertThat(Set.copyOf(blocked)).isEqualTo(Set.copyOf(tickets.subList(1, tickets.size())));
+      assertThat(blocked).map(InTheWay::ticket).containsExactlyInAnyOrderElementsOf(tickets.subList(1, tickets.size()));
     }
   }
 
@@ -276,9 +275,10 @@ final class LeaseWaitTest {
           .toList();
       file.change("update lease_ticket set alive_until = alive_until + 600000");
 
-      List<Long> blocked = database.read(tx -> LeaseMapper.of(tx).blocked("r", waiting));
+      List<InTheWay> blocked = database.read(tx -> LeaseMapper.of(tx).blocked("r", waiting));
 
-      assertThat(blocked).containsExactlyInAnyOrder(waiting.get(1).ticket(), waiting.get(2).ticket(), waiting.get(4).ticket());
+      assertThat(blocked).containsExactlyInAnyOrder(new InTheWay(waiting.get(1).ticket(), "held"), new InTheWay(waiting.get(2).ticket(), "b/"),
+          new InTheWay(waiting.get(4).ticket(), "c"));
     }
   }
 

@@ -116,7 +116,7 @@ final class TurnTest {
     Api cuts = database.serve(signed(), new Retention(null, null, null, null, null, null, Duration.ZERO, null));
 
     await().until(() -> isFailing(cuts));
-    assertThat(AgwpCommand.here("doctor", "--server", cuts.base().toString()).out()).containsPattern("warning +removal +of old events");
+    assertThat(AgwpCommand.here("doctor", "--server", cuts.base().toString()).out()).containsPattern("warning +old records +could not be removed");
   }
 
   @Test

@@ -97,20 +97,22 @@ final class ManyLeasesTest {
       HotStatement blocked = new HotStatement(database.url(), "dev.agwp.server.lease.LeaseMapper.blocked",
           HotLeaseStatements.ofThoseWhoWaitFor(paths, waiting), List.of("lease_ticket_path"));
 
-      assertThat(blocked.scans()).isEqualTo(paths.size() + waiting - 1);
+      assertThat(blocked.scans()).as("to find one, and to name it").isEqualTo(paths.size() + 2 * (waiting - 1));
     }
   }
 
   @Test
-  void to_name_what_is_in_the_way_of_many_folders_a_few_of_their_paths_are_read() throws SQLException {
+  void to_name_what_is_in_the_way_of_a_folder_a_few_of_its_paths_are_read_and_those_that_have_expired_once() throws SQLException {
     try (TestDatabase database = TestDatabase.postgresql()) {
       fill(database, 3_000);
-      List<String> folders = IntStream.range(0, 1_000).mapToObj(i -> "d" + i + "/").toList();
+      List.of("lease_path", "lease_ticket_path").forEach(table -> database.change("update " + table + " set path = 'src/' || path"));
+      HotStatement blocker = new HotStatement(database.url(), "dev.agwp.server.lease.LeaseMapper.blocker",
+          HotLeaseStatements.ofWhoAsksFor(List.of("src/")), List.of("lease_path", "lease_ticket_path"));
 
-      HotStatement blocker =
-          new HotStatement(database.url(), "dev.agwp.server.lease.LeaseMapper.blocker", HotLeaseStatements.ofWhoAsksFor(folders), TABLES);
+      assertThat(blocker.rowsRead()).isLessThanOrEqualTo(10);
 
-      assertThat(blocker.rowsRead()).isLessThanOrEqualTo(100);
+      database.change("update lease set expires_at = 1 where fencing_token <> 2999");
+      assertThat(blocker.rowsRead()).isBetween(1_400L, 1_510L);
     }
   }
 
