@@ -13,6 +13,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.ws.rs.core.Response;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -32,6 +33,8 @@ public final class Deliveries implements AutoCloseable {
   private static final Duration SENDING = Duration.ofSeconds(5);
   /** What a turn holds while it waits for its receiver. */
   private static final int EVENTS_MAX = 50;
+  /** Each has a connection to the database meanwhile, and many that are far behind would leave none for calls. */
+  private static final int READING_MAX = 2;
   private static final int GONE = 410;
   private static final int WAIT_SECONDS_MAX = 3_600;
 
@@ -41,6 +44,7 @@ public final class Deliveries implements AutoCloseable {
   private final Counter delivered;
   private final Counter failed;
   private final Semaphore free = new Semaphore(AT_ONCE);
+  private final Semaphore reading = new Semaphore(READING_MAX, true);
   private final ExecutorService threads = Executors.newCachedThreadPool(task -> new Thread(task, "agwp-webhook"));
   private final RepeatedWork repeated = new RepeatedWork("agwp-webhooks", LOOK_EVERY_MS, last -> takeTurns());
 
@@ -123,7 +127,7 @@ public final class Deliveries implements AutoCloseable {
       if (seq > webhook.afterSeq() && !goesOn(webhook, seq, end)) {
         return null;
       }
-      for (EventWindow window = after(webhook, seq); window.lastSeq() > seq; window = after(webhook, seq)) {
+      for (EventWindow window = after(webhook, seq, end); window.lastSeq() > seq; window = after(webhook, seq, end)) {
         for (AuditEvent event : window.events()) {
           Failure failure = send(webhook, event);
           if (failure != null || !goesOn(webhook, event.getSeq(), end)) {
@@ -142,8 +146,25 @@ public final class Deliveries implements AutoCloseable {
     }
   }
 
-  private EventWindow after(WebhookRow webhook, long seq) {
-    return database.read(tx -> EventWindow.read(tx, seq).firstWanted(webhook.filter(), EVENTS_MAX));
+  /** An empty one where others read until its turn is over. */
+  private EventWindow after(WebhookRow webhook, long seq, long endNanos) {
+    if (!mayRead(endNanos)) {
+      return new EventWindow(List.of(), seq);
+    }
+    try {
+      return database.read(tx -> EventWindow.read(tx, seq).firstWanted(webhook.filter(), EVENTS_MAX));
+    } finally {
+      reading.release();
+    }
+  }
+
+  private boolean mayRead(long endNanos) {
+    try {
+      return reading.tryAcquire(endNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
   }
 
   private Failure send(WebhookRow webhook, AuditEvent event) {

@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a call on a lease costs when a repo has seen very many, told by the plan and not by a clock. */
 final class ManyLeasesTest {
@@ -56,7 +57,7 @@ final class ManyLeasesTest {
         assertThat(plan.findValuesAsText("Node Type")).as(hot.getKey()).doesNotContain("Seq Scan");
         // Of an index that begins with the repo, the repo alone would be all of it: what another column then rules out is not counted as read.
         assertThat(scans(plan, "lease_path|lease_ticket_path|integration_path")).as(hot.getKey())
-            .allMatch(scan -> scan.path("Index Cond").asText().matches(".*(path (=|>=)|ROW\\(path, fencing_token\\) >|ticket =).*")
+            .allMatch(scan -> scan.path("Index Cond").asText().matches(".*(path (=|>=)|ROW\\(path, \\w+\\) >|ticket =).*")
                 || scan.path("Index Name").asText().equals("lease_path_of_lease"), "goes to its paths");
         assertThat(hot.getValue().rowsRead()).as(hot.getKey()).isLessThanOrEqualTo(100);
       }
@@ -113,6 +114,25 @@ final class ManyLeasesTest {
 
       database.change("update lease set expires_at = 1 where fencing_token <> 2999");
       assertThat(blocker.rowsRead()).isBetween(1_400L, 1_510L);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void what_was_integrated_since_a_base_is_looked_up_by_the_paths_of_a_change(boolean withStatistics) throws SQLException, IOException {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      database.change("insert into integration_path (repo, path, sequence, fencing_token) "
+          + "select 'r', 'src/m' || sequence % 5 || '/f' || n, sequence, 1 from generate_series(1, 20) as sequence, generate_series(1, 500) as n");
+      if (withStatistics) {
+        database.change("analyze");
+      }
+
+      for (String name : List.of("firstChangedBetween", "firstChangedWithout")) {
+        JsonNode plan = new ObjectMapper().readTree(
+            hotStatements(database, 100).get("integration " + name).explained("explain (generic_plan, format json) ").get(0));
+        assertThat(scans(plan, "integration_path")).as(name).map(scan -> scan.path("Index Name").asText())
+            .containsExactly("integration_path_sequence");
+      }
     }
   }
 

@@ -10,11 +10,17 @@ import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Webhooks;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Webhooks whose receivers have failed. */
+/** Webhooks whose receivers have failed, or that are behind. */
 @Execution(ExecutionMode.CONCURRENT)
 final class WaitingWebhooksTest {
 
@@ -31,6 +37,28 @@ final class WaitingWebhooksTest {
     database.change("update audit_cut set seq = 4");
 
     await().until(() -> api.get("/v1/webhooks/ci").text().contains("events 3 to 4 are no longer kept"));
+  }
+
+  @Test
+  void many_that_are_behind_leave_connections_for_calls_and_all_catch_up() throws SQLException {
+    int webhooks = 15;
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      Api api = database.serve(Webhooks.LOOPBACK);
+      IntStream.range(0, webhooks).forEach(i -> api.patch("/v1/webhooks/w" + i, Webhooks.PAUSED).ok());
+      AuditRows.awaitSealed(database);
+
+      try (Connection other = database.connect(); Statement statement = other.createStatement()) {
+        statement.execute("begin; lock table audit_cut");
+        database.change("update webhook set paused = false, after_seq = 1, kinds = 'job_failed'");
+        Callable<Long> reading = () -> database.number("select count(*) from pg_stat_activity "
+            + "where datname = current_database() and wait_event_type = 'Lock' and query like '%audit_cut%'");
+        await().until(() -> database.number("select count(*) from webhook where turn is not null") == webhooks);
+
+        assertThat(await().until(reading, sessions -> sessions > 0)).isLessThanOrEqualTo(2);
+      }
+
+      await().until(() -> database.number("select count(*) from webhook where after_seq = (select seq from audit_head)") == webhooks);
+    }
   }
 
   @EveryDatabase

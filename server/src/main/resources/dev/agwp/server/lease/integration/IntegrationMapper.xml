@@ -82,16 +82,24 @@
      limit 1
   </select>
 
+  <!--
+    The ranges that are asked for, each with what the integrations between these two touched in it. The order names the index: by that of the
+    sequence PostgreSQL would read all their paths for each range. The pair passes over the history of a file, as above.
+  -->
+  <sql id="is_between">repo = #{repo} and path &lt; before_path and sequence &gt; #{after} and sequence &lt; #{before}</sql>
+  <sql id="with_touched" databaseId="postgresql">
+    asked, lateral (select sequence
+                      from integration_path
+                     where <include refid="is_between"/> and (path, sequence) &gt; (from_path, #{after})
+                     order by path, sequence) as integration_path
+  </sql>
+  <sql id="with_touched" databaseId="sqlite">asked left join integration_path on <include refid="is_between"/> and path &gt;= from_path</sql>
+
   <!-- The paths that the integrations between these two touched. -->
   <sql id="touched">
     touched as materialized (
-      select place, sequence as touched_by
-        from asked left join integration_path
-          on repo = #{repo}
-         and path &gt;= from_path
-         and path &lt; before_path
-         and sequence &gt; #{after}
-         and sequence &lt; #{before}
+      select distinct place, sequence as touched_by
+        from <include refid="with_touched"/>
     )
     select place, (select integration_id from integration where repo = #{repo} and sequence = touched_by) as integration_id
       from touched
