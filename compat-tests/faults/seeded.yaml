@@ -316,9 +316,9 @@
   patches:
     - file: dev/agwp/server/lease/LeaseMapper.xml
       from: |-
-        where (select expires_at from lease where repo = #{repo} and fencing_token = held_by) &gt; (select now_ms from clock)
+        fencing_token = lease_path.fencing_token) &gt; (select now_ms from clock)
       to: |-
-        where (select expires_at from lease where repo = #{repo} and fencing_token = held_by) &gt; (select now_ms from clock) + 400
+        fencing_token = lease_path.fencing_token) &gt; (select now_ms from clock) + 400
     - file: dev/agwp/server/lease/LeaseMapper.xml
       from: |2-
                and state = 'held'
