@@ -153,13 +153,14 @@ class ErrorTest(unittest.TestCase):
         def nested(status: int) -> Any:
             def page(handler: Any) -> None:
                 handler.send_response(status)
+                handler.send_header("Content-Length", "200000")
                 handler.end_headers()
                 handler.wfile.write(b"[" * 200_000)
 
             return page
 
         for status in (200, 400):
-            with Stub(nested(status)) as stub, agwp.Client(stub.url) as client, self.assertRaises(agwp.AgwpError):
+            with Stub(nested(status)) as stub, agwp.Client(stub.url) as client, self.assertRaisesRegex(agwp.AgwpError, " answered "):
                 client.get_job("j1")
 
     def test_a_page_of_a_proxy_is_an_error_as_well(self) -> None:
