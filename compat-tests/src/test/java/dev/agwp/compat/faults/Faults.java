@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /** Sets upon servers run after run, as long as asked, or measures one thing; and prints the page of all that was found so far. */
 @Command(name = "run", mixinStandardHelpOptions = true, sortOptions = false,
@@ -106,8 +107,12 @@ public final class Faults implements Callable<Integer> {
   }
 
   private boolean hunt(Results results) throws IOException, InterruptedException {
+    List<SeededFault> named = SeededFault.all().stream().filter(each -> each.name().matches(seeded)).toList();
+    if (named.isEmpty()) {
+      throw new ParameterException(new CommandLine(this), "--seeded " + seeded + " matches no whole name in seeded.yaml; end it with .*");
+    }
     boolean isWell = true;
-    for (SeededFault fault : SeededFault.all().stream().filter(each -> each.name().matches(seeded)).toList()) {
+    for (SeededFault fault : named) {
       SeededFault.Outcome outcome = fault.hunt(seed == null ? 1 : seed);
       results.add(new Results.Hunted(fault.name(), outcome.told() != null, outcome.after().toSeconds(), outcome.words()));
       isWell &= outcome.told() != null;
