@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
         "Leases paths of a repo exclusively, runs COMMAND while it holds the lease, and gives the lease back.",
         "",
         "COMMAND gets AGWP_LEASE_ID and AGWP_FENCING_TOKENS in its environment; integrate takes the token.",
-        "When the lease is lost, COMMAND is told to end (SIGTERM) and killed two seconds later. One that cannot be renewed is given up three "
+        "When the lease is lost, COMMAND is told to end (SIGTERM) and killed two seconds later. One that cannot be renewed is given up five "
             + "seconds before it expires, or a quarter of --ttl if that is less. Whatever COMMAND left running is ended the "
             + "same way when it ends, and on SIGTERM, SIGINT or SIGHUP; it is found by its session and its environment. COMMAND has a session of its "
             + "own, without a terminal.",
@@ -50,8 +50,8 @@ final class AgLease implements Callable<Integer> {
   private static final int TTL_MAX = 86_400;
   private static final int STATUS_MAX = 255;
   private static final Duration FOR_EVER = Duration.ofSeconds(Integer.MAX_VALUE);
-  /** For the command to end by itself, and a second to kill it. */
-  private static final Duration GRACE = Duration.ofMillis(ProcessTree.TERM_MS).plusSeconds(1);
+  /** For the command to end by itself, and for a busy machine to find and kill it. */
+  private static final Duration GRACE = Duration.ofMillis(ProcessTree.TERM_MS).plusSeconds(3);
 
   @Mixin
   private ServerOptions server;

@@ -333,7 +333,16 @@ final class AgLeaseTest {
   private static void assertNobodyLives(Path pids) throws IOException {
     List<Long> family = Files.readAllLines(pids).stream().filter(line -> line.matches("\\d+")).map(Long::valueOf).toList();
     assertThat(family).hasSize(2);
-    patiently().until(() -> family.stream().noneMatch(pid -> ProcessHandle.of(pid).map(ProcessHandle::isAlive).orElse(false)));
+    patiently().until(() -> family.stream().noneMatch(AgLeaseTest::runs));
+  }
+
+  /** The entry of an orphan that was killed stays until the first process removes it, which may take seconds. */
+  private static boolean runs(long pid) {
+    try {
+      return !Files.readString(Path.of("/proc/" + pid + "/stat")).contains(") Z ");
+    } catch (IOException goneOrNotToldHere) {
+      return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).isPresent();
+    }
   }
 
   private boolean metric(String line) throws IOException {
