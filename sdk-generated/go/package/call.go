@@ -68,7 +68,9 @@ func hasFirstField(message reflect.Value, body []byte) error {
 	}
 	name, _, isOptional := strings.Cut(message.Type().Field(0).Tag.Get("json"), ",")
 	var given map[string]json.RawMessage
-	if !isOptional && (json.Unmarshal(body, &given) != nil || given[name] == nil || string(given[name]) == "null") {
+	// A stub in Go writes an empty list as null.
+	isList := message.Field(0).Kind() == reflect.Slice
+	if !isOptional && (json.Unmarshal(body, &given) != nil || given[name] == nil || !isList && string(given[name]) == "null") {
 		return fmt.Errorf("it has no %s", name)
 	}
 	return nil

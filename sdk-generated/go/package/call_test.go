@@ -78,6 +78,11 @@ func Test_a_page_that_comes_again_ends_a_list_and_no_item_comes_twice(t *testing
 	equal(t, "seen", fmt.Sprint(seen), "[7 <nil> 0 the same page came again]")
 }
 
+func Test_a_list_that_is_null_is_empty(t *testing.T) {
+	client := aClient(t, aStubOfPages(t, `{"jobs":null}`).address)
+	equal(t, "jobs", len(must(client.ListJobs(context.Background(), agwp.ListJobsQuery{}))(t).Jobs), 0)
+}
+
 func Test_the_audit_log_goes_on_after_its_last_event(t *testing.T) {
 	s := aStubOfPages(t, `{"events":[{"seq":1},{"seq":9007199254740993}]}`, `{"events":[]}`)
 	equal(t, "events", len(collected(t, aClient(t, s.address).ListAuditEventsAll(context.Background(), agwp.ListAuditEventsQuery{}))), 2)

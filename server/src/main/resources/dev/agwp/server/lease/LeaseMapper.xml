@@ -70,7 +70,7 @@
 
   <!--
     In a range that is asked for: the first path of an unexpired lease, and the first that another waits for since before; clock is a step that names
-    the time. The first is enough: a folder may hold any number of paths, and those who wait for one path are as many as their pairs.
+    the time. The first is enough: a folder may hold any number of paths, and each who waits for a path would meet all before it.
   -->
   <sql id="of_first_held">
     from lease_path

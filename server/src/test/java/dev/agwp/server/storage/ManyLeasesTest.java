@@ -57,7 +57,7 @@ final class ManyLeasesTest {
         assertThat(plan.findValuesAsText("Node Type")).as(hot.getKey()).doesNotContain("Seq Scan");
         // Of an index that begins with the repo, the repo alone would be all of it: what another column then rules out is not counted as read.
         assertThat(scans(plan, "lease_path|lease_ticket_path|integration_path")).as(hot.getKey())
-            .allMatch(scan -> scan.path("Index Cond").asText().matches(".*(path (=|>=)|ROW\\(path, \\w+\\) >|ticket =).*")
+            .allMatch(scan -> scan.path("Index Cond").asText().matches(".*(path (=|>=)|ROW\\(path, (fencing_token|sequence)\\) >|ticket =).*")
                 || scan.path("Index Name").asText().equals("lease_path_of_lease"), "goes to its paths");
         assertThat(hot.getValue().rowsRead()).as(hot.getKey()).isLessThanOrEqualTo(100);
       }
