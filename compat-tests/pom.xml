@@ -281,7 +281,7 @@
               <goal>java</goal>
             </goals>
             <configuration>
-              <mainClass>dev.agwp.compat.MatrixPage</mainClass>
+              <mainClass>dev.agwp.compat.matrix.MatrixPage</mainClass>
               <classpathScope>test</classpathScope>
               <arguments>
                 <argument>${project.build.directory}/matrix.txt</argument>

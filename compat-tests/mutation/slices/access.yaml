@@ -1,7 +1,7 @@
 tests:
   - access.*
   - cli.TokenCommandTest
-  - http.connection.TlsTest
+  - http.tls.TlsTest
   - audit.AuditEventsTest
   - CommandServerTest
 

@@ -1,7 +1,7 @@
 tests:
   - audit.*
   - cli.AuditCommandsTest
-  - retention.ArchiveTest
+  - retention.archive.ArchiveTest
   - retention.CutLogTest
   - retention.CompressionTest
   - cli.RestoredCommandTest

@@ -44,7 +44,7 @@ public final class Driver implements AutoCloseable {
   /** Null where events are kept. */
   private volatile Consumer<JsonNode> listener;
 
-  Driver(ProcessBuilder command) {
+  public Driver(ProcessBuilder command) {
     try {
       process = command.redirectError(ProcessBuilder.Redirect.INHERIT).start();
     } catch (IOException failed) {
@@ -71,14 +71,14 @@ public final class Driver implements AutoCloseable {
   }
 
   /** @param environment what it has besides that of this process */
-  static Driver of(String language, Map<String, String> environment) {
+  public static Driver of(String language, Map<String, String> environment) {
     ProcessBuilder command = commandOf(language, Releases.CURRENT).orElseThrow();
     command.environment().putAll(environment);
     return new Driver(command);
   }
 
   /** The SDK that a release has for a language: today's in every language, Java's of every release. */
-  static Optional<Driver> ofSdk(String language, String release) {
+  public static Optional<Driver> ofSdk(String language, String release) {
     return commandOf(language, release).map(Driver::new);
   }
 
@@ -90,12 +90,12 @@ public final class Driver implements AutoCloseable {
   }
 
   /** None for Java, which is no folder of sdk-generated. */
-  static Optional<Toolchain> toolchainOf(String language) {
+  public static Optional<Toolchain> toolchainOf(String language) {
     return SdkFolder.all(SDKS).stream().filter(sdk -> sdk.language().equals(language)).findFirst().map(SdkFolder::toolchain);
   }
 
   /** What a language generates from the contract of a release. */
-  static Driver ofWire(WireFolder folder, String release) {
+  public static Driver ofWire(WireFolder folder, String release) {
     return new Driver(folder.language().equals("java")
         ? onClasses("dev.agwp.compat.JavaWireDriver", Releases.workerJar(release), WireFolder.protobufJar(), folder.of(release).resolve("classes"))
         : folder.driver(release));
@@ -157,25 +157,25 @@ public final class Driver implements AutoCloseable {
     listener = heard;
   }
 
-  List<JsonNode> events() {
+  public List<JsonNode> events() {
     synchronized (events) {
       return List.copyOf(events);
     }
   }
 
-  boolean told(String event) {
+  public boolean told(String event) {
     return events().stream().anyMatch(each -> each.get("event").asText().equals(event));
   }
 
-  JsonNode await(String event) {
+  public JsonNode await(String event) {
     return await(event, each -> true);
   }
 
-  JsonNode await(String event, Predicate<JsonNode> which) {
+  public JsonNode await(String event, Predicate<JsonNode> which) {
     return awaitAny(event, each -> each.get("event").asText().equals(event) && which.test(each));
   }
 
-  JsonNode awaitAny(String what, Predicate<JsonNode> which) {
+  public JsonNode awaitAny(String what, Predicate<JsonNode> which) {
     long untilNanos = System.nanoTime() + WITHIN.toNanos();
     synchronized (events) {
       while (events.stream().noneMatch(which)) {
@@ -212,7 +212,7 @@ public final class Driver implements AutoCloseable {
   }
 
   /** Has one call made, or one message recoded, and waits for what came of it: {@code invalid}, or what the order says. */
-  JsonNode ask(ObjectNode order) {
+  public JsonNode ask(ObjectNode order) {
     int id = asked.incrementAndGet();
     CompletableFuture<JsonNode> answer = new CompletableFuture<>();
     answers.put(id, answer);
@@ -229,7 +229,7 @@ public final class Driver implements AutoCloseable {
     Command.signal(name, process.toHandle());
   }
 
-  long pid() {
+  public long pid() {
     return process.pid();
   }
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Builds within a test. */
-final class Maven {
+public final class Maven {
   private Maven() {}
 
   /** What a build says, which is nothing where all is well. */
@@ -16,7 +16,7 @@ final class Maven {
     return run(folder, Stream.concat(command, Stream.of(arguments)).toList()).output().strip();
   }
 
-  static Finished run(Path folder, List<String> command) {
+  public static Finished run(Path folder, List<String> command) {
     ProcessBuilder build = new ProcessBuilder(command).directory(folder.toFile());
     // A build runs once: the optimising compiler of its JVM would cost more than it saves.
     build.environment().merge("MAVEN_OPTS", "-XX:TieredStopAtLevel=1", (given, more) -> given + " " + more);

@@ -23,9 +23,9 @@ import java.util.TreeMap;
  * @param request the name of the message it takes, null when it takes none
  * @param answer the name of the message it answers, null when it answers bytes
  */
-record Operation(String id, String method, String path, List<String> pathParameters, List<String> queryParameters,
+public record Operation(String id, String method, String path, List<String> pathParameters, List<String> queryParameters,
     Set<String> required, String request, String answer) {
-  static List<Operation> of(Contract contract) {
+  public static List<Operation> of(Contract contract) {
     return contract.operations().stream().map(each -> of(contract, each)).toList();
   }
 
@@ -55,7 +55,7 @@ record Operation(String id, String method, String path, List<String> pathParamet
     return reference.isEmpty() ? null : reference.substring(reference.lastIndexOf('/') + 1);
   }
 
-  boolean isRead() {
+  public boolean isRead() {
     return method.equals("GET");
   }
 
@@ -65,8 +65,8 @@ record Operation(String id, String method, String path, List<String> pathParamet
    * @param parameters of path and query by name
    * @param body null when it takes none
    */
-  record Call(Operation operation, Map<String, JsonNode> parameters, ObjectNode body) {
-    String address() {
+  public record Call(Operation operation, Map<String, JsonNode> parameters, ObjectNode body) {
+    public String address() {
       StringBuilder address = new StringBuilder(operation.path);
       for (String name : operation.pathParameters) {
         int at = address.indexOf("{" + name + "}");
@@ -82,7 +82,7 @@ record Operation(String id, String method, String path, List<String> pathParamet
     }
 
     /** The order to a driver, in the form of JSON that its format has. */
-    ObjectNode order(String server, String format, JsonNode request) {
+    public ObjectNode order(String server, String format, JsonNode request) {
       ObjectNode order = Driver.order("call").put("server", server).put("format", format).put("operation", operation.id)
           .put("method", operation.method).put("address", address());
       operation.pathParameters.forEach(name -> {

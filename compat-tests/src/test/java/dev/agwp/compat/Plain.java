@@ -15,45 +15,45 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Base64;
 
 /** The harness's own way to a server, in which no client under test has a part: JSON over HTTP as it stands. */
-final class Plain {
+public final class Plain {
   private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
   private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private static final int BAD_REQUEST = 400;
 
   private final URI server;
 
-  Plain(URI server) {
+  public Plain(URI server) {
     this.server = server;
   }
 
   /** @param body bytes as {@code {"body": base64}} where the answer is no message */
-  record Answer(int status, JsonNode body) {
-    boolean isApplied() {
+  public record Answer(int status, JsonNode body) {
+    public boolean isApplied() {
       return status < BAD_REQUEST;
     }
   }
 
-  URI server() {
+  public URI server() {
     return server;
   }
 
-  Answer call(Operation.Call call) {
+  public Answer call(Operation.Call call) {
     return call(call.operation().method(), call.address(), call.body());
   }
 
-  JsonNode get(String address) {
+  public JsonNode get(String address) {
     return applied("GET", address, null);
   }
 
-  JsonNode post(String address, ObjectNode body) {
+  public JsonNode post(String address, ObjectNode body) {
     return applied("POST", address, body);
   }
 
-  JsonNode patch(String address, ObjectNode body) {
+  public JsonNode patch(String address, ObjectNode body) {
     return applied("PATCH", address, body);
   }
 
-  int status(String address) {
+  public int status(String address) {
     return call("GET", address, null).status();
   }
 
@@ -83,7 +83,7 @@ final class Plain {
     }
   }
 
-  static ObjectNode ofBytes(byte[] bytes) {
+  public static ObjectNode ofBytes(byte[] bytes) {
     return JSON.createObjectNode().put("body", Base64.getEncoder().encodeToString(bytes));
   }
 }

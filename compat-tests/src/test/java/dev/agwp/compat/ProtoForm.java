@@ -16,7 +16,7 @@ import java.nio.charset.StandardCharsets;
  * Between the JSON of the contract and the JSON that Protobuf has of its own: there enums are constants, 64-bit numbers are texts, and
  * free-form objects are bytes.
  */
-final class ProtoForm {
+public final class ProtoForm {
   /** Numbers of enums from here on are those of {@link TomorrowServer}. */
   static final int TOMORROW = 1000;
 
@@ -25,15 +25,15 @@ final class ProtoForm {
 
   private final Contract contract;
 
-  ProtoForm(Contract contract) {
+  public ProtoForm(Contract contract) {
     this.contract = contract;
   }
 
-  JsonNode toProto(String message, JsonNode json) {
+  public JsonNode toProto(String message, JsonNode json) {
     return object(contract.schema(message), json, this::scalarToProto);
   }
 
-  JsonNode toContract(String message, JsonNode json) {
+  public JsonNode toContract(String message, JsonNode json) {
     return object(contract.schema(message), json, this::scalarToContract);
   }
 

@@ -30,7 +30,7 @@ public final class Releases {
     return History.releases(spec.resolve("released")).stream().map(folder -> folder.getFileName().toString()).toList();
   }
 
-  static String newest() {
+  public static String newest() {
     List<String> released = released();
     return released.get(released.size() - 1);
   }
@@ -51,12 +51,12 @@ public final class Releases {
   }
 
   /** The {@link #built} ones and today's. */
-  static List<String> builtAndToday() {
+  public static List<String> builtAndToday() {
     return Stream.concat(built().stream(), Stream.of(CURRENT)).toList();
   }
 
   /** Whether a release is the one named, or came after it. */
-  static boolean isSince(String release, String version) {
+  public static boolean isSince(String release, String version) {
     return release.equals(CURRENT) || Version.parse(release).compareTo(Version.parse(version)) >= 0;
   }
 
@@ -82,7 +82,7 @@ public final class Releases {
     return isSince(release, "1.7.0") ? new String[] {"--webhook-host", HostedServer.WEBHOOK_HOST} : new String[0];
   }
 
-  static Path workerJar(String release) {
+  public static Path workerJar(String release) {
     return release.equals(CURRENT) ? Path.of("../sdk-java/target/ag-worker.jar") : Release.of(release).workerJar();
   }
 }

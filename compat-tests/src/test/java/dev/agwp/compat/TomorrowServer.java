@@ -21,7 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * The real server as a later release might answer: more fields in every object, and in every open set of the contract a value nobody knows
  * yet, in JSON and in Protobuf.
  */
-final class TomorrowServer implements AutoCloseable {
+public final class TomorrowServer implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Contract CONTRACT = Releases.contract(Releases.CURRENT);
   private static final List<Operation> OPERATIONS = Operation.of(CONTRACT);
@@ -31,11 +31,11 @@ final class TomorrowServer implements AutoCloseable {
   private final Between between;
   private final Set<String> grew = ConcurrentHashMap.newKeySet();
 
-  TomorrowServer(URI real) {
+  public TomorrowServer(URI real) {
     between = new Between(real, this::ofTomorrow);
   }
 
-  URI uri() {
+  public URI uri() {
     return between.uri();
   }
 

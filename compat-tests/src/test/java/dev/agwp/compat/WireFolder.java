@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * What one language's generators make of every release, and a driver for it: {@code wire/<language>} here, put together and built in
  * {@code target/wire/<language>} with a folder for each release.
  */
-record WireFolder(String language, Path module, Toolchain toolchain) {
+public record WireFolder(String language, Path module, Toolchain toolchain) {
   static List<WireFolder> all(Path module) {
     try (Stream<Path> folders = Files.list(module.resolve("wire"))) {
       return folders.sorted().map(folder -> {
@@ -39,7 +39,7 @@ record WireFolder(String language, Path module, Toolchain toolchain) {
   }
 
   /** The languages there are clients of every release for on this machine. */
-  static List<WireFolder> built() {
+  public static List<WireFolder> built() {
     return all(Path.of("").toAbsolutePath()).stream().filter(folder -> folder.toolchain().isInstalled()).toList();
   }
 

@@ -49,8 +49,7 @@ final class TidyTest {
   @Test
   void a_package_is_small_or_has_parts() {
     Map<Path, Long> lines = new TreeMap<>();
-    Repository.files(".java").stream().filter(file -> file.toString().contains("/src/main/"))
-        .forEach(file -> lines.merge(file.getParent(), Repository.read(file).lines().count(), Long::sum));
+    Repository.files(".java").forEach(file -> lines.merge(file.getParent(), Repository.read(file).lines().count(), Long::sum));
 
     assertThat(lines).isNotEmpty();
     assertThat(TidyRules.tooLargeWithoutParts(lines)).isEmpty();

@@ -1,5 +1,8 @@
 package dev.agwp.compat.faults;
 
+import dev.agwp.compat.faults.callers.DrivenWorkers;
+import dev.agwp.compat.faults.callers.JobCalls;
+import dev.agwp.compat.faults.cluster.MortalServer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -12,8 +15,8 @@ import java.util.stream.Stream;
  * @param beginsMs since the run began
  * @param whom which of the replicas, workers or links
  */
-record Fault(long beginsMs, long forMs, Kind kind, int whom) {
-  enum Kind {
+public record Fault(long beginsMs, long forMs, Kind kind, int whom) {
+  public enum Kind {
     SLOW_CALLERS, CUT_CALLERS, RESET_CALLERS, HALF_CLOSED_CALLERS, LOST_CALLERS, SLOW_DATABASE, CUT_DATABASE, RESET_DATABASE, LOST_DATABASE,
     STOPPED_REPLICA, STOPPED_AFTER_UPDATE, STOPPED_BEFORE_COMMIT, STOPPED_AFTER_COMMIT, STOPPED_BEFORE_REPLY,
     KILLED_REPLICA, KILLED_AFTER_UPDATE, KILLED_BEFORE_COMMIT, KILLED_AFTER_COMMIT, KILLED_BEFORE_REPLY, STOPPED_WORKER,
@@ -36,7 +39,7 @@ record Fault(long beginsMs, long forMs, Kind kind, int whom) {
     }
 
     /** Whether it needs PostgreSQL. */
-    boolean isOfPostgres() {
+    public boolean isOfPostgres() {
       return name().endsWith("DATABASE") || this == ENDED_CONNECTIONS || this == HELD_SNAPSHOT || this == LOCKED_JOBS || this == EXHAUSTED_POOL;
     }
 

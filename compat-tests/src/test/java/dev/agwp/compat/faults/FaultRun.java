@@ -1,8 +1,19 @@
 package dev.agwp.compat.faults;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.agwp.compat.faults.Call.Action;
 import dev.agwp.compat.faults.Troubles.Trouble;
+import dev.agwp.compat.faults.callers.DrivenWorkers;
+import dev.agwp.compat.faults.callers.JobCalls;
+import dev.agwp.compat.faults.callers.KeptDrivers;
+import dev.agwp.compat.faults.callers.LastLook;
+import dev.agwp.compat.faults.callers.LeaseCalls;
+import dev.agwp.compat.faults.callers.Session;
+import dev.agwp.compat.faults.cluster.Cluster;
+import dev.agwp.compat.faults.history.AuditCheck;
+import dev.agwp.compat.faults.history.Call;
+import dev.agwp.compat.faults.history.Call.Action;
+import dev.agwp.compat.faults.history.History;
+import dev.agwp.compat.faults.history.HistoryCheck;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,7 +23,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /** Callers of all kinds on a cluster in which things go wrong, and what a checker says of all that they were told. */
-final class FaultRun {
+public final class FaultRun {
   private static final int CALLERS_A_TEAM = 8;
 
   private final Cluster cluster;
@@ -24,7 +35,7 @@ final class FaultRun {
   private volatile boolean over;
 
   /** With one team of callers. */
-  FaultRun(Cluster cluster, long seed) {
+  public FaultRun(Cluster cluster, long seed) {
     this(cluster, seed, 1);
   }
 
@@ -34,7 +45,7 @@ final class FaultRun {
   }
 
   /** @param patience for how long each second caller waits for an answer; the others give up soon, and go on at another replica */
-  FaultRun(Cluster cluster, long seed, int teamCount, Duration patience) {
+  public FaultRun(Cluster cluster, long seed, int teamCount, Duration patience) {
     this.patience = patience;
     this.cluster = cluster;
     this.seed = seed;
@@ -51,17 +62,17 @@ final class FaultRun {
    * @param troubles that were made
    * @param faults what no server that keeps its promises does
    */
-  record Result(History history, List<Trouble> troubles, List<String> faults) {}
+  public record Result(History history, List<Trouble> troubles, List<String> faults) {}
 
   /** @param languages of the workers that take part */
-  Result run(List<Fault> plan, Duration length, List<String> languages) throws InterruptedException, IOException {
+  public Result run(List<Fault> plan, Duration length, List<String> languages) throws InterruptedException, IOException {
     try (KeptDrivers drivers = new KeptDrivers()) {
       return run(plan, length, languages, drivers);
     }
   }
 
   /** @param drivers of those workers, as far as an earlier run has left them */
-  Result run(List<Fault> plan, Duration length, List<String> languages, KeptDrivers drivers) throws InterruptedException, IOException {
+  public Result run(List<Fault> plan, Duration length, List<String> languages, KeptDrivers drivers) throws InterruptedException, IOException {
     return judge(languages, drivers, (workers, operator) -> setUpon(workers, plan, length));
   }
 

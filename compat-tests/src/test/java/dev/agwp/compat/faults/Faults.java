@@ -1,6 +1,11 @@
 package dev.agwp.compat.faults;
 
-import dev.agwp.compat.faults.Goal.Measured;
+import dev.agwp.compat.faults.figures.Figure;
+import dev.agwp.compat.faults.figures.Figures;
+import dev.agwp.compat.faults.figures.Goal.Measured;
+import dev.agwp.compat.faults.figures.Results;
+import dev.agwp.compat.faults.history.History;
+import dev.agwp.compat.faults.history.HistoryCheck;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;

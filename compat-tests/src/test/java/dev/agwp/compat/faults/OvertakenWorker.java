@@ -1,8 +1,12 @@
 package dev.agwp.compat.faults;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.agwp.compat.faults.Call.Action;
 import dev.agwp.compat.faults.Troubles.Trouble;
+import dev.agwp.compat.faults.callers.DrivenWorkers;
+import dev.agwp.compat.faults.callers.Session;
+import dev.agwp.compat.faults.history.Call;
+import dev.agwp.compat.faults.history.Call.Action;
+import dev.agwp.compat.faults.history.History;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

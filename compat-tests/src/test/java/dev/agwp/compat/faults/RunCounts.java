@@ -1,8 +1,9 @@
 package dev.agwp.compat.faults;
 
-import dev.agwp.compat.faults.Call.Action;
-import dev.agwp.compat.faults.Call.Answer;
 import dev.agwp.compat.faults.Troubles.Trouble;
+import dev.agwp.compat.faults.history.Call;
+import dev.agwp.compat.faults.history.Call.Action;
+import dev.agwp.compat.faults.history.Call.Answer;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -23,7 +24,7 @@ import java.util.function.LongPredicate;
  * @param troubled while any fault lasted
  * @param brokenOff why it could not be judged; null where it was
  */
-record RunCounts(long seed, boolean onPostgres, List<String> languages, int wrong, long answered, long fenced, long fencedRequests,
+public record RunCounts(long seed, boolean onPostgres, List<String> languages, int wrong, long answered, long fenced, long fencedRequests,
     long fencedOff, long unanswered, long removed, Meanwhile troubled, Map<Fault.Kind, Meanwhile> kinds, String brokenOff) {
 
   /**
@@ -32,20 +33,20 @@ record RunCounts(long seed, boolean onPostgres, List<String> languages, int wron
    * @param answered requests
    * @param calls the same, but each fenced call of a request for many by itself; null in a line that is older than this count
    */
-  record Meanwhile(int times, long ms, long answered, Long calls, long unanswered, long silentMsMax) {
-    static final Meanwhile NEVER = new Meanwhile(0, 0, 0, 0L, 0, 0);
+  public record Meanwhile(int times, long ms, long answered, Long calls, long unanswered, long silentMsMax) {
+    public static final Meanwhile NEVER = new Meanwhile(0, 0, 0, 0L, 0, 0);
 
-    Meanwhile plus(Meanwhile other) {
+    public Meanwhile plus(Meanwhile other) {
       return new Meanwhile(times + other.times, ms + other.ms, answered + other.answered,
           calls == null || other.calls == null ? null : calls + other.calls,
           unanswered + other.unanswered, Math.max(silentMsMax, other.silentMsMax));
     }
 
-    double answersASecond() {
+    public double answersASecond() {
       return 1e3 * answered / Math.max(1, ms);
     }
 
-    double callsASecond() {
+    public double callsASecond() {
       return 1e3 * calls / Math.max(1, ms);
     }
   }
@@ -73,7 +74,7 @@ record RunCounts(long seed, boolean onPostgres, List<String> languages, int wron
         calls.stream().filter(call -> call.action() == Action.REMOVE).count(), troubled, kinds, null);
   }
 
-  static RunCounts brokenOff(long seed, boolean onPostgres, String why) {
+  public static RunCounts brokenOff(long seed, boolean onPostgres, String why) {
     return new RunCounts(seed, onPostgres, List.of(), 0, 0, 0, 0, 0, 0, 0, Meanwhile.NEVER, Map.of(), why);
   }
 

@@ -3,10 +3,12 @@ package dev.agwp.compat.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.agwp.compat.faults.Call.Action;
-import dev.agwp.compat.faults.Call.Answer;
 import dev.agwp.compat.faults.RunCounts.Meanwhile;
 import dev.agwp.compat.faults.Troubles.Trouble;
+import dev.agwp.compat.faults.history.Call;
+import dev.agwp.compat.faults.history.Call.Action;
+import dev.agwp.compat.faults.history.Call.Answer;
+import dev.agwp.compat.faults.history.History;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;

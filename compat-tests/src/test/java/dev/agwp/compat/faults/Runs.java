@@ -1,6 +1,9 @@
 package dev.agwp.compat.faults;
 
 import dev.agwp.compat.Driver;
+import dev.agwp.compat.faults.callers.KeptDrivers;
+import dev.agwp.compat.faults.cluster.Cluster;
+import dev.agwp.compat.faults.cluster.MortalServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,16 +17,16 @@ import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 
 /** Run after run, several on one cluster: to start one takes about as long as a run does. */
-final class Runs implements AutoCloseable {
+public final class Runs implements AutoCloseable {
   private static final long FAULT_EVERY_MS = 1_500;
   /** How far the clocks of the servers are ahead of that of the database. */
-  static final List<Duration> CLOCKS = List.of(Duration.ofHours(1), Duration.ofHours(-1), Duration.ZERO);
+  public static final List<Duration> CLOCKS = List.of(Duration.ofHours(1), Duration.ofHours(-1), Duration.ZERO);
   /** Of so many seeds the last quarter is on SQLite. */
   private static final int SEEDS_A_ROUND = 40;
   private static final int LANGUAGES_A_RUN = 3;
   /** One is soon all waiting for the same frozen server; many leave a server that starts too little of two cores. */
   private static final int TEAMS = 2;
-  static final Path HISTORIES = Path.of("target/faults");
+  public static final Path HISTORIES = Path.of("target/faults");
 
   private final Duration length;
   private final List<String> languages = Driver.languages();

@@ -3,7 +3,10 @@ package dev.agwp.compat.faults;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.agwp.compat.Releases;
-import dev.agwp.compat.faults.PatchedServer.Patch;
+import dev.agwp.compat.faults.cluster.ClockAgent;
+import dev.agwp.compat.faults.cluster.Cluster;
+import dev.agwp.compat.faults.cluster.PatchedServer;
+import dev.agwp.compat.faults.cluster.PatchedServer.Patch;
 import dev.agwp.sdk.testing.ServerProcess;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Scratch;
@@ -20,7 +23,7 @@ import java.util.regex.Pattern;
  * @param onPostgres whether it takes two servers to show
  * @param clockAhead of the machine's, that of the server which has the fault
  */
-record SeededFault(String name, boolean onPostgres, Duration clockAhead, List<Patch> patches) {
+public record SeededFault(String name, boolean onPostgres, Duration clockAhead, List<Patch> patches) {
   private static final Path FILE = Path.of("faults/seeded.yaml");
   private static final Duration ROUND = Duration.ofSeconds(2);
   /** Jobs are removed while callers are still at them. */
@@ -37,7 +40,7 @@ record SeededFault(String name, boolean onPostgres, Duration clockAhead, List<Pa
     }
   }
 
-  static List<SeededFault> all() throws IOException {
+  public static List<SeededFault> all() throws IOException {
     List<SeededFault> faults = new ArrayList<>();
     for (JsonNode fault : new YAMLMapper().readTree(FILE.toFile())) {
       List<Patch> patches = new ArrayList<>();

@@ -1,6 +1,11 @@
 package dev.agwp.compat.faults;
 
 import dev.agwp.compat.faults.Troubles.Trouble;
+import dev.agwp.compat.faults.callers.DrivenWorkers;
+import dev.agwp.compat.faults.callers.Session;
+import dev.agwp.compat.faults.cluster.Cluster;
+import dev.agwp.compat.faults.cluster.MortalServer;
+import dev.agwp.compat.faults.history.Call;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;

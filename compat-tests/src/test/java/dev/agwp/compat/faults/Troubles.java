@@ -1,5 +1,11 @@
 package dev.agwp.compat.faults;
 
+import dev.agwp.compat.faults.callers.DrivenWorkers;
+import dev.agwp.compat.faults.callers.Session;
+import dev.agwp.compat.faults.cluster.Cluster;
+import dev.agwp.compat.faults.cluster.Link;
+import dev.agwp.compat.faults.cluster.Replica;
+import dev.agwp.compat.faults.history.History;
 import dev.agwp.testing.Command;
 import java.io.UncheckedIOException;
 import java.sql.Connection;

@@ -12,14 +12,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /** A {@link BackstageHost}: a process, since what the classes of the server need is in its jar and not on the class path of these tests. */
-final class Backstage implements AutoCloseable {
+public final class Backstage implements AutoCloseable {
   private static Backstage shared;
 
   private final Process process;
   private final PrintStream orders;
   private final BufferedReader answers;
 
-  Backstage(Path serverJar) {
+  public Backstage(Path serverJar) {
     Path host = Path.of(URI.create(Backstage.class.getProtectionDomain().getCodeSource().getLocation().toString()));
     try {
       process = new ProcessBuilder(Command.java("-cp", serverJar + File.pathSeparator + host, Backstage.class.getName() + "Host"))
@@ -32,14 +32,14 @@ final class Backstage implements AutoCloseable {
   }
 
   /** That of the server as it is built, which ends with this JVM. */
-  static synchronized Backstage ofThisBuild() {
+  public static synchronized Backstage ofThisBuild() {
     if (shared == null) {
       shared = new Backstage(Releases.serverJar(Releases.CURRENT));
     }
     return shared;
   }
 
-  synchronized String ask(String... order) {
+  public synchronized String ask(String... order) {
     orders.println(String.join("\t", order));
     try {
       String answer = answers.readLine();

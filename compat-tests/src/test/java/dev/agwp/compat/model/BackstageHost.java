@@ -1,5 +1,6 @@
 package dev.agwp.compat.model;
 
+import dev.agwp.compat.model.archive.HeldReplica;
 import dev.agwp.server.Main;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -19,13 +19,13 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
 /** Behaviours of a model, to be played on a server: after each step it has answered, and shows, what the model says. */
-record Behaviours(List<List<Step>> all, OnServer.Beginning beginning) {
+public record Behaviours(List<List<Step>> all, OnServer.Beginning beginning) {
   /**
    * Each up to its last step at which something happens that did not in one before; with {@link Thorough} all of them.
    *
    * @param situation what matters of a step beside its call and its answer, given the one before and itself
    */
-  Behaviours withNews(BiFunction<Step, Step, Object> situation) {
+  public Behaviours withNews(BiFunction<Step, Step, Object> situation) {
     if (Thorough.ASKED) {
       return this;
     }
@@ -52,12 +52,12 @@ record Behaviours(List<List<Step>> all, OnServer.Beginning beginning) {
   }
 
   /** Each call with each answer that it gets, as {@code renew -> applied}. */
-  List<String> outcomes() {
+  public List<String> outcomes() {
     return all.stream().flatMap(steps -> steps.stream().skip(1)).map(step -> step.call() + " -> " + step.answer()).distinct().toList();
   }
 
   /** On a server of its own, with the empty database at this JDBC URL. */
-  void play(String url) throws SQLException {
+  public void play(String url) throws SQLException {
     try (HostedServer server = HostedServer.start(url)) {
       play(server.uri(), url);
     }

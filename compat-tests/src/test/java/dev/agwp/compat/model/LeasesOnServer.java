@@ -23,9 +23,9 @@ import java.util.Set;
 import java.util.UUID;
 
 /** A repo on a real server, to whose leases happens what happened to those of the model. */
-final class LeasesOnServer implements OnServer.Movable {
-  static final String DIGEST = "sha256:" + "ab".repeat(32);
-  static final int LONG_SECONDS = 3600;
+public final class LeasesOnServer implements OnServer.Movable {
+  public static final String DIGEST = "sha256:" + "ab".repeat(32);
+  public static final int LONG_SECONDS = 3600;
 
   private final String repo = UUID.randomUUID().toString();
   private final Map<Long, String> idOfToken = new HashMap<>();

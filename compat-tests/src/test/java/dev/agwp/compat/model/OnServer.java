@@ -4,7 +4,7 @@ import dev.agwp.sdk.AgwpClient;
 import java.sql.Connection;
 
 /** What a model is of, on a real server: to it happens what happened in one behaviour. */
-interface OnServer {
+public interface OnServer {
   /** Makes a new one for each behaviour. */
   interface Beginning {
     /** @param database of the server, where time is made to pass */

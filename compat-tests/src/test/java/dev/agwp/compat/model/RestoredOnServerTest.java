@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.agwp.compat.Postgres;
-import dev.agwp.compat.faults.PatchedServer;
-import dev.agwp.compat.faults.PatchedServer.Patch;
+import dev.agwp.compat.faults.cluster.PatchedServer;
+import dev.agwp.compat.faults.cluster.PatchedServer.Patch;
 import dev.agwp.testing.Thorough;
 import java.nio.file.Path;
 import java.sql.SQLException;

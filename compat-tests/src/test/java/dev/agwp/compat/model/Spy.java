@@ -9,28 +9,28 @@ import java.util.Arrays;
 import java.util.concurrent.Callable;
 
 /** Gets between the classes of a server and what they call, which is then called as it would have been. */
-final class Spy {
+public final class Spy {
   private Spy() {}
 
   /** A call on its way to what answers it. */
-  interface Around {
+  public interface Around {
     Object call(String name, Object[] arguments, Callable<Object> real) throws Exception;
   }
 
   /** @param opening is given the connection, and answers the session of one transaction */
-  static void onSessions(Database database, Around opening) throws ReflectiveOperationException {
+  public static void onSessions(Database database, Around opening) throws ReflectiveOperationException {
     Field field = Database.class.getDeclaredField("sessions");
     field.setAccessible(true);
     field.set(database, proxy(field.getType(), field.get(database), opening));
   }
 
-  static Object proxy(Class<?> type, Object real, Around around) {
+  public static Object proxy(Class<?> type, Object real, Around around) {
     return Proxy.newProxyInstance(Spy.class.getClassLoader(), new Class<?>[] {type},
         (proxy, method, arguments) -> around.call(method.getName(), arguments, () -> invoke(method, real, arguments)));
   }
 
   /** A method that is not public, or that names a library which this module is not compiled with. @param target its class, where it is static */
-  static Object call(Object target, String name, Object... arguments) throws Exception {
+  public static Object call(Object target, String name, Object... arguments) throws Exception {
     Method method = Arrays.stream((target instanceof Class<?> type ? type : target.getClass()).getDeclaredMethods())
         .filter(each -> each.getName().equals(name) && each.getParameterCount() == arguments.length).findFirst().orElseThrow();
     return invoke(method, target, arguments);

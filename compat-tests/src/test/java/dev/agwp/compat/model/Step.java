@@ -13,13 +13,13 @@ import java.util.stream.Collectors;
  * @param of the token that the call carries, 0 for none; of some calls the number of a request or of a change
  * @param state all variables after it, as TLC prints them
  */
-record Step(String by, String call, String on, long of, String answer, String state) {
+public record Step(String by, String call, String on, long of, String answer, String state) {
   /** What TLC prints of a state, in a behaviour that it writes to a file as in a counterexample. */
   private static final Pattern STATE = Pattern.compile("(?m)^(?:STATE_|State )\\d+(.*?)(?=^$)", Pattern.DOTALL);
   private static final Pattern RECORD = Pattern.compile("\\[[^]]*]");
   private static final Pattern FIELD = Pattern.compile("(\\w+) \\|-> (?:\"([^\"]*)\"|(\\w+))");
 
-  static List<Step> all(String printed) {
+  public static List<Step> all(String printed) {
     return STATE.matcher(printed).results().map(MatchResult::group).map(Step::of).toList();
   }
 
@@ -29,12 +29,12 @@ record Step(String by, String call, String on, long of, String answer, String st
   }
 
   /** Of a variable that is a sequence of records. */
-  List<Map<String, String>> rows(String variable) {
+  public List<Map<String, String>> rows(String variable) {
     return records(variable, state);
   }
 
   /** Of any variable, as TLC prints it. */
-  String value(String variable) {
+  public String value(String variable) {
     return state.split("/\\\\ " + variable + " = ")[1].split("\n/\\\\ ")[0].strip();
   }
 

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The checker of the models in {@code spec/model}. It is a process of its own, since it can run once in a JVM. */
-final class Tlc {
+public final class Tlc {
   static final Path MODELS = Path.of("../spec/model").toAbsolutePath().normalize();
 
   private static final String HOLDS = "No error has been found";
@@ -69,7 +69,7 @@ final class Tlc {
   }
 
   /** Random behaviours of a module; the same ones each time. */
-  static List<List<Step>> behaviours(String module, String config, int count, int stepsMax, String... constants) {
+  public static List<List<Step>> behaviours(String module, String config, int count, int stepsMax, String... constants) {
     Path folder = Scratch.folder("agwp-behaviours");
     try {
       run(module, config, constants, List.of("-simulate", "num=" + count + ",file=" + folder.resolve("behaviour"),

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.attestation.Sha256;
 import dev.agwp.compat.Releases;
+import dev.agwp.compat.replay.conversations.AccessConversations;
+import dev.agwp.compat.replay.conversations.Schemas;
 import dev.agwp.spec.Contract;
 import dev.agwp.spec.Contract.Operation;
 import java.io.IOException;

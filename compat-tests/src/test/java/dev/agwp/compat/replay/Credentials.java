@@ -1,5 +1,6 @@
 package dev.agwp.compat.replay;
 
+import dev.agwp.compat.replay.conversations.AccessConversations;
 import dev.agwp.testing.Command;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -15,7 +15,7 @@ import java.util.Map;
  * @param until where the answer must have something, as a JSON pointer; the call is repeated until then. Null for once
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-record Exchange(String conversation, String exchange, String operation, String as, Request request, Map<String, String> keep, String until,
+public record Exchange(String conversation, String exchange, String operation, String as, Request request, Map<String, String> keep, String until,
     Answer answer) {
   /**
    * What is sent.
@@ -26,7 +26,7 @@ record Exchange(String conversation, String exchange, String operation, String a
    * @param bytes base64 of what is sent as it is; after a message in Protobuf it is appended to that
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  record Request(String method, String path, Map<String, String> headers, JsonNode body, String text, String bytes) {}
+  public record Request(String method, String path, Map<String, String> headers, JsonNode body, String text, String bytes) {}
 
   /**
    * What came back.
@@ -35,14 +35,14 @@ record Exchange(String conversation, String exchange, String operation, String a
    * @param body a message, read from either format; null where text or bytes came
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  record Answer(int status, Map<String, String> headers, JsonNode body, String text, String bytes) {}
+  public record Answer(int status, Map<String, String> headers, JsonNode body, String text, String bytes) {}
 
   Exchange answered(Answer with) {
     return new Exchange(conversation, exchange, operation, as, request, keep, until, with);
   }
 
   /** What a failed test names. */
-  String name() {
+  public String name() {
     return conversation + "/" + exchange;
   }
 }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agwp.compat.Postgres;
 import dev.agwp.compat.Releases;
-import dev.agwp.compat.faults.PatchedServer;
-import dev.agwp.compat.faults.PatchedServer.Patch;
+import dev.agwp.compat.faults.cluster.PatchedServer;
+import dev.agwp.compat.faults.cluster.PatchedServer.Patch;
 import dev.agwp.sdk.testing.ServerProcess;
 import dev.agwp.spec.Contract.Operation;
 import dev.agwp.testing.Mutants;

@@ -35,8 +35,8 @@ import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 
 /** Makes the calls of one conversation after another, as a client that was generated from the contract of its release. */
-final class Player {
-  static final String PROTOBUF = "application/x-protobuf";
+public final class Player {
+  public static final String PROTOBUF = "application/x-protobuf";
   static final ObjectMapper JSON = JsonMapper.builder()
       .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
       .nodeFactory(JsonNodeFactory.withExactBigDecimals(true))

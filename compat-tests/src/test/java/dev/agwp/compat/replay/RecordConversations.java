@@ -3,6 +3,7 @@ package dev.agwp.compat.replay;
 import dev.agwp.compat.Postgres;
 import dev.agwp.compat.Release;
 import dev.agwp.compat.Releases;
+import dev.agwp.compat.replay.answers.Difference;
 import dev.agwp.sdk.testing.ServerProcess;
 import dev.agwp.spec.Contract;
 import java.io.IOException;

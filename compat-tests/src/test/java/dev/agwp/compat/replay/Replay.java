@@ -1,6 +1,9 @@
 package dev.agwp.compat.replay;
 
 import dev.agwp.compat.replay.Player.Played;
+import dev.agwp.compat.replay.answers.Difference;
+import dev.agwp.compat.replay.answers.Unknowns;
+import dev.agwp.compat.replay.conversations.AccessConversations;
 import dev.agwp.spec.Contract;
 import java.net.URI;
 import java.nio.file.Path;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agwp.compat.Postgres;
 import dev.agwp.compat.Releases;
+import dev.agwp.compat.replay.answers.AcceptedDifferences;
+import dev.agwp.compat.replay.answers.Difference;
 import dev.agwp.sdk.testing.HostedServer;
 import dev.agwp.sdk.testing.ServerProcess;
 import dev.agwp.spec.Contract.Operation;

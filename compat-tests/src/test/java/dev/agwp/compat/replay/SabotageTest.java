@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.compat.Between;
 import dev.agwp.compat.Releases;
+import dev.agwp.compat.replay.answers.Difference;
 import dev.agwp.sdk.testing.HostedServer;
 import dev.agwp.sdk.testing.ServerProcess;
 import dev.agwp.spec.Contract;

@@ -18,12 +18,12 @@ import java.util.regex.Pattern;
  * just these characters, or as the number that was kept under the name. An object with only {@code $series} is a list of that many items,
  * in which {@code ${i}} counts from 0; one with only {@code $nested} is that many objects within each other.
  */
-final class Template {
-  static final String BASE64 = "${base64}";
-  static final String RAW = "${raw}";
-  static final String NUMBER = "${number}";
-  static final String SERIES = "$series";
-  static final String NESTED = "$nested";
+public final class Template {
+  public static final String BASE64 = "${base64}";
+  public static final String RAW = "${raw}";
+  public static final String NUMBER = "${number}";
+  public static final String SERIES = "$series";
+  public static final String NESTED = "$nested";
 
   private static final JsonNodeFactory NODES = JsonNodeFactory.withExactBigDecimals(true);
   private static final Pattern PLACE = Pattern.compile("\\$\\{(?:(\\P{Cn})\\*(\\d+)|([A-Za-z]\\w*))}", Pattern.UNICODE_CHARACTER_CLASS);
@@ -106,7 +106,7 @@ final class Template {
   }
 
   /** The same text with its long runs written short. */
-  static String shortened(String text) {
+  public static String shortened(String text) {
     return LONG_RUN.matcher(text).replaceAll(run -> Matcher.quoteReplacement("${" + run.group(1) + "*" + run.group().length() + "}"));
   }
 }

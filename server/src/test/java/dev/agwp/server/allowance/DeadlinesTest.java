@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.http.CallLimits;
 import dev.agwp.server.testing.Api;
-import dev.agwp.server.testing.DatabaseLine;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Timed;
+import dev.agwp.server.testing.faults.DatabaseLine;
 import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -13,18 +13,18 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
 
 /** An audit log without a server, for tests that write, seal and check it step by step. */
-final class ALog implements AutoCloseable {
+public final class ALog implements AutoCloseable {
   private final Database database;
   private final Counter sealed = new SimpleMeterRegistry().counter("sealed");
   private final Sequencer sequencer;
   private int written;
 
-  ALog(TestDatabase database) {
+  public ALog(TestDatabase database) {
     this.database = AgwpDatabase.open(database.url());
     sequencer = new Sequencer(this.database, sealed, () -> {}, false);
   }
 
-  Database database() {
+  public Database database() {
     return database;
   }
 
@@ -66,7 +66,7 @@ final class ALog implements AutoCloseable {
     return Event.of(EventKind.JOB_CANCELLED, 1_000).with(Field.JOB_ID, "j" + ++written);
   }
 
-  ALog seal() {
+  public ALog seal() {
     sequencer.sealAll();
     return this;
   }
@@ -80,7 +80,7 @@ final class ALog implements AutoCloseable {
     return database.read(tx -> AuditMapper.of(tx).head()).checkpoint();
   }
 
-  VerifyLog.Verdict verify(Checkpoint... kept) {
+  public VerifyLog.Verdict verify(Checkpoint... kept) {
     return new VerifyLog(database, List.of(kept), (seq, of) -> {}).run();
   }
 

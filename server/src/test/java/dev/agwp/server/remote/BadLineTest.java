@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agwp.server.testing.AgwpCommand.Ran;
 import dev.agwp.server.testing.Api;
-import dev.agwp.server.testing.Gateway;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Webhooks;
+import dev.agwp.server.testing.faults.Gateway;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package dev.agwp.server.retention;
 
-import static dev.agwp.server.retention.ArchiveTest.now;
+import static dev.agwp.server.retention.archive.ArchiveTest.now;
 import static dev.agwp.server.testing.AgwpCommand.here;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,6 +16,7 @@ import dev.agwp.server.audit.CutRow;
 import dev.agwp.server.audit.VerifyLog;
 import dev.agwp.server.audit.VerifyLog.Verdict;
 import dev.agwp.server.cli.AuditOptions;
+import dev.agwp.server.retention.archive.ArchiveTest;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.AgwpCommand.Ran;
 import dev.agwp.server.testing.Api;

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.archive.Archive;
 import dev.agwp.server.lease.Leases;
+import dev.agwp.server.retention.archive.ArchiveTest;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.Api;

@@ -12,6 +12,7 @@ import dev.agwp.server.audit.CutRow;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.Scope;
 import dev.agwp.server.lease.Leases;
+import dev.agwp.server.retention.archive.ArchiveTest;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;

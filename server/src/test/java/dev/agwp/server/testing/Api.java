@@ -30,7 +30,7 @@ public final class Api {
   private final AgwpServer server;
   private final String credential;
 
-  Api(URI base, AgwpServer server) {
+  public Api(URI base, AgwpServer server) {
     this(base, server, null);
   }
 

@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /** What a run of contract-diff in this JVM left. */
-record Run(int status, String output, String errors) {
-  static Run in(Path folder, String... args) {
+public record Run(int status, String output, String errors) {
+  public static Run in(Path folder, String... args) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     int status = ContractDiffCommand.execute(folder, InputStream.nullInputStream(), new PrintStream(out), new PrintStream(err), args);

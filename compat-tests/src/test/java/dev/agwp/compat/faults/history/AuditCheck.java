@@ -1,0 +1,145 @@
+package dev.agwp.compat.faults.history;
+
+import static java.util.Map.entry;
+import static java.util.stream.Collectors.groupingBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.agwp.compat.faults.callers.Session;
+import dev.agwp.compat.faults.history.Call.Action;
+import dev.agwp.compat.faults.history.Call.Answer;
+import dev.agwp.spec.audit.Chain;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
+
+/** Holds the audit log of a run against its history: without a gap, and one event for each call that changed something. */
+public final class AuditCheck {
+  private static final Duration SEALED_WITHIN = Duration.ofSeconds(30);
+  private static final Map<Action, String> KINDS = Map.ofEntries(entry(Action.ENQUEUE, "job_enqueued"), entry(Action.CLAIM, "job_claimed"),
+      entry(Action.HEARTBEAT, "job_heartbeat"), entry(Action.COMPLETE, "job_completed"), entry(Action.FAIL, "job_failed"),
+      entry(Action.RELEASE, "job_released"), entry(Action.CANCEL, "job_cancelled"), entry(Action.RETRY, "job_retried"),
+      entry(Action.ACQUIRE, "lease_acquired"), entry(Action.RENEW, "lease_renewed"), entry(Action.GIVE_BACK, "lease_released"),
+      entry(Action.INTEGRATE, "integration_accepted"));
+  /** Asked again they are answered as before, and change nothing. */
+  private static final Set<Action> REPEATABLE = Set.of(Action.CLAIM, Action.COMPLETE, Action.CANCEL, Action.ACQUIRE, Action.GIVE_BACK);
+  private static final Pattern REPO = Pattern.compile("\\brepo=(\\S+)");
+
+  private final Session caller;
+  private final List<String> workers;
+  private final long startSeq;
+  private final byte[] startHash;
+
+  /**
+   * From the events on that are sealed now.
+   *
+   * @param workers names of those whose heartbeats the history has only when they are refused, so that their events cannot be counted
+   */
+  public AuditCheck(Session caller, List<String> workers) {
+    this.caller = caller;
+    this.workers = workers;
+    JsonNode head = caller.answered("/v1/audit/head").told();
+    startSeq = head.path("seq").asLong();
+    startHash = hash(head.path("chain_hash").asText());
+  }
+
+  private static byte[] hash(String digest) {
+    return HexFormat.of().parseHex(digest.substring(digest.indexOf(':') + 1));
+  }
+
+  /** @param lastJobId whose event closes the run: all others are sealed before it */
+  public List<String> faults(History history, String lastJobId) throws IOException {
+    List<String> faults = new ArrayList<>();
+    Map<String, Long> events = new HashMap<>();
+    Map<String, String> lastClaims = new HashMap<>();
+    byte[] chain = startHash;
+    long seq = startSeq;
+    for (boolean last = false; !last;) {
+      JsonNode next = after(seq);
+      if (next.isEmpty()) {
+        faults.add("no event came after " + seq + ", and none yet of " + lastJobId + ", which was answered");
+        return faults;
+      }
+      for (JsonNode event : next) {
+        seq++;
+        byte[] preimage = event.get("preimage").binaryValue();
+        chain = Chain.next(chain, seq, Chain.leaf(preimage));
+        if (event.get("seq").asLong() != seq || !event.get("chain_hash").asText().endsWith(HexFormat.of().formatHex(chain))) {
+          return List.of("the audit log is broken at " + seq + ": " + event);
+        }
+        String jobId = event.path("job_id").asText();
+        String kind = event.get("kind").asText();
+        events.merge(subject(event) + " " + kind, 1L, Long::sum);
+        if (kind.equals("job_claimed") && events.merge(jobId + " claim " + event.get("attempts"), 1L, Long::sum) > 1) {
+          faults.add("two claims are on record: " + event);
+        }
+        String claim = event.path("worker").asText() + " " + event.get("attempts");
+        if (kind.equals("job_claimed")) {
+          lastClaims.put(jobId, claim);
+        } else if (kind.equals("job_heartbeat") && !claim.equals(lastClaims.getOrDefault(jobId, claim))) {
+          faults.add("a heartbeat is on record that is not of the last claim, " + lastClaims.get(jobId) + ": " + event);
+        }
+        last |= jobId.equals(lastJobId);
+      }
+    }
+    check(history, events, faults);
+    return faults;
+  }
+
+  /** Empty when none comes. */
+  private JsonNode after(long seq) {
+    try {
+      return Awaitility.await().atMost(SEALED_WITHIN).pollInterval(Duration.ofMillis(50)).pollDelay(Duration.ZERO)
+          .until(() -> caller.answered("/v1/audit/events?limit=1000&after=" + seq).told().path("events"), events -> !events.isEmpty());
+    } catch (ConditionTimeoutException none) {
+      return MissingNode.getInstance();
+    }
+  }
+
+  /** The repo of a lease or an integration, else the job: as the history has them. */
+  private static String subject(JsonNode event) {
+    Matcher repo = REPO.matcher(event.path("detail").asText());
+    return repo.find() ? repo.group(1) : event.path("job_id").asText();
+  }
+
+  private void check(History history, Map<String, Long> events, List<String> faults) {
+    history.calls().stream().filter(call -> call.subject() != null && KINDS.containsKey(call.action()) && !call.saysNothingWasDone())
+        .filter(call -> call.action() != Action.HEARTBEAT || !workers.contains(call.by()))
+        .collect(groupingBy(call -> call.subject() + " " + KINDS.get(call.action()))).forEach((key, calls) -> {
+          long there = events.getOrDefault(key, 0L);
+          if (there < fewest(calls) || there > most(calls)) {
+            faults.add(there + " events " + key + " for " + count(calls, Answer.OK) + " answered and " + count(calls, Answer.UNKNOWN)
+                + " unanswered calls");
+          }
+        });
+  }
+
+  /** The events that calls of one kind about one subject must have left. */
+  private static long fewest(List<Call> calls) {
+    return REPEATABLE.contains(calls.get(0).action()) ? calls.stream().filter(Call::isOk).map(Call::token).distinct().count()
+        : count(calls, Answer.OK);
+  }
+
+  private static long most(List<Call> calls) {
+    return switch (calls.get(0).action()) {
+      // One without an answer names no job. That none is on record twice is seen by its number.
+      case CLAIM -> Long.MAX_VALUE;
+      // It has no token that would tell a repetition from a cancel after a retry.
+      case CANCEL -> count(calls, Answer.OK) + count(calls, Answer.UNKNOWN);
+      default -> fewest(calls) + count(calls, Answer.UNKNOWN);
+    };
+  }
+
+  private static long count(List<Call> calls, Answer answer) {
+    return calls.stream().filter(call -> call.answer() == answer).count();
+  }
+}

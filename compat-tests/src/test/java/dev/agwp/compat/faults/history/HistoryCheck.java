@@ -1,0 +1,95 @@
+package dev.agwp.compat.faults.history;
+
+import static java.util.function.Predicate.not;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toSet;
+
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.agwp.compat.faults.callers.JobCalls;
+import dev.agwp.compat.faults.history.Call.Action;
+import dev.agwp.compat.faults.history.Call.Answer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** Judges the history of each job, and of the leases of each repo, by itself. */
+public final class HistoryCheck {
+  /** How far apart two readings of one clock may be. */
+  public static final long CLOCK_MS = 100;
+  private static final Set<Action> HOLDING = Set.of(Action.CLAIM, Action.HEARTBEAT);
+  /** Of leases of jobs and of files. */
+  private static final long LEASE_MS = JobCalls.LEASE_SECONDS * 1_000L;
+
+  private final History history;
+  private final AtomicLong lostClaims = new AtomicLong();
+
+  public HistoryCheck(History history) {
+    this.history = history;
+  }
+
+  /** What no order of the calls explains, and answers that no call may get; nothing where all is well. */
+  public List<String> faults() {
+    List<String> faults = Collections.synchronizedList(new ArrayList<>());
+    history.calls().stream().filter(call -> "internal".equals(call.told("code")))
+        .forEach(call -> faults.add(call.action() + " of " + call.subject() + " was answered " + call.told()));
+    history.calls().stream().filter(HistoryCheck::beginsAtAnotherTime)
+        .forEach(call -> faults.add(call.action() + " of " + call.subject() + " was told a time that is not the database's: " + call.told()));
+    List<Call> mayCount = history.calls().stream().filter(not(Call::saysNothingWasDone)).toList();
+    Map<String, List<Call>> bySubject = mayCount.stream().filter(call -> call.subject() != null).collect(groupingBy(Call::subject));
+    bySubject.entrySet().parallelStream().forEach(each -> {
+      String fault = each.getValue().get(0).action().isOfJob() ? ofJob(each.getValue())
+          : new Linearization<>(new LeaseRules(), each.getValue()).fault();
+      if (fault != null) {
+        faults.add(each.getKey() + ": " + fault);
+      }
+    });
+    long unanswered = mayCount.stream().filter(call -> call.action() == Action.CLAIM && call.answer() == Answer.UNKNOWN).count();
+    if (lostClaims.get() > unanswered) {
+      faults.add(lostClaims + " claims that nobody was told of, and " + unanswered + " without an answer");
+    }
+    return faults;
+  }
+
+  /** What is held from now on is held from a moment on between the begin and the end of the call, by the one clock there is. */
+  private static boolean beginsAtAnotherTime(Call call) {
+    long untilMs = call.action() == Action.RENEW ? call.toldMs("expires_at") : HOLDING.contains(call.action()) ? call.toldMs("lease_expires_at") : 0;
+    if (!call.isOk() || untilMs == 0) {
+      return false;
+    }
+    long sinceMs = untilMs - LEASE_MS;
+    return sinceMs < TimeUnit.NANOSECONDS.toMillis(call.beganNanos()) - CLOCK_MS
+        || sinceMs > TimeUnit.NANOSECONDS.toMillis(call.endedNanos()) + CLOCK_MS;
+  }
+
+  /** @param calls the last of which tell how the job stands in the end */
+  private String ofJob(List<Call> calls) {
+    Call one = calls.stream().filter(call -> call.isOk() && call.told().has("max_attempts")).findFirst().orElse(null);
+    if (one == null) {
+      return calls.stream().anyMatch(Call::isOk) ? "was there, and is gone" : null;
+    }
+    List<Call> lost = lostClaims(calls);
+    // The workers of the SDKs do not tell what they asked for in vain.
+    if (one.told("queue").startsWith(JobCalls.QUEUES)) {
+      lostClaims.addAndGet(lost.size());
+    }
+    boolean isEnqueued = calls.stream().anyMatch(call -> call.action() == Action.ENQUEUE);
+    JobRules rules = new JobRules(isEnqueued, one.toldNumber("max_attempts"), LEASE_MS);
+    return new Linearization<>(rules, Stream.concat(calls.stream(), lost.stream()).toList()).fault();
+  }
+
+  /** A claim for each token that nobody was given: its answer was lost. */
+  private static List<Call> lostClaims(List<Call> calls) {
+    Set<Long> given = calls.stream().filter(call -> call.action() == Action.CLAIM).map(Call::token).collect(toSet());
+    long last = calls.stream().filter(Call::isOk).mapToLong(call -> call.toldNumber("attempts")).max().orElse(0);
+    return LongStream.rangeClosed(1, last).filter(token -> !given.contains(token))
+        .mapToObj(token -> new Call(calls.get(0).subject(), Action.CLAIM, null, token, null, null, 0, Call.NEVER, Answer.UNKNOWN,
+            MissingNode.getInstance()))
+        .toList();
+  }
+}

@@ -1,0 +1,227 @@
+package dev.agwp.spec.diff.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.dialect.Dialects;
+import dev.agwp.spec.Tool;
+import dev.agwp.spec.diff.gate.ContractDiffCommand;
+import dev.agwp.testing.Command;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
+import org.xml.sax.InputSource;
+
+/** Each report stands where its reader looks: one change fails, one was accepted, one is compatible. */
+final class ReportsTest {
+  private static final String SHOP = """
+      openapi: 3.0.3
+      info: {title: Shop, version: 1.0.0}
+      paths:
+        /orders:
+          get:
+            operationId: listOrders
+            parameters:
+            - {name: limit, in: query, schema: {type: integer, maximum: 100}}
+            responses: {'200': {description: All., content: {application/json: {schema: {$ref: 'parts/order.yaml#/Order'}}}}}
+      """;
+  private static final String ORDER = "Order:\n  type: object\n  properties:\n    id:\n      type: string\n      maxLength: 30\n";
+
+  @TempDir
+  private Path folder;
+
+  @BeforeEach
+  void changeTheShop() throws IOException {
+    write("old/shop.yaml", SHOP);
+    write("old/parts/order.yaml", ORDER);
+    write("new.yaml", SHOP.replace("maximum: 100", "maximum: 50"));
+    write("parts/order.yaml", ORDER.replace("30", "20") + "    note:\n      type: string\n");
+    write("accepted.yaml", """
+        - {rule: response-limit-tightened, place: Order.id, before: maxLength 30, after: maxLength 20, version: 1.0.0,
+           justification: No order ever had a longer one.}
+        """);
+  }
+
+  private void write(String file, String text) throws IOException {
+    Files.createDirectories(folder.resolve(file).getParent());
+    Files.writeString(folder.resolve(file), text);
+  }
+
+  private String report(String format) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    int status = ContractDiffCommand.execute(folder, InputStream.nullInputStream(), new PrintStream(out), System.err, "old/shop.yaml", "new.yaml",
+        "--accepted", "accepted.yaml", "--format", format);
+    assertThat(status).isEqualTo(1);
+    return out.toString(StandardCharsets.UTF_8);
+  }
+
+  @Test
+  void a_change_is_told_with_the_file_and_the_line_on_which_it_was_made() throws IOException {
+    assertThat(report("oneline").lines()).containsExactly(
+        "new.yaml:8: error: listOrders limit: maximum 100 → maximum 50; breaks old clients: callers that keep to the old limit are refused. "
+            + "[request-limit-tightened]",
+        "parts/order.yaml:6: info: Order.id: maxLength 30 → maxLength 20; breaks old servers (accepted): newer clients that check answers throw away "
+            + "what older servers send. [response-limit-tightened]",
+        "parts/order.yaml:7: info: Order.note: + string; compatible: clients ignore what they do not know. [response-property-added]");
+    assertThat(report("table")).contains("maxLength 30 → maxLength 20  parts/order.yaml:6");
+    JsonNode accepted = new ObjectMapper().readTree(report("json")).at("/changes/1");
+    assertThat(accepted.get("before_at").toString()).isEqualTo("{\"file\":\"old/parts/order.yaml\",\"line\":6}");
+    assertThat(accepted.get("accepted").asText()).startsWith("No order");
+  }
+
+  @Test
+  void twin_paths_each_have_their_own_line() throws IOException {
+    String twins = "openapi: 3.0.3\npaths:\n  /{a}: {get: {tags: [old]}}\n  /{b}: {get: {tags: [old]}}\n";
+    write("old/shop.yaml", twins);
+    write("new.yaml", twins.replace("old", "new"));
+
+    assertThat(report("oneline")).contains("new.yaml:3: error: get /{a}", "new.yaml:4: error: get /{b}");
+  }
+
+  @Test
+  void a_path_that_refers_has_lines_beside_the_reference_and_behind_it() throws IOException {
+    String shop = """
+        openapi: 3.1.0
+        paths:
+          /orders/{id}:
+            $ref: parts/path.yaml
+            parameters:
+            - {name: city, in: query, schema: {maxLength: 9}}
+            put:
+              parameters:
+              - {name: note, in: query, schema: {maxLength: 9}}
+        """;
+    String path = "summary: An order\nget:\n  parameters:\n  - {name: sort, in: query, schema: {maxLength: 9}}\n";
+    write("old/shop.yaml", shop);
+    write("old/parts/path.yaml", path);
+    write("new.yaml", shop.replace("9", "5"));
+    write("parts/path.yaml", path.replace("9", "5"));
+
+    assertThat(report("oneline")).contains("new.yaml:6: error: get /orders/{id} city", "new.yaml:9: error: put /orders/{id} note",
+        "parts/path.yaml:4: error: get /orders/{id} sort");
+  }
+
+  @Test
+  void html_shows_the_lines_of_both_documents_side_by_side() throws IOException {
+    write("contract-diff.yaml", "consumers: consumers.txt");
+    write("consumers.txt", "<script> listOrders");
+
+    assertThat(report("html")).containsSubsequence("old/parts/order.yaml:6", "<ol start=\"3\"><li>  properties:", "<mark>      maxLength: 30</mark>",
+        ">parts/order.yaml:6", "<mark>      maxLength: 20</mark><li>    note:").contains("&lt;script&gt; (listOrders)").doesNotContain("<script");
+  }
+
+  @Test
+  void json_has_all_that_its_published_schema_describes_and_nothing_else() throws IOException {
+    JsonNode published = new ObjectMapper().readTree(Path.of("contract-diff/report.schema.json").toFile());
+    Schema schema = SchemaRegistry.withDialect(Dialects.getDraft202012()).getSchema(published);
+    assertThat(schema.validate(new ObjectMapper().readTree(report("json")))).isEmpty();
+    write("contract-diff.yaml", "consumers: consumers.txt");
+    write("consumers.txt", "board listOrders id");
+
+    JsonNode report = new ObjectMapper().readTree(report("json"));
+
+    assertThat(schema.validate(report)).isEmpty();
+    assertThat(report.fieldNames()).toIterable().containsExactlyElementsOf(published.get("properties")::fieldNames);
+    assertThat(report.at("/changes/1").fieldNames()).toIterable().containsExactlyElementsOf(published.at("/$defs/change/properties")::fieldNames);
+    report.withObject("/changes/0/after_at").put("line", 0);
+    assertThat(schema.validate(report)).hasSize(1);
+  }
+
+  @Test
+  void annotations_of_github_stand_beside_what_fails_alone() throws IOException {
+    assertThat(report("github").lines()).containsExactly(
+        "::error file=new.yaml,line=8,title=request-limit-tightened::listOrders limit: maximum 100 → maximum 50; breaks old clients: callers that "
+            + "keep to the old limit are refused.",
+        "1.0.0 → 1.0.0: 3 changes, 2 of them breaking, of which 1 may pass.");
+
+    write("new.yaml", SHOP.replace("name: limit", "name: \"50%\\n::stop-commands::x\"").replace("schema: {type", "required: true, schema: {type"));
+    assertThat(report("github")).contains("50%25?::stop-commands::x").doesNotContain("\n::stop-commands");
+  }
+
+  @Test
+  void sarif_is_as_its_published_schema_wants_it() throws IOException {
+    Path installed = Tool.ofNode("spectral").getParent().getParent().getParent();
+    write("sarif.json", report("sarif"));
+
+    Command.run(installed, List.of("node", Path.of("lint/sarif.js").toAbsolutePath().toString(), folder.resolve("sarif.json").toString())).orThrow();
+    JsonNode results = new ObjectMapper().readTree(report("sarif")).at("/runs/0/results");
+    assertThat(results).hasSize(1);
+    assertThat(results.at("/0/locations/0/physicalLocation").toString())
+        .isEqualTo("{\"artifactLocation\":{\"uri\":\"new.yaml\"},\"region\":{\"startLine\":8}}");
+  }
+
+  @Test
+  void a_ci_server_counts_each_change_as_a_test() throws Exception {
+    Element suite = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(new InputSource(new StringReader(report("junit"))))
+        .getDocumentElement();
+
+    assertThat(List.of(suite.getAttribute("tests"), suite.getAttribute("failures"), suite.getAttribute("skipped"))).containsExactly("3", "1", "1");
+    NodeList tests = suite.getElementsByTagName("testcase");
+    assertThat(tests.getLength()).isEqualTo(3);
+    assertThat(List.of("file", "line")).map(((Element) tests.item(2))::getAttribute).containsExactly("parts/order.yaml", "7");
+    assertThat(((Element) tests.item(0)).getAttribute("name")).isEqualTo("listOrders limit maximum 100 → maximum 50");
+    assertThat(((Element) suite.getElementsByTagName("failure").item(0)).getAttribute("message")).contains("breaks old clients");
+    assertThat(((Element) suite.getElementsByTagName("skipped").item(0)).getAttribute("message")).contains("accepted: No order");
+  }
+
+  @Test
+  void a_changelog_tells_like_changes_together_and_no_words() throws IOException {
+    write("new.yaml", SHOP.replace("description: All.", "description: Each.").replace("name: limit", "name: size"));
+    write("parts/order.yaml", ORDER + "    note: {type: string}\n    city: {type: string}\n");
+
+    assertThat(report("changelog")).isEqualTo("""
+        ## 1.0.0
+
+        ### Breaking
+
+        - Parameter removed, breaks old clients, generated source
+          - `listOrders limit`: `- query`
+
+        ### Added
+
+        - Parameter added
+          - `listOrders size`: `+ query`
+        - Response property added
+          - `Order.note`, `Order.city`: `+ string`
+        """);
+  }
+
+  @Test
+  void a_comment_on_a_pull_request_shows_what_fails_and_folds_the_rest() throws IOException {
+    assertThat(report("markdown")).startsWith("""
+        ### Shop: 1 change must not pass
+
+        1.0.0 → 1.0.0: 3 changes, 2 of them breaking, of which 1 may pass.
+
+        | where | what changed | breaks | because |
+        | --- | --- | --- | --- |
+        | `listOrders limit`<br>`new.yaml:8` | `maximum 100 → maximum 50` | old clients \
+        | callers that keep to the old limit are refused |
+
+        <details><summary>1 breaking but let pass</summary>
+        """).contains("accepted: No order ever had a longer one.", "<details><summary>1 compatible</summary>");
+
+    String parameters = IntStream.range(0, 3000)
+        .mapToObj(i -> "      - {name: \"<b>*|@everyone https://agwp.example " + i + "\", in: query, required: true, schema: {type: string}}\n")
+        .collect(Collectors.joining());
+    write("new.yaml", SHOP.replace("      responses:", parameters + "      responses:"));
+    assertThat(report("markdown")).hasSizeLessThan(65_536).contains("and 2940 more").contains("`listOrders <b>*\\|@everyone").doesNotContain("*|");
+  }
+}
