@@ -332,7 +332,7 @@
           <version>3.11.0</version>
         </plugin>
         <plugin>
-          <!-- mvn versions:display-property-updates -->
+          <!-- Of .ci/dependencies. -->
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>versions-maven-plugin</artifactId>
           <version>2.21.0</version>
@@ -348,7 +348,7 @@
           </configuration>
         </plugin>
         <plugin>
-          <!-- mvn license:aggregate-add-third-party -->
+          <!-- Of .ci/dependencies. -->
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>license-maven-plugin</artifactId>
           <version>2.7.1</version>
@@ -473,6 +473,21 @@
             <trimTrailingWhitespace/>
             <endWithNewline/>
           </java>
+          <kotlin>
+            <includes>
+              <include>sdk-generated/kotlin/package/src/**/*.kt</include>
+            </includes>
+            <ktlint>
+              <version>1.8.0</version>
+              <editorConfigOverride>
+                <ktlint_code_style>intellij_idea</ktlint_code_style>
+                <ij_kotlin_imports_layout>*</ij_kotlin_imports_layout>
+                <!-- They would move to the line of a signature whatever fits there. -->
+                <ktlint_standard_class-signature>disabled</ktlint_standard_class-signature>
+                <ktlint_standard_function-signature>disabled</ktlint_standard_function-signature>
+              </editorConfigOverride>
+            </ktlint>
+          </kotlin>
         </configuration>
         <executions>
           <execution>

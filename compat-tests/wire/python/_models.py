@@ -28,11 +28,7 @@ def keep_promises(model: Type[BaseModel]) -> None:
     stock = model.to_dict  # type: ignore[attr-defined]
 
     def to_dict(self: Any) -> Dict[str, Any]:
-        free_form = {
-            name: value
-            for name in model.model_fields
-            if name != "additional_properties" and isinstance(value := getattr(self, name), dict)
-        }
+        free_form = {name: value for name in model.model_fields if name != "additional_properties" and isinstance(value := getattr(self, name), dict)}
         for name, value in free_form.items():
             _require_json(name, value)
         fields: Dict[str, Any] = stock(self)

@@ -79,7 +79,12 @@ async function callProtobuf(order: Fields): Promise<Fields> {
   const call: RequestInit = { method: order['method'], headers };
   if (order['request'] !== undefined) {
     const type = schema(order['request_message']);
-    call.body = Buffer.from(toBinary(type, asInvalid(() => fromJson(type, order['request']))));
+    call.body = Buffer.from(
+      toBinary(
+        type,
+        asInvalid(() => fromJson(type, order['request'])),
+      ),
+    );
     headers['Content-Type'] = PROTOBUF;
   }
   const answer = await fetch(order['server'] + order['address'], call);
@@ -92,8 +97,7 @@ async function callProtobuf(order: Fields): Promise<Fields> {
   }
   return {
     event: 'answer',
-    body:
-      order['response_message'] === undefined ? { body: Buffer.from(bytes).toString('base64') } : messageOf(order['response_message'], bytes),
+    body: order['response_message'] === undefined ? { body: Buffer.from(bytes).toString('base64') } : messageOf(order['response_message'], bytes),
   };
 }
 

@@ -1,6 +1,6 @@
-import { readFileSync } from "node:fs";
+import { readFileSync } from 'node:fs';
 
-const locked = JSON.parse(readFileSync(new URL("package-lock.json", import.meta.url), "utf8")).packages;
+const locked = JSON.parse(readFileSync(new URL('package-lock.json', import.meta.url), 'utf8')).packages;
 
 /** The version of a package that was installed. */
 export function versionOf(name) {

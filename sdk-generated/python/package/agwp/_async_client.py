@@ -62,9 +62,7 @@ class AsyncClient(AsyncOperations):
     async def __aenter__(self) -> "AsyncClient":
         return self
 
-    async def __aexit__(
-        self, kind: Optional[Type[BaseException]], error: Optional[BaseException], trace: Optional[TracebackType]
-    ) -> None:
+    async def __aexit__(self, kind: Optional[Type[BaseException]], error: Optional[BaseException], trace: Optional[TracebackType]) -> None:
         await self.close()
 
     async def _run(self, work: Callable[[Operations], A], breaker: Optional[Breaker] = None) -> A:

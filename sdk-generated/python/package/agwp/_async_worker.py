@@ -97,9 +97,7 @@ class AsyncWorker:
     async def __aenter__(self) -> "AsyncWorker":
         return self
 
-    async def __aexit__(
-        self, kind: Optional[Type[BaseException]], error: Optional[BaseException], trace: Optional[TracebackType]
-    ) -> None:
+    async def __aexit__(self, kind: Optional[Type[BaseException]], error: Optional[BaseException], trace: Optional[TracebackType]) -> None:
         await self.close()
 
     def _handle(self, job: ClaimedJob) -> Outcome:

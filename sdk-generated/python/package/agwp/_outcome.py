@@ -92,9 +92,7 @@ class Outcome:
         # What is no JSON is told to the handler, which made it.
         json.dumps(result, allow_nan=False)
         return cls(
-            CompleteJobRequest(
-                worker=_ANY_LABEL, outcome=outcome, summary=summary, result=result, attestation=attestation, log_url=log_url
-            ),
+            CompleteJobRequest(worker=_ANY_LABEL, outcome=outcome, summary=summary, result=result, attestation=attestation, log_url=log_url),
             None,
         )
 

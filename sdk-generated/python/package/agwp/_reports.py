@@ -151,9 +151,7 @@ class Reports:
         finally:
             claim.end()
 
-    def _until_known(
-        self, claim: Claim, report: Callable[[], Job], was_taken: Callable[[Job], bool]
-    ) -> Tuple[Result, Optional[Job]]:
+    def _until_known(self, claim: Claim, report: Callable[[], Job], was_taken: Callable[[Job], bool]) -> Tuple[Result, Optional[Job]]:
         give_up = time.monotonic() + max(_TRY_FOR_SECONDS_MIN, self._lease)
         while True:
             try:

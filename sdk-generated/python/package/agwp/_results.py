@@ -56,6 +56,4 @@ def _typed(error: Dict[str, Any]) -> AgwpError:
     code, reason = error["code"], error.get("reason")
     # As for a call of its own, which would be answered with 404 or 409.
     lost = code in ("not_found", "failed_precondition") and is_loss(reason)
-    return (LostClaim if lost else AgwpError)(
-        error["detail"], code=code, reason=reason, status=_OK, field_errors=field_errors_in(error)
-    )
+    return (LostClaim if lost else AgwpError)(error["detail"], code=code, reason=reason, status=_OK, field_errors=field_errors_in(error))

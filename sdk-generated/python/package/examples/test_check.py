@@ -16,4 +16,6 @@ class CheckTest(unittest.TestCase):
             job = server.client.enqueue_job(queue="validate", payload={"path": __file__}, max_attempts=1)
             job = server.client.get_job(job.job_id, wait_seconds=30)
         self.assertEqual("passed", job.outcome, job.last_error)
+
+
 # end::test_check

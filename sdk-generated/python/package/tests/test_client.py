@@ -205,9 +205,7 @@ SAFE = {
     "heartbeat": lambda client: client.heartbeat_job("j1", a_heartbeat()),
     "cancel": lambda client: client.cancel_job("j1"),
     "enqueue with a key": lambda client: client.enqueue_job(agwp.EnqueueJobRequest(queue="q", unique_key="k")),
-    "complete with a token": lambda client: client.complete_job(
-        "j1", agwp.CompleteJobRequest(worker="w1", outcome="passed", fencing_token=1)
-    ),
+    "complete with a token": lambda client: client.complete_job("j1", agwp.CompleteJobRequest(worker="w1", outcome="passed", fencing_token=1)),
 }
 UNSAFE = {
     "fail": lambda client: client.fail_job("j1", agwp.FailJobRequest(worker="w1", fencing_token=1)),
@@ -217,9 +215,7 @@ UNSAFE = {
     "enqueue of some without a key": lambda client: client.enqueue_jobs(
         agwp.EnqueueJobsRequest(jobs=[agwp.EnqueueJobRequest(queue="q", unique_key="k"), agwp.EnqueueJobRequest(queue="q")])
     ),
-    "complete with the token 0": lambda client: client.complete_job(
-        "j1", agwp.CompleteJobRequest(worker="w1", outcome="passed", fencing_token=0)
-    ),
+    "complete with the token 0": lambda client: client.complete_job("j1", agwp.CompleteJobRequest(worker="w1", outcome="passed", fencing_token=0)),
 }
 
 

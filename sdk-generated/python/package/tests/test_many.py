@@ -37,17 +37,13 @@ def failures(*job_ids: str) -> agwp.FailJobsRequest:
 
 SAFE = {
     "heartbeats": lambda client: client.heartbeat_jobs(heartbeats("j1", "j2")),
-    "completions with tokens": lambda client: client.complete_jobs(
-        completions(j1=a_completion(fencing_token=1), j2=a_completion(fencing_token=2))
-    ),
+    "completions with tokens": lambda client: client.complete_jobs(completions(j1=a_completion(fencing_token=1), j2=a_completion(fencing_token=2))),
 }
 UNSAFE = {
     "completions, one with the token 0": lambda client: client.complete_jobs(
         completions(j1=a_completion(fencing_token=1), j2=a_completion(fencing_token=0))
     ),
-    "completions, one without a token": lambda client: client.complete_jobs(
-        completions(j1=a_completion(fencing_token=1), j2=a_completion())
-    ),
+    "completions, one without a token": lambda client: client.complete_jobs(completions(j1=a_completion(fencing_token=1), j2=a_completion())),
     "failures": lambda client: client.fail_jobs(failures("j1")),
 }
 

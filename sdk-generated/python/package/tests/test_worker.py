@@ -98,8 +98,9 @@ class WorkerTest(unittest.TestCase):
         with Running(self.through, self.queue, handler) as running:
             self.assertEqual(("reported", job_id, "failed"), running.heard.await_word("reported"))
         job = self.job(job_id)
-        self.assertEqual(("succeeded", "failed", "wrong", {"found": 2}, "http://log/1"),
-                         (job.state, job.outcome, job.summary, job.result, job.log_url))
+        self.assertEqual(
+            ("succeeded", "failed", "wrong", {"found": 2}, "http://log/1"), (job.state, job.outcome, job.summary, job.result, job.log_url)
+        )
         self.assertEqual(b"evidence", self.client.get_attestation(job_id))
         self.assertEqual(1, self.proxy.calls("/complete")[0]["fencing_token"])
 

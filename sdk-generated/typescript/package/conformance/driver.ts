@@ -53,9 +53,7 @@ function outcomeOf(line: Line): Outcome {
     return Outcome.retry('asked_to_retry', line['summary'], line['retry_delay_seconds']);
   }
   const verdict = line['outcome'] === 'failed' ? Outcome.failed(line['summary']) : Outcome.passed(line['summary']);
-  return line['attestation'] === undefined
-    ? verdict
-    : verdict.withAttestation('text/plain', new TextEncoder().encode(line['attestation']));
+  return line['attestation'] === undefined ? verdict : verdict.withAttestation('text/plain', new TextEncoder().encode(line['attestation']));
 }
 
 function start(line: Line): void {
@@ -131,10 +129,7 @@ function toWire(value: any, key = ''): any {
 function perform(client: AgwpClient, line: Line): Promise<unknown> {
   const methods: Line = client;
   const given = line['request'] ?? line['query'];
-  return methods[line['operation']](
-    ...line['path'],
-    ...(Object.keys(given).length > 0 || line['request'] !== undefined ? [fromWire(given)] : []),
-  );
+  return methods[line['operation']](...line['path'], ...(Object.keys(given).length > 0 || line['request'] !== undefined ? [fromWire(given)] : []));
 }
 
 async function call(line: Line): Promise<void> {

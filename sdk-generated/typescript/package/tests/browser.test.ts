@@ -26,7 +26,10 @@ test('a_page_carries_no_worker_and_nothing_of_node', async (t) => {
 
   t.diagnostic(`${page.code.length} bytes, minified`);
   assert.ok(page.files.includes('client.js'));
-  assert.deepEqual(page.files.filter((file) => [...WORKER, 'trust.js', 'testing.js'].includes(file)), []);
+  assert.deepEqual(
+    page.files.filter((file) => [...WORKER, 'trust.js', 'testing.js'].includes(file)),
+    [],
+  );
   assert.deepEqual(page.imports, []);
   assert.doesNotMatch(page.code, /node:|\bBuffer\b|\bprocess\./);
 });
@@ -35,7 +38,10 @@ test('a_program_carries_what_it_imports_and_no_more', async () => {
   const filesOf = async (name: string) => (await bundled(`export { ${name} } from '@agwp/sdk'`, 'node')).files;
 
   assert.deepEqual(await filesOf('AgwpError'), ['errors.js']);
-  assert.deepEqual((await filesOf('AgwpClient')).filter((file) => WORKER.includes(file)), []);
+  assert.deepEqual(
+    (await filesOf('AgwpClient')).filter((file) => WORKER.includes(file)),
+    [],
+  );
   assert.ok((await filesOf('Worker')).includes('worker.js'));
 });
 
@@ -90,8 +96,16 @@ test('in_chromium_a_page_of_an_allowed_origin_calls_and_one_of_another_is_told_w
 });
 
 function openInChromium(t: TestContext, url: string, pages: EventEmitter): void {
-  const flags = ['--headless=new', '--disable-dev-shm-usage', '--disable-gpu', '--no-first-run', '--disable-background-networking',
-    '--disable-component-update', '--no-proxy-server', `--user-data-dir=${aFolder()}`];
+  const flags = [
+    '--headless=new',
+    '--disable-dev-shm-usage',
+    '--disable-gpu',
+    '--no-first-run',
+    '--disable-background-networking',
+    '--disable-component-update',
+    '--no-proxy-server',
+    `--user-data-dir=${aFolder()}`,
+  ];
   // For root it does not start otherwise.
   const chromium = spawn('chromium', [...flags, ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []), url], { stdio: 'ignore' });
   const ended = once(chromium, 'exit');

@@ -21,14 +21,22 @@ test('iterating_gives_every_item_and_asks_for_no_page_before_it_is_needed', asyn
     seen.push([job.jobId, proxy.seen.length]);
   }
   assert.deepEqual(seen.map(([id]) => id).sort(), jobs.map((job) => job.jobId).sort());
-  assert.deepEqual(seen.map(([, calls]) => calls), [1, 1, 2, 2, 3]);
+  assert.deepEqual(
+    seen.map(([, calls]) => calls),
+    [1, 1, 2, 2, 3],
+  );
 });
 
 test('a_mock_of_a_list_method_is_awaited_and_iterated', async () => {
   const page: ListJobsResponse = { jobs: [await aClient().enqueueJob({ queue: aQueue() })] };
   // tag::mock
   const mock: Pick<AgwpClient, 'listJobs'> = {
-    listJobs: () => Object.assign(Promise.resolve(page), { async *[Symbol.asyncIterator]() { yield* page.jobs; } }),
+    listJobs: () =>
+      Object.assign(Promise.resolve(page), {
+        async *[Symbol.asyncIterator]() {
+          yield* page.jobs;
+        },
+      }),
   };
   // end::mock
   assert.equal(await mock.listJobs(), page);
@@ -47,7 +55,10 @@ test('the_audit_log_goes_on_after_its_last_event', async (t) => {
     answerJson(response, url.includes('after') ? '{"events":[]}' : '{"events":[{"seq":1},{"seq":9007199254740993}]}'),
   );
   assert.equal((await all(aClient(stub.url).listAuditEvents())).length, 2);
-  assert.deepEqual(stub.seen.map(({ url }) => url), ['/v1/audit/events', '/v1/audit/events?after=9007199254740993']);
+  assert.deepEqual(
+    stub.seen.map(({ url }) => url),
+    ['/v1/audit/events', '/v1/audit/events?after=9007199254740993'],
+  );
 });
 
 test('a_page_that_comes_again_ends_a_list_and_no_item_comes_twice', async (t) => {

@@ -153,7 +153,10 @@ test('a_name_that_would_reach_another_resource_is_refused', async (t) => {
   }
   await client.getJob('a/b?c#d');
 
-  assert.deepEqual(stub.seen.map((seen) => seen.url), ['/v1/jobs/a%2Fb%3Fc%23d']);
+  assert.deepEqual(
+    stub.seen.map((seen) => seen.url),
+    ['/v1/jobs/a%2Fb%3Fc%23d'],
+  );
 });
 
 test('a_lost_answer_is_repeated_only_where_that_is_safe', async (t) => {

@@ -111,7 +111,10 @@ test('many_jobs_are_kept_given_up_and_ended_in_one_call_each', async () => {
   const token = { worker: 'w1', fencingToken: 1 };
 
   const kept = await client.heartbeatJobs({ heartbeats: [first, 'none', second].map((jobId) => ({ jobId, heartbeat: token })) });
-  assert.deepEqual(kept.results.map((result) => result.job?.jobId ?? result.error?.reason), [first, 'unknown_job', second]);
+  assert.deepEqual(
+    kept.results.map((result) => result.job?.jobId ?? result.error?.reason),
+    [first, 'unknown_job', second],
+  );
 
   const { results } = await client.failJobs({ failures: [{ jobId: second, failure: token }] });
   assert.equal(results[0]?.job?.state, 'queued');

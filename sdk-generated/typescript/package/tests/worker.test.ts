@@ -20,7 +20,11 @@ async function inState(jobId: string, state: string) {
 test('each_outcome_ends_the_job_as_the_contract_says', async (t) => {
   const queue = aQueue();
   const outcomes: Record<string, () => Outcome> = {
-    passed: () => Outcome.passed('fine').withResult({ n: 2n ** 60n }).withLogUrl('http://log').withAttestation('a/b', Buffer.from('seen')),
+    passed: () =>
+      Outcome.passed('fine')
+        .withResult({ n: 2n ** 60n })
+        .withLogUrl('http://log')
+        .withAttestation('a/b', Buffer.from('seen')),
     failed: () => Outcome.failed('broken'),
     retry: () => Outcome.retry('later', 'm', 3600),
     dead: () => Outcome.dead('never', 'm'),

@@ -39,16 +39,20 @@ class AgwpClient private constructor(transport: Transport) : Operations(transpor
     caFile: Path? = null,
     sslContext: SSLContext? = null,
     allowInsecureToken: Boolean = false,
-  ) : this(Transport(dev.agwp.sdk.AgwpClient.builder(uriOf(server)).apply {
-    require(caFile == null || sslContext == null) { "give caFile or sslContext, not both" }
-    requestTimeout(requestTimeout.inJava())
-    connectTimeout(connectTimeout.inJava())
-    triesMax(triesMax)
-    token?.let { token(it) }
-    caFile?.let { caFile(it) }
-    sslContext?.let { sslContext(it) }
-    if (allowInsecureToken) allowInsecureToken()
-  }.build()))
+  ) : this(
+    Transport(
+      dev.agwp.sdk.AgwpClient.builder(uriOf(server)).apply {
+        require(caFile == null || sslContext == null) { "give caFile or sslContext, not both" }
+        requestTimeout(requestTimeout.inJava())
+        connectTimeout(connectTimeout.inJava())
+        triesMax(triesMax)
+        token?.let { token(it) }
+        caFile?.let { caFile(it) }
+        sslContext?.let { sslContext(it) }
+        if (allowInsecureToken) allowInsecureToken()
+      }.build(),
+    ),
+  )
 
   /**
    * This client with other limits, for one call or for many; null keeps one. The two share their connections, and closing one closes both.

@@ -9,8 +9,15 @@ import dev.agwp.kotlin.models.Problem
  */
 open class AgwpException internal constructor(refusal: Refusal, cause: Throwable?) : RuntimeException(refusal.detail, cause) {
   constructor(status: Int, problem: Problem?, requestId: String?) : this(
-    Refusal(status, problem?.code, problem?.reason, problem?.detail ?: "HTTP status $status without a problem of AGWP",
-      problem?.errors.orEmpty(), requestId, problem),
+    Refusal(
+      status,
+      problem?.code,
+      problem?.reason,
+      problem?.detail ?: "HTTP status $status without a problem of AGWP",
+      problem?.errors.orEmpty(),
+      requestId,
+      problem,
+    ),
     null,
   )
 

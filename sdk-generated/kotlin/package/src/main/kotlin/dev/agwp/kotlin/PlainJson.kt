@@ -51,7 +51,7 @@ private val OF_KOTLIN = jacksonMapperBuilder { enable(KotlinFeature.KotlinProper
       .addSerializer(Duration::class.java, IsoDuration)
       .addSerializer(Instant::class.java, ToStringSerializer.instance)
       .addSerializer(Uuid::class.java, ToStringSerializer.instance)
-      .setSerializerModifier(RefusesTheGarbled)
+      .setSerializerModifier(RefusesTheGarbled),
   )
   .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS, SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
   // Bare, so that reading it back fails; in quotes it would pass for a text.

@@ -54,8 +54,15 @@ internal fun dev.agwp.sdk.model.Job.inKotlin(): Job = Serializer.jacksonObjectMa
 
 internal fun dev.agwp.sdk.AgwpException.inKotlin(): AgwpException {
   val body = generateSequence(cause) { it.cause }.filterIsInstance<ApiException>().firstOrNull()?.responseBody
-  val refusal = Refusal(status(), code(), reason(), message.orEmpty(), fieldErrors().map { FieldError(it.field(), it.message()) }, requestId(),
-    body?.let(::problemIn))
+  val refusal = Refusal(
+    status(),
+    code(),
+    reason(),
+    message.orEmpty(),
+    fieldErrors().map { FieldError(it.field(), it.message()) },
+    requestId(),
+    body?.let(::problemIn),
+  )
   return when (this) {
     is dev.agwp.sdk.LostClaimException -> LostClaimException(refusal, cause)
     is dev.agwp.sdk.AccessRefusedException -> AccessRefusedException(refusal, cause)

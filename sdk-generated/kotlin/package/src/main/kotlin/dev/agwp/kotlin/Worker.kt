@@ -60,6 +60,7 @@ class Worker(
     .handler(::handle)
   private val handlers = AtomicReference<CoroutineScope>()
   private val stopAsked = Job()
+
   @Volatile private var rejected = false
   private val ofAHandler: CoroutineContext.Element =
     object : AbstractCoroutineContextElement(object : CoroutineContext.Key<CoroutineContext.Element> {}) {}

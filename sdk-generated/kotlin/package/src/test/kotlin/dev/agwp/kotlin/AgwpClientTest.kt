@@ -104,8 +104,10 @@ class AgwpClientTest {
 
   @Test
   fun an_address_without_a_scheme_is_told_what_it_lacks() {
-    assertEquals("the server must be an http or https URL such as http://127.0.0.1:8080, got 127.0.0.1:80",
-      assertThrows<IllegalArgumentException> { AgwpClient("127.0.0.1:80") }.message)
+    assertEquals(
+      "the server must be an http or https URL such as http://127.0.0.1:8080, got 127.0.0.1:80",
+      assertThrows<IllegalArgumentException> { AgwpClient("127.0.0.1:80") }.message,
+    )
   }
 
   @Test

@@ -100,8 +100,13 @@ class AgwpTest {
     assertEquals(listOf(404, "not_found", "stale_fencing_token"), listOf(refused.status, refused.code, refused.reason))
     assertEquals(before, agwp.jobs.getJob(current.jobId).answer())
 
-    val verdict = CompleteJobRequest(worker = "w1", outcome = JobOutcome.PASSED, fencingToken = current.attempts,
-      result = mapOf("lines" to 9007199254740993), attestation = Attestation("text/plain", byteArrayOf(0, 1, -1)))
+    val verdict = CompleteJobRequest(
+      worker = "w1",
+      outcome = JobOutcome.PASSED,
+      fencingToken = current.attempts,
+      result = mapOf("lines" to 9007199254740993),
+      attestation = Attestation("text/plain", byteArrayOf(0, 1, -1)),
+    )
     val done = agwp.jobs.completeJob(current.jobId, verdict).answer()
     assertEquals(listOf("succeeded", "passed"), listOf(done.state, done.outcome))
     assertEquals(mapOf("lines" to 9007199254740993), done.result)
@@ -112,7 +117,7 @@ class AgwpTest {
   fun a_producer_and_a_claim_look_like_this() {
     // tag::producer
     val job = agwp.jobs.enqueueJob(
-      EnqueueJobRequest(queue = queue, payload = mapOf("path" to "README.md"), uniqueKey = "validate:README.md")
+      EnqueueJobRequest(queue = queue, payload = mapOf("path" to "README.md"), uniqueKey = "validate:README.md"),
     ).answer()
     // end::producer
     val again = agwp.jobs.enqueueJob(EnqueueJobRequest(queue = queue, uniqueKey = "validate:README.md")).answer()
@@ -141,10 +146,16 @@ class AgwpTest {
 
   @Test
   fun what_a_later_server_adds_is_kept() {
-    val later = aStub { it.answers(200, """{"job_id":"j1","queue":"q","state":"paused","outcome":"undecided","color":{"of":["a","later","release"]},
+    val later =
+      aStub {
+        it.answers(
+          200,
+          """{"job_id":"j1","queue":"q","state":"paused","outcome":"undecided","color":{"of":["a","later","release"]},
       "priority":0,"attempts":4294967295,"max_attempts":5,"summary":null,"last_error":{"reason":"r","at":"2026-12-01T10:00:00.123Z","line":7},
       "payload":{"id":9007199254740993,"size":18446744073709551615},"run_at":"2026-12-01T10:00:00.000Z",
-      "created_at":"2026-12-01T10:00:00.000Z","updated_at":"2026-12-01T10:00:00.000Z"}""") }
+      "created_at":"2026-12-01T10:00:00.000Z","updated_at":"2026-12-01T10:00:00.000Z"}""",
+        )
+      }
 
     val job = later.jobs.getJob("j1").answer()
 
@@ -163,7 +174,7 @@ class AgwpTest {
     val verdict = CompleteJobRequest(worker = "w1", outcome = JobOutcome.PASSED, fencingToken = 1, claimNext = ClaimNext(listOf(queue)))
 
     val (ended, refused) = agwp.jobs.completeJobs(
-      CompleteJobsRequest(listOf(JobCompletion(first.jobId, verdict), JobCompletion("none", verdict)))
+      CompleteJobsRequest(listOf(JobCompletion(first.jobId, verdict), JobCompletion("none", verdict))),
     ).answer().results
 
     assertEquals(listOf("succeeded", second.jobId, null), listOf(ended.job?.state, ended.job?.nextJob?.jobId, ended.error))
@@ -183,16 +194,29 @@ class AgwpTest {
 
   @Test
   fun a_counter_that_a_long_cannot_hold_is_not_rounded() {
-    val full = aStub { it.answers(200, """{"queue":"q","paused":false,
-      "depth":{"queued":9223372036854775808,"claimed":0,"succeeded":0,"dead":0,"cancelled":0}}""") }
+    val full =
+      aStub {
+        it.answers(
+          200,
+          """{"queue":"q","paused":false,
+      "depth":{"queued":9223372036854775808,"claimed":0,"succeeded":0,"dead":0,"cancelled":0}}""",
+        )
+      }
 
     assertThrows(IOException::class.java) { full.queues.getQueue("q").answer() }
   }
 
   @Test
   fun a_refusal_of_tomorrow_is_still_a_refusal() {
-    val later = aStub { it.answers(418, """{"type":"urn:agwp:problem:teapot","title":"Teapot","status":418,"detail":"no coffee","code":"teapot",
-      "reason":"tea_only","hint":"boil"}""", "application/problem+json") }
+    val later =
+      aStub {
+        it.answers(
+          418,
+          """{"type":"urn:agwp:problem:teapot","title":"Teapot","status":418,"detail":"no coffee","code":"teapot",
+      "reason":"tea_only","hint":"boil"}""",
+          "application/problem+json",
+        )
+      }
 
     val refused = assertThrows(AgwpException::class.java) { later.jobs.cancelJob("j1").answer() }
 
@@ -217,15 +241,20 @@ class AgwpTest {
       stub.jobs.enqueueJob(EnqueueJobRequest(queue = "q")),
       stub.jobs.completeJob("a/b?c", CompleteJobRequest(worker = "w", outcome = JobOutcome.FAILED, fencingToken = 4294967295)),
       stub.queues.updateQueue("q", UpdateQueueRequest(paused = false)),
-      stub.jobs.listJobs(queue = "a:b"))
+      stub.jobs.listJobs(queue = "a:b"),
+    )
 
     calls.forEach { assertThrows(AgwpException::class.java) { it.answer() } }
 
-    assertEquals(listOf(
-      """POST /v1/jobs application/json; charset=UTF-8 {"queue":"q"}""",
-      """POST /v1/jobs/a%2Fb%3Fc/complete application/json; charset=UTF-8 {"worker":"w","outcome":"failed","fencing_token":4294967295}""",
-      """PATCH /v1/queues/q application/json; charset=UTF-8 {"paused":false}""",
-      """GET /v1/jobs?queue=a%3Ab null """), received)
+    assertEquals(
+      listOf(
+        """POST /v1/jobs application/json; charset=UTF-8 {"queue":"q"}""",
+        """POST /v1/jobs/a%2Fb%3Fc/complete application/json; charset=UTF-8 {"worker":"w","outcome":"failed","fencing_token":4294967295}""",
+        """PATCH /v1/queues/q application/json; charset=UTF-8 {"paused":false}""",
+        """GET /v1/jobs?queue=a%3Ab null """,
+      ),
+      received,
+    )
   }
 
   @Test

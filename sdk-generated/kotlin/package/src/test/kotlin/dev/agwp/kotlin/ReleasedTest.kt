@@ -16,8 +16,16 @@ import org.junit.jupiter.api.Test
 /** At a release, target/offered.txt becomes the next released.txt. */
 class ReleasedTest {
   private val tags = Agwp::class.memberProperties.associate { it.name to it.returnType.jvmErasure }.filterValues { it.java.isInterface }
-  private val ofCoroutines = listOf(Operations::class, AgwpClient::class, AgwpException::class, Worker::class, WorkerListener::class,
-    ClaimedJob::class, TestServer::class, TestServer.Companion::class) + Outcome::class.nestedClasses
+  private val ofCoroutines = listOf(
+    Operations::class,
+    AgwpClient::class,
+    AgwpException::class,
+    Worker::class,
+    WorkerListener::class,
+    ClaimedJob::class,
+    TestServer::class,
+    TestServer.Companion::class,
+  ) + Outcome::class.nestedClasses
 
   @Test
   fun calls_that_were_written_for_the_released_jar_still_compile() {

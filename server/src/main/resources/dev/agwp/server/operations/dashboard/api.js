@@ -1,16 +1,30 @@
 // Calls of the public contract, /openapi.yaml, with the credential of who looks.
 
-const TOKEN = "agwp-token";
+const TOKEN = 'agwp-token';
 const TRIES_MAX = 5;
 /** For all of an answer. */
 const ANSWER_MS_MAX = 30_000;
 const BAD_REQUEST = 400;
 const TOO_MANY_REQUESTS = 429;
 const INTERNAL = 500;
-const RELOAD = "if a proxy before it wants a login, reload the page";
+const RELOAD = 'if a proxy before it wants a login, reload the page';
 /** Each answer that a page asks for begins with one of these. The {"status": "ok"} of a gateway does not. */
-const FIRST_FIELDS = ["job_id", "jobs", "job_change_id", "groups", "queue", "queues", "schedule", "schedules", "webhook", "webhooks", "leases",
-  "integrations", "events", "seq"];
+const FIRST_FIELDS = [
+  'job_id',
+  'jobs',
+  'job_change_id',
+  'groups',
+  'queue',
+  'queues',
+  'schedule',
+  'schedules',
+  'webhook',
+  'webhooks',
+  'leases',
+  'integrations',
+  'events',
+  'seq',
+];
 
 let aheadMs = 0;
 
@@ -28,7 +42,7 @@ class NoAnswer extends Error {
   mayPass = true;
 
   constructor(method, why) {
-    super(`No answer from the server: ${why}.${method === "GET" ? "" : " It may have been done all the same."}`);
+    super(`No answer from the server: ${why}.${method === 'GET' ? '' : ' It may have been done all the same.'}`);
   }
 }
 
@@ -58,16 +72,16 @@ function stored(use) {
 /** Milliseconds since 1970 by the server's clock, whatever this machine's says. */
 export const now = () => Date.now() + aheadMs;
 
-export const get = (path, parameters = {}) => call("GET", path + query(parameters));
+export const get = (path, parameters = {}) => call('GET', path + query(parameters));
 
-export const post = (path, body) => call("POST", path, { body: body && JSON.stringify(body) });
+export const post = (path, body) => call('POST', path, { body: body && JSON.stringify(body) });
 
-export const patch = (path, body) => call("PATCH", path, { body: JSON.stringify(body) });
+export const patch = (path, body) => call('PATCH', path, { body: JSON.stringify(body) });
 
-export const blob = (path) => call("GET", path, { accept: "*/*", read: (answer) => answer.blob() });
+export const blob = (path) => call('GET', path, { accept: '*/*', read: (answer) => answer.blob() });
 
 /** A queue may have such a name, but a browser takes it out of every path. */
-export const isDots = (name) => name === "." || name === "..";
+export const isDots = (name) => name === '.' || name === '..';
 
 export const pause = (ms) => new Promise((over) => setTimeout(over, ms));
 
@@ -77,22 +91,23 @@ export const pause = (ms) => new Promise((over) => setTimeout(over, ms));
  * @param heard is told at its beginning too, since something may have happened before that
  */
 export async function watch(heard, signal) {
-  const stream = await call("GET", "/v1/events", { accept: "text/event-stream", signal, read: (answer) => answer.body });
+  const stream = await call('GET', '/v1/events', { accept: 'text/event-stream', signal, read: (answer) => answer.body });
   const reader = stream.pipeThrough(new TextDecoderStream()).getReader();
   heard();
   for (let part = await reader.read(); !part.done; part = await reader.read()) {
-    if (part.value.includes("}")) {
+    if (part.value.includes('}')) {
       heard();
     }
   }
 }
 
 /** Undefined where the credential may not see it. */
-export const ifAllowed = (answer) => answer.catch((refused) => {
-  if (refused.code !== "permission_denied") {
-    throw refused;
-  }
-});
+export const ifAllowed = (answer) =>
+  answer.catch((refused) => {
+    if (refused.code !== 'permission_denied') {
+      throw refused;
+    }
+  });
 
 /** All of a list, an item at a time; the next page is asked for when it is needed. */
 export async function* list(path, field, parameters = {}) {
@@ -100,7 +115,7 @@ export async function* list(path, field, parameters = {}) {
   do {
     const page = await get(path, { page_size: 1000, ...parameters, page_token });
     if (page_token && page.next_page_token === page_token) {
-      throw new NoAnswer("GET", "the same page came again; see that no cache or proxy before it ignores the query");
+      throw new NoAnswer('GET', 'the same page came again; see that no cache or proxy before it ignores the query');
     }
     yield* page[field] ?? [];
     page_token = page.next_page_token;
@@ -109,38 +124,41 @@ export async function* list(path, field, parameters = {}) {
 
 /** Parameters without a value are left out. */
 export function query(parameters) {
-  const given = Object.entries(parameters).filter(([, value]) => value !== undefined && value !== null && value !== "");
-  return given.length ? `?${new URLSearchParams(given)}` : "";
+  const given = Object.entries(parameters).filter(([, value]) => value !== undefined && value !== null && value !== '');
+  return given.length ? `?${new URLSearchParams(given)}` : '';
 }
 
-async function call(method, path, { body, accept = "application/json", signal, read = message } = {}) {
-  if (path.split("/").some(isDots)) {
-    throw new Refused(BAD_REQUEST, { detail: "A browser cannot ask for what is named by one or two dots; curl --path-as-is can." });
+async function call(method, path, { body, accept = 'application/json', signal, read = message } = {}) {
+  if (path.split('/').some(isDots)) {
+    throw new Refused(BAD_REQUEST, { detail: 'A browser cannot ask for what is named by one or two dots; curl --path-as-is can.' });
   }
   const headers = { Accept: accept };
   if (credential.isGiven()) {
     headers.Authorization = `Bearer ${token}`;
   }
   if (body !== undefined) {
-    headers["Content-Type"] = "application/json";
+    headers['Content-Type'] = 'application/json';
   }
   const unheard = (failed) => {
-    throw new NoAnswer(method, failed.name === "TimeoutError" ? "it did not come in time"
-      : failed instanceof SyntaxError ? `what came is no JSON; ${RELOAD}` : failed.message);
+    throw new NoAnswer(
+      method,
+      failed.name === 'TimeoutError' ? 'it did not come in time' : failed instanceof SyntaxError ? `what came is no JSON; ${RELOAD}` : failed.message,
+    );
   };
   for (let tries = 1; ; tries++) {
-    const request = { method, headers, body, signal: signal ?? AbortSignal.timeout(ANSWER_MS_MAX), cache: "no-store", redirect: "manual" };
+    const request = { method, headers, body, signal: signal ?? AbortSignal.timeout(ANSWER_MS_MAX), cache: 'no-store', redirect: 'manual' };
     const answer = await fetch(path, request).catch(unheard);
-    aheadMs = (Date.parse(answer.headers.get("Date")) || Date.now()) - Date.now();
+    aheadMs = (Date.parse(answer.headers.get('Date')) || Date.now()) - Date.now();
     if (answer.ok) {
       return Promise.resolve(read(answer)).catch(unheard);
     }
     if (answer.status !== TOO_MANY_REQUESTS || tries === TRIES_MAX) {
       const problem = await answer.json().catch(() => undefined);
-      throw typeof problem?.code === "string" && problem.detail ? new Refused(answer.status, problem)
-        : new NoAnswer(method, answer.status >= INTERNAL ? `a proxy says ${answer.status}` : `${answer.status || "a redirect"} came; ${RELOAD}`);
+      throw typeof problem?.code === 'string' && problem.detail
+        ? new Refused(answer.status, problem)
+        : new NoAnswer(method, answer.status >= INTERNAL ? `a proxy says ${answer.status}` : `${answer.status || 'a redirect'} came; ${RELOAD}`);
     }
-    const seconds = Number(answer.headers.get("Retry-After")) || 1;
+    const seconds = Number(answer.headers.get('Retry-After')) || 1;
     await pause(seconds * 1000);
   }
 }
@@ -157,5 +175,5 @@ async function message(answer) {
 
 // A number of a payload may have more digits than JavaScript keeps: it stays as it was written.
 function exact(key, value, { source } = {}) {
-  return typeof value === "number" && source !== undefined && String(value) !== source && JSON.rawJSON ? JSON.rawJSON(source) : value;
+  return typeof value === 'number' && source !== undefined && String(value) !== source && JSON.rawJSON ? JSON.rawJSON(source) : value;
 }

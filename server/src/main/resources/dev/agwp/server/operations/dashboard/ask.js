@@ -1,6 +1,6 @@
-import { h } from "/ui/elements.js";
+import { h } from '/ui/elements.js';
 
-const note = document.getElementById("note");
+const note = document.getElementById('note');
 
 /** Says how something went, and reads it out to those who do not see it. */
 export function tell(...words) {
@@ -8,9 +8,9 @@ export function tell(...words) {
 }
 
 // What was done on one page says nothing of the next. What still goes on stays, with its button.
-addEventListener("hashchange", () => note.childElementCount || tell());
+addEventListener('hashchange', () => note.childElementCount || tell());
 // A question would seem to be about the page that is now behind it.
-addEventListener("hashchange", () => document.querySelector("dialog[open]")?.close());
+addEventListener('hashchange', () => document.querySelector('dialog[open]')?.close());
 
 /** A button for what takes a while, and may be refused. */
 export function button(label, run) {
@@ -23,7 +23,7 @@ export function button(label, run) {
       currentTarget.focus({ preventScroll: true });
     }
   };
-  return h("button", { type: "button", click }, label);
+  return h('button', { type: 'button', click }, label);
 }
 
 /**
@@ -32,27 +32,34 @@ export function button(label, run) {
  * @param question answers what will happen, to how many, and who would be refused; with fields where there is something to choose
  * @param run gets the fields and answers what was done
  */
-export const action = (label, question, run) => button(label, async () => {
-  const page = location.hash;
-  const asked = await question();
-  tell("");
-  const fields = location.hash === page && await ask(label, asked);
-  if (fields) {
-    // Also after a failure: what was not answered may have been done.
-    tell(await run(fields).finally(() => dispatchEvent(new Event("agwp-changed"))));
-  }
-});
+export const action = (label, question, run) =>
+  button(label, async () => {
+    const page = location.hash;
+    const asked = await question();
+    tell('');
+    const fields = location.hash === page && (await ask(label, asked));
+    if (fields) {
+      // Also after a failure: what was not answered may have been done.
+      tell(await run(fields).finally(() => dispatchEvent(new Event('agwp-changed'))));
+    }
+  });
 
 /** Answers the fields, or nothing after a no. */
 export function ask(label, question) {
   return new Promise((answer) => {
-    const form = h("form", { method: "dialog" }, h("h2", { id: "asked" }, `${label}?`), question,
-      h("button", { type: "button", class: "plain", click: () => dialog.close() }, "Leave it"), h("button", { value: "yes" }, label));
+    const form = h(
+      'form',
+      { method: 'dialog' },
+      h('h2', { id: 'asked' }, `${label}?`),
+      question,
+      h('button', { type: 'button', class: 'plain', click: () => dialog.close() }, 'Leave it'),
+      h('button', { value: 'yes' }, label),
+    );
     const close = () => {
       dialog.remove();
-      answer(dialog.returnValue === "yes" ? Object.fromEntries(new FormData(form)) : undefined);
+      answer(dialog.returnValue === 'yes' ? Object.fromEntries(new FormData(form)) : undefined);
     };
-    const dialog = h("dialog", { "aria-labelledby": "asked", close }, form);
+    const dialog = h('dialog', { 'aria-labelledby': 'asked', close }, form);
     document.body.append(dialog);
     dialog.showModal();
   });

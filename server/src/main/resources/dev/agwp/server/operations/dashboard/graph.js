@@ -1,5 +1,5 @@
-import { get } from "/ui/api.js";
-import { h, mood, svg } from "/ui/elements.js";
+import { get } from '/ui/api.js';
+import { h, mood, svg } from '/ui/elements.js';
 
 const JOBS_MAX = 120;
 const NAME_MAX = 18;
@@ -22,11 +22,18 @@ export async function graph(last) {
   };
   place(last.job_id);
   const edges = [...jobs.values()].flatMap((job) => drawn(job).map((id) => edge(place(id), place(job.job_id))));
-  const passed = [...jobs.values()].filter((job) => job !== last && job.outcome === "passed").length;
-  return h("figure", { class: "graph" },
-    h("figcaption", {}, `${passed} of ${jobs.size - 1} passed.`, !isAll && " There are more: open a job to see what is before it."),
-    svg("svg", { width: columns.length * STEP.x, height: Math.max(...columns) * STEP.y },
-      edges, [...places].map(([id, at]) => box(jobs.get(id), at))));
+  const passed = [...jobs.values()].filter((job) => job !== last && job.outcome === 'passed').length;
+  return h(
+    'figure',
+    { class: 'graph' },
+    h('figcaption', {}, `${passed} of ${jobs.size - 1} passed.`, !isAll && ' There are more: open a job to see what is before it.'),
+    svg(
+      'svg',
+      { width: columns.length * STEP.x, height: Math.max(...columns) * STEP.y },
+      edges,
+      [...places].map(([id, at]) => box(jobs.get(id), at)),
+    ),
+  );
 }
 
 async function before(last) {
@@ -42,12 +49,13 @@ async function before(last) {
   }
 }
 
-const ifKept = (id) => get(`/v1/jobs/${encodeURIComponent(id)}`).catch((refused) => {
-  if (refused.code !== "not_found") {
-    throw refused;
-  }
-  return { job_id: id, name: id, state: "removed or hidden" };
-});
+const ifKept = (id) =>
+  get(`/v1/jobs/${encodeURIComponent(id)}`).catch((refused) => {
+    if (refused.code !== 'not_found') {
+      throw refused;
+    }
+    return { job_id: id, name: id, state: 'removed or hidden' };
+  });
 
 function edge(from, to) {
   const [x1, y1, y2] = [from.x + BOX.width, from.y + BOX.height / 2, to.y + BOX.height / 2];
@@ -55,16 +63,20 @@ function edge(from, to) {
   const curve = (x, y, toY) => `C${x + bend} ${y} ${x + bend} ${toY} ${x + 2 * bend} ${toY}`;
   // One that passes columns goes between their boxes.
   const between = from.y + (BOX.height + STEP.y) / 2;
-  const way = to.column === from.column + 1 ? curve(x1, y1, y2)
-    : `${curve(x1, y1, between)} H${to.x - 2 * bend} ${curve(to.x - 2 * bend, between, y2)}`;
-  return svg("path", { d: `M${x1} ${y1} ${way}` });
+  const way =
+    to.column === from.column + 1 ? curve(x1, y1, y2) : `${curve(x1, y1, between)} H${to.x - 2 * bend} ${curve(to.x - 2 * bend, between, y2)}`;
+  return svg('path', { d: `M${x1} ${y1} ${way}` });
 }
 
 function box(job, { x, y }) {
   const name = job.name ?? job.queue;
-  const is = job.outcome ?? (job.waiting_for === "after" ? "waits" : job.state);
-  return svg("a", { href: `#/jobs/${encodeURIComponent(job.job_id)}`, class: mood(job) }, svg("title", {}, `${name} ${is}`),
-    svg("rect", { x, y, ...BOX, rx: 6 }),
-    svg("text", { x: x + 10, y: y + 20, class: "name" }, name.length > NAME_MAX ? `${name.slice(0, NAME_MAX - 1)}…` : name),
-    svg("text", { x: x + 10, y: y + 39 }, is));
+  const is = job.outcome ?? (job.waiting_for === 'after' ? 'waits' : job.state);
+  return svg(
+    'a',
+    { href: `#/jobs/${encodeURIComponent(job.job_id)}`, class: mood(job) },
+    svg('title', {}, `${name} ${is}`),
+    svg('rect', { x, y, ...BOX, rx: 6 }),
+    svg('text', { x: x + 10, y: y + 20, class: 'name' }, name.length > NAME_MAX ? `${name.slice(0, NAME_MAX - 1)}…` : name),
+    svg('text', { x: x + 10, y: y + 39 }, is),
+  );
 }
