@@ -44,9 +44,9 @@
     <project.build.outputTimestamp>2026-12-01T00:00:00Z</project.build.outputTimestamp>
 
     <openapi-generator.version>7.25.0</openapi-generator.version>
-    <jersey.version>4.0.2</jersey.version>
+    <jersey.version>4.0.3</jersey.version>
     <grizzly.version>4.1.0</grizzly.version>
-    <jackson.version>2.23.0</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <protobuf.version>4.36.2</protobuf.version>
     <protobuf-compiler.version>4.36.2</protobuf-compiler.version>
     <hibernate-validator.version>9.1.6.Final</hibernate-validator.version>
@@ -69,7 +69,7 @@
     <httpclient.version>5.6.5</httpclient.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.6</logback.version>
+    <logback.version>1.6.10</logback.version>
     <logstash-encoder.version>8.1</logstash-encoder.version>
     <swagger-ui.version>5.34.1</swagger-ui.version>
     <uplot.version>1.6.30</uplot.version>

@@ -36,7 +36,7 @@
     <coroutines.version>1.11.0</coroutines.version>
     <serialization.version>1.9.0</serialization.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <jackson.version>2.23.0</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <retrofit.version>3.0.0</retrofit.version>
     <okhttp.version>4.12.0</okhttp.version>
     <junit.version>6.1.3</junit.version>
