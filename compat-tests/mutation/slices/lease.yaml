@@ -1,6 +1,7 @@
 tests:
   - lease.*
   - http.LongCallsTest
+  - http.connection.SlowReadersTest
 
 survivors:
   lease.AcquireLease:

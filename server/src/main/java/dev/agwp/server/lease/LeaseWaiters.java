@@ -122,7 +122,7 @@ public final class LeaseWaiters implements AutoCloseable {
   private List<Long> blocked(String repo, List<LeaseWaiter> some, Function<LeaseWaiter, WaitingRanges> where) {
     List<WaitingRanges> asked = some.stream().map(where).toList();
     List<InTheWay> found = asked.isEmpty() ? List.of() : database.read(tx -> LeaseMapper.of(tx).blocked(repo, asked));
-    Map<Long, String> paths = found.stream().collect(Collectors.toMap(InTheWay::ticket, InTheWay::path, (one, other) -> one));
+    Map<Long, String> paths = found.stream().collect(Collectors.toMap(InTheWay::ticket, InTheWay::path));
     some.stream().filter(waiter -> paths.containsKey(waiter.ticket())).forEach(waiter -> waiter.hasInItsWay(paths.get(waiter.ticket())));
     return List.copyOf(paths.keySet());
   }

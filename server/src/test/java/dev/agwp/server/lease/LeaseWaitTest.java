@@ -1,5 +1,7 @@
 package dev.agwp.server.lease;
 
+import java.sql.SQLException;
+import java.sql.Connection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeout;
@@ -311,6 +313,29 @@ final class LeaseWaitTest {
     leases.release(second).ok();
 
     assertThat(granted(both).get("fencing_token").asLong()).isEqualTo(3);
+  }
+
+  /** One thread looks for all that wait: it would stand at the lock of this repo, and then refuse the acquire for it. */
+  @Test
+  void who_waits_does_not_ask_for_the_lock_of_its_repo_while_any_of_its_paths_is_held() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection other = database.connect()) {
+      Leases leases = Leases.of(database.serve());
+      ObjectNode first = leases.given("alice", "a");
+      ObjectNode second = leases.given("bob", "b");
+      CompletableFuture<Api.Answer> both = leases.acquireLater("carol", List.of("a", "b"), WAIT);
+      awaitTickets(database, 1);
+      other.createStatement().execute("begin; select from lease_repo for no key update");
+
+      Leases.expire(database, first);
+      for (int looks = 0; looks < 2; looks++) {
+        long aliveUntil = database.number("select max(alive_until) from lease_ticket");
+        await().until(() -> database.number("select max(alive_until) from lease_ticket") > aliveUntil);
+      }
+
+      other.createStatement().execute("rollback");
+      leases.release(second).ok();
+      granted(both);
+    }
   }
 
   private static void assertSentAgainIsAnswered(TestDatabase database, Leases here, Leases there) {

@@ -83,7 +83,7 @@ public final class JobChanges implements AutoCloseable {
     try {
       boolean mayBeMore = !last;
       while (mayBeMore && !repeated.isStopping()) {
-        mayBeMore = database.inTransaction(this::goOn);
+        mayBeMore = goOn();
       }
     } catch (ApiException | PersistenceException | UniqueViolation failed) {
       failure.log(failed);
@@ -93,20 +93,29 @@ public final class JobChanges implements AutoCloseable {
     }
   }
 
-  /** Changes the next jobs of one change; false when there was nothing to do. */
-  private boolean goOn(Transaction tx) {
+  /** Changes the next jobs of one change; false when there was nothing to do, or another server did it. */
+  private boolean goOn() {
     if (System.nanoTime() - passedOverSinceNanos > PASSED_OVER_NANOS) {
       failedIds.poll();
       passedOverSinceNanos = System.nanoTime();
     }
-    JobChangeRow change = JobChangeMapper.of(tx).next(onlyId, failedIds.toArray(String[]::new));
+    JobChangeRow change = database.inTransaction(tx -> JobChangeMapper.of(tx).next(onlyId, failedIds.toArray(String[]::new)));
     if (change == null) {
       return failedIds.poll() != null;
     }
     currentId = change.jobChangeId();
     JobSearch search = search(change.asked());
-    // Where a step ends is told to nobody.
-    JobSearch.Found found = search.next(JobMapper.of(tx), change.beforeSeq(), change.isDryRun() ? JobSearch.LOOKED_AT_MAX : JOBS_MAX, true);
+    int foundMax = change.isDryRun() ? JobSearch.LOOKED_AT_MAX : JOBS_MAX;
+    // Not with the one writer of SQLite, since it may read 10,000 large jobs. Where a step ends is told to nobody.
+    JobSearch.Found found = database.read(tx -> search.next(JobMapper.of(tx), change.beforeSeq(), foundMax, true));
+    return database.inTransaction(tx -> step(tx, change, search, found));
+  }
+
+  /** False when the change was stopped during the search, or another server has taken this step. */
+  private boolean step(Transaction tx, JobChangeRow change, JobSearch search, JobSearch.Found found) {
+    if (!change.equals(JobChangeMapper.of(tx).next(change.jobChangeId(), new String[0]))) {
+      return false;
+    }
     JobChangeMapper.of(tx).update(change.isDryRun() ? change.after(found.lookedTo(), found.jobs().size(), 0, 0)
         : apply(tx, change, found, JobMapper.of(tx).lockFound(search, found.seqs())));
     return true;

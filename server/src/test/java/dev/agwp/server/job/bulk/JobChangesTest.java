@@ -126,6 +126,26 @@ final class JobChangesTest {
     stop(api, "unknown").refused(404, "not_found");
   }
 
+  /** On SQLite what it held would be the one writer. */
+  @Test
+  void a_change_holds_nothing_while_it_searches_and_what_it_finds_after_a_stop_stays_as_it_is() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection other = database.connect()) {
+      Api api = database.serve();
+      enqueue(api, 1, "\"labels\": [\"wrong\"]");
+      other.createStatement().execute("begin; lock table job_label");
+      String id = begin(api, "cancel", "\"labels\": [\"wrong\"]").ok().get("job_change_id").asText();
+      await().until(() -> database.number("select count(*) from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock' "
+          + "and query like '%job_label%'") > 0);
+
+      assertThat(database.rows("select job_change_id from job_change for update skip locked")).containsExactly(id);
+      stop(api, id).ok();
+      other.createStatement().execute("rollback");
+
+      assertThat(done(api, "cancel", "\"queue\": \"q\"", "\"dry_run\": true")).startsWith("found 1,");
+      assertThat(change(api, id).get("state").asText()).isEqualTo("stopped");
+    }
+  }
+
   /** Its first hundred jobs are changed; the database refuses the others for as long as the index is there. */
   private static String aChangeThatStandsHalfway(TestDatabase database, Api api) {
     enqueue(api, 150, "\"priority\": 1");
