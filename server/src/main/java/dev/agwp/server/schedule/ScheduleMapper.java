@@ -33,7 +33,11 @@ public interface ScheduleMapper {
 
   int remove(@Param("name") String name);
 
-  /** The names of those whose next time has come, the oldest first; no other server runs them until the end of the transaction. */
-  List<String> due(@Param("notInZones") Set<String> notInZones, @Param("notNamed") Set<String> notNamed,
+  /**
+   * The names of those whose next time has come, the oldest first; no other server runs them until the end of the transaction.
+   *
+   * @param behindMsMax not those that make up for all they missed and are further behind; null for those too
+   */
+  List<String> due(@Param("notInZones") Set<String> notInZones, @Param("notNamed") Set<String> notNamed, @Param("behindMsMax") Long behindMsMax,
       @Param("schedulesMax") int schedulesMax);
 }

@@ -41,6 +41,8 @@ public final class ScheduledRuns implements AutoCloseable {
   private final Set<String> unknownZones = new HashSet<>();
   /** By name, for one look: until the next they may have been mended, or what they wait for be free. */
   private final Set<String> leftOut = new HashSet<>();
+  /** For one look too, which goes on until all have caught up. */
+  private final Set<String> toldMissed = new HashSet<>();
   private final Set<String> toldUnreadable = new HashSet<>();
   private final RepeatedWork repeated = new RepeatedWork("agwp-schedules", LOOK_EVERY_MS, last -> runDue());
   /** The name of the one whose job is being stored; null for none. */
@@ -64,6 +66,7 @@ public final class ScheduledRuns implements AutoCloseable {
 
   private void runDue() {
     leftOut.clear();
+    toldMissed.clear();
     try {
       boolean mayBeMore = true;
       while (mayBeMore && !repeated.isStopping()) {
@@ -96,7 +99,7 @@ public final class ScheduledRuns implements AutoCloseable {
   /** One run of each of the first that are due; false when none was. */
   private boolean run(Transaction tx, List<NewJob> enqueued) {
     enqueued.clear();
-    List<String> due = ScheduleMapper.of(tx).due(unknownZones, leftOut, SCHEDULES_MAX);
+    List<String> due = due(ScheduleMapper.of(tx));
     if (due.isEmpty()) {
       return false;
     }
@@ -110,6 +113,12 @@ public final class ScheduledRuns implements AutoCloseable {
     }
     running = null;
     return true;
+  }
+
+  /** Those that make up for all they missed come last: that may take minutes, in which the others would miss their runs too. */
+  private List<String> due(ScheduleMapper schedules) {
+    List<String> first = schedules.due(unknownZones, leftOut, MISSED_AFTER_MS, SCHEDULES_MAX);
+    return first.isEmpty() ? schedules.due(unknownZones, leftOut, null, SCHEDULES_MAX) : first;
   }
 
   /** Empty for one that this server cannot run. It is left out from now on, or it would hold up all behind it. */
@@ -135,7 +144,10 @@ public final class ScheduledRuns implements AutoCloseable {
     RunTimes times = RunTimes.of(schedule.cron(), schedule.timeZone());
     long at = schedule.nextAt();
     if (now - at > MISSED_AFTER_MS) {
-      LOG.warn("schedule {} missed its run of {}; missed_runs is {}", schedule.name(), Instant.ofEpochMilli(at), schedule.missedRuns());
+      if (toldMissed.add(schedule.name())) {
+        LOG.warn("schedule {} missed its run of {} and any since; missed_runs is {}", schedule.name(), Instant.ofEpochMilli(at),
+            schedule.missedRuns());
+      }
       switch (schedule.missedRuns()) {
         case "skip" :
           return schedule.goingOnAt(times.after(now - MISSED_AFTER_MS));

@@ -73,6 +73,9 @@
     select name
       from schedule
      where next_at &lt;= <include refid="dialect.now_ms"/>
+    <if test="behindMsMax != null">
+       and (missed_runs &lt;&gt; 'all' or next_at &gt;= <include refid="dialect.now_ms"/> - #{behindMsMax})
+    </if>
     <foreach collection="notInZones" item="zone" open="and time_zone not in (" separator=", " close=")">#{zone}</foreach>
     <foreach collection="notNamed" item="name" open="and name not in (" separator=", " close=")">#{name}</foreach>
      order by next_at

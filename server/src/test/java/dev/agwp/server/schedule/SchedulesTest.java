@@ -90,6 +90,24 @@ final class SchedulesTest {
   }
 
   @EveryDatabase
+  void a_schedule_that_is_on_time_comes_before_those_that_make_up_for_much_which_the_log_names_once(TestDatabase database) {
+    Api api = database.serve();
+    String behind = "behind-" + UUID.randomUUID();
+    set(api, behind, YEARLY, JOB, "\"missed_runs\": \"all\"").ok();
+    set(api, "punctual", YEARLY, "\"job\": {\"queue\": \"punctual\"}").ok();
+    long now = Instant.now().toEpochMilli();
+    try (LogLines log = LogLines.of(ScheduledRuns.class)) {
+      database.change("update schedule set cron = '0 * * * *', next_at = " + now + " - case when name = 'punctual' then 0 else "
+          + Duration.ofHours(5).toMillis() + " end");
+
+      await().until(() -> depth(api, "q") >= 6);
+
+      assertThat(database.rows("select queue from job order by seq")).startsWith("punctual", "q");
+      assertThat(log.lines()).filteredOn(line -> line.getFormattedMessage().contains(behind + " missed")).hasSize(1);
+    }
+  }
+
+  @EveryDatabase
   void a_run_that_is_due_is_lost_neither_by_a_change_nor_for_being_days_ago(TestDatabase database) {
     Api api = database.serve();
     String farAway = " 1 " + YearMonth.now(ZoneOffset.UTC).plusMonths(6).getMonthValue() + " *\"";
