@@ -35,6 +35,9 @@ final class EveryPlanTest {
   /** After a restore, and the report that is chosen where it is the quicker one. */
   private static final List<String> MEANT_TO_READ_ALL =
       List.of("LeaseMapper.endAll lease", "LeaseMapper.endAllPaths lease_path_of_lease", "QueueMapper.loadsByWalk job_due");
+  /** The same ones, as far as SQLite has no key for them. */
+  private static final List<String> ON_SQLITE = List.of("DatabaseMapper.writtenAhead job", "DependencyMapper.anyUnsettled job_dependency_unsettled",
+      "DependencyMapper.takeUnsettled job_dependency_unsettled", "LeaseMapper.endAll lease", "LeaseMapper.endAllPaths lease_path_of_lease");
   /** Of as many jobs and leases as numbers, which are then under way. */
   private static final List<String> BY_DAY = List.of(
       "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, payload, unique_key) "
@@ -69,6 +72,37 @@ final class EveryPlanTest {
     }
   }
 
+  @Test
+  void on_sqlite_too_no_statement_reads_all_of_a_table_that_grows_but_those_that_are_meant_to() throws SQLException {
+    Set<String> scans = new TreeSet<>();
+    try (TestDatabase database = TestDatabase.sqlite(); Database opened = AgwpDatabase.open(database.url());
+        SqlSession session = opened.openSession()) {
+      // A plan names a table by its alias, where it has one.
+      List<String> indexes =
+          database.rows("select name from sqlite_schema where type = 'index' and tbl_name in ('" + String.join("', '", GROWING) + "')");
+      for (String id : explainable(session)) {
+        new HotStatement(database.url(), id, lists(), List.of()).explained(session, "explain query plan ").stream()
+            .map(step -> step.split(" ")).filter(words -> words[0].equals("SCAN"))
+            .filter(words -> GROWING.contains(words[1]) || indexes.contains(words[words.length - 1]))
+            .forEach(words -> scans.add(name(id) + " " + words[words.length - 1]));
+      }
+    }
+
+    assertThat(scans).containsExactlyInAnyOrderElementsOf(ON_SQLITE);
+  }
+
+  private static List<String> explainable(SqlSession session) {
+    return session.getConfiguration().getMappedStatementNames().stream()
+        .filter(id -> id.startsWith(SERVER) && !NOT_EXPLAINED.contains(name(id)))
+        .filter(id -> session.getConfiguration().getMappedStatement(id).getBoundSql(lists()).getSql()
+            .matches("(?s)(with|select|insert|update|delete)\\s.*"))
+        .toList();
+  }
+
+  private static String name(String id) {
+    return id.replaceAll(".*\\.(\\w+\\.\\w+)$", "$1");
+  }
+
   /** Each as its statement, and the index or table that it reads without knowing the first column of what it wants; one repo may have all rows. */
   private static Set<String> scansWithoutAKey(TestDatabase database) throws SQLException, IOException {
     Map<String, String> firstColumns = database.rows("select cast(indexrelid as regclass), "
@@ -76,17 +110,12 @@ final class EveryPlanTest {
         .map(row -> row.split("\\|", 2)).collect(toMap(row -> row[0], row -> row[1]));
     Set<String> scans = new TreeSet<>();
     try (Database opened = AgwpDatabase.open(HotStatement.withOpenParameters(database.url())); SqlSession session = opened.openSession()) {
-      for (String id : session.getConfiguration().getMappedStatementNames().stream().filter(each -> each.startsWith(SERVER)).toList()) {
-        String name = id.replaceAll(".*\\.(\\w+\\.\\w+)$", "$1");
-        if (!NOT_EXPLAINED.contains(name)
-            && session.getConfiguration().getMappedStatement(id).getBoundSql(lists()).getSql()
-                .matches("(?s)(with|select|insert|update|delete)\\s.*")) {
-          String plan = new HotStatement(database.url(), id, lists(), List.of()).explained(session, "explain (generic_plan, format json) ").get(0);
-          steps(new ObjectMapper().readTree(plan).get(0).get("Plan"))
-              .filter(step -> step.get("Node Type").asText().endsWith("Scan") && GROWING.contains(step.path("Relation Name").asText()))
-              .filter(step -> !step.path("Index Cond").asText().contains("(" + firstColumns.get(step.path("Index Name").asText()) + " "))
-              .forEach(step -> scans.add(name + " " + step.path("Index Name").asText(step.get("Relation Name").asText())));
-        }
+      for (String id : explainable(session)) {
+        String plan = new HotStatement(database.url(), id, lists(), List.of()).explained(session, "explain (generic_plan, format json) ").get(0);
+        steps(new ObjectMapper().readTree(plan).get(0).get("Plan"))
+            .filter(step -> step.get("Node Type").asText().endsWith("Scan") && GROWING.contains(step.path("Relation Name").asText()))
+            .filter(step -> !step.path("Index Cond").asText().contains("(" + firstColumns.get(step.path("Index Name").asText()) + " "))
+            .forEach(step -> scans.add(name(id) + " " + step.path("Index Name").asText(step.get("Relation Name").asText())));
       }
     }
     return scans;

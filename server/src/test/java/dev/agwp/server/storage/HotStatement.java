@@ -7,8 +7,11 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ibatis.mapping.SqlCommandType;
 import org.apache.ibatis.session.SqlSession;
+import org.sqlite.ProgressHandler;
+import org.sqlite.SQLiteConnection;
 
 /**
  * A statement as the server runs it, on a connection with the server's settings. Whatever it writes is undone.
@@ -54,6 +57,25 @@ record HotStatement(String url, String id, Map<String, Object> parameters, List<
   /** How often PostgreSQL began to read a table or one of its indexes, if only to find nothing. */
   long scans() throws SQLException {
     return counted("seq_scan", "pg_stat_get_xact_numscans");
+  }
+
+  /** The instructions that the virtual machine of SQLite takes for it: some for each row that it reads. */
+  long steps() throws SQLException {
+    try (Database database = AgwpDatabase.open(url); SqlSession session = database.openSession()) {
+      AtomicLong steps = new AtomicLong();
+      session.getConnection().setAutoCommit(false);
+      ProgressHandler.setHandler(session.getConnection().unwrap(SQLiteConnection.class), 1, new ProgressHandler() {
+        @Override
+        protected int progress() {
+          steps.incrementAndGet();
+          return 0;
+        }
+      });
+      session.selectList(id, parameters);
+      long taken = steps.get();
+      session.getConnection().rollback();
+      return taken;
+    }
   }
 
   private long counted(String ofTable, String ofIndex) throws SQLException {

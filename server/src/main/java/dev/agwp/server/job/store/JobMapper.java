@@ -27,7 +27,11 @@ public interface JobMapper {
   /** Those that there are, in any order. */
   List<JobRow> findLiveByUniqueKeys(@Param("rows") List<UniqueKey> keys);
 
-  /** @param dueAtMin before which none is looked for, here and in {@link #millisUntilDue} */
+  /**
+   * The first ones that are due; of large ones on SQLite fewer.
+   *
+   * @param dueAtMin before which none is looked for, here and in {@link #millisUntilDue}
+   */
   List<SettledJob> settleDue(@Param("dueAtMin") long dueAtMin, @Param("jobsMax") int jobsMax);
 
   /** Those of them that are queued again, for later. */
@@ -52,9 +56,14 @@ public interface JobMapper {
   List<JobRow> claimFromBookmarks(@Param("byQueue") Map<String, List<Stretch>> byQueue, @Param("rows") List<Claiming> requests,
       @Param("maxJobs") int maxJobs, @Param("jobsMax") int jobsMax);
 
-  /** As {@link #claim}, from queues of which some are limited; {@link dev.agwp.server.queue.LimitedQueues#lock} comes before. */
+  /**
+   * As {@link #claim}, from queues of which some are limited; {@link dev.agwp.server.queue.LimitedQueues#lock} comes before.
+   *
+   * @param after null for all jobs; else only those of its priority that come after it in claim order
+   * @param below those of lower priorities instead: the index is entered at one place, and has these behind the others
+   */
   List<JobRow> claimLimited(@Param("queues") List<String> queues, @Param("rows") List<Claiming> requests, @Param("maxJobs") int maxJobs,
-      @Param("jobsMax") int jobsMax);
+      @Param("jobsMax") int jobsMax, @Param("after") JobRow after, @Param("below") boolean below);
 
   /** As {@code Job.waiting_for} in the contract. */
   String waitingFor(@Param("jobId") String jobId);

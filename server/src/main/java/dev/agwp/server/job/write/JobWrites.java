@@ -25,6 +25,7 @@ import dev.agwp.spec.audit.Event.Field;
 import dev.agwp.spec.audit.EventKind;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -131,13 +132,14 @@ public final class JobWrites {
     List<SettledJob> settled = byWish.isEmpty() ? List.of() : settle(tx, SETTLED_PER_CLAIM_MAX);
     // Asked once: a queue that turns out to be limited meanwhile is not locked.
     List<List<String>> counted = byWish.values().stream().map(alike -> alike.get(0).queues()).filter(limited::isAmong).toList();
-    List<String> held = counted.isEmpty() ? List.of() : limited.lock(tx, counted.stream().flatMap(List::stream).toList());
+    // Those that somebody holds, and then those that were read to their end.
+    Set<String> passedOver = new HashSet<>(counted.isEmpty() ? List.of() : limited.lock(tx, counted.stream().flatMap(List::stream).toList()));
     for (List<Claiming> alike : byWish.values()) {
       List<String> queues = alike.get(0).queues();
-      if (counted.contains(queues)) {
-        claimLimited(tx, queues.stream().filter(queue -> !held.contains(queue)).toList(), alike, claimed);
-      } else {
+      if (!counted.contains(queues)) {
         claimUnlimited(tx, alike, claimed);
+      } else if (!claimLimited(tx, queues.stream().filter(queue -> !passedOver.contains(queue)).toList(), alike, claimed)) {
+        passedOver.addAll(queues);
       }
     }
     return settled;
@@ -167,17 +169,30 @@ public final class JobWrites {
     return queues.size() == 1 ? jobs.claim(queues.get(0), requests, maxJobs, jobsMax) : jobs.claimFromAny(queues, requests, maxJobs, jobsMax);
   }
 
-  /** Jobs that are too many together stand in each other's way, but not in that of those behind them: who got none looks there. */
-  private void claimLimited(Transaction tx, List<String> queues, List<Claiming> requests, Map<JobCall, List<JobRow>> claimed) {
+  /**
+   * Jobs that are too many together stand in each other's way, but not in that of those behind them: who got none looks there. It goes on behind the
+   * first job that was given, or what waits for its key before that would be read once for each request.
+   *
+   * @return whether each has got a job
+   */
+  private boolean claimLimited(Transaction tx, List<String> queues, List<Claiming> requests, Map<JobCall, List<JobRow>> claimed) {
+    int maxJobs = requests.get(0).maxJobs();
     List<Claiming> left = requests;
-    List<JobRow> jobs;
-    do {
-      int maxJobs = left.get(0).maxJobs();
-      jobs = queues.isEmpty() ? new ArrayList<>() : JobMapper.of(tx).claimLimited(queues, left, maxJobs, left.size() * maxJobs);
+    JobRow after = null;
+    boolean below = false;
+    while (!left.isEmpty()) {
+      List<JobRow> jobs =
+          queues.isEmpty() ? new ArrayList<>() : JobMapper.of(tx).claimLimited(queues, left, maxJobs, left.size() * maxJobs, after, below);
       give(tx, left, jobs, claimed);
+      if (jobs.isEmpty() && (after == null || below)) {
+        return false;
+      }
       limited.claimed(tx, jobs.stream().map(JobRow::queue).toList());
       left = left.stream().filter(request -> claimed.get(request).isEmpty()).toList();
-    } while (!jobs.isEmpty() && !left.isEmpty());
+      below = jobs.isEmpty();
+      after = jobs.stream().min(JobRow.CLAIM_ORDER).orElse(after);
+    }
+    return true;
   }
 
   private void give(Transaction tx, List<Claiming> requests, List<JobRow> jobs, Map<JobCall, List<JobRow>> claimed) {

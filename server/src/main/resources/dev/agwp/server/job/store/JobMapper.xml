@@ -140,6 +140,20 @@
               where retry_delay is not null) as policy)
   </sql>
 
+  <sql id="first_due">
+    from job where due_at between #{dueAtMin} and (select now_ms from clock) order by due_at limit <include refid="jobs_max"/>
+  </sql>
+  <sql id="due" databaseId="postgresql">
+    select seq as due_seq, (select now_ms from clock) as now_ms <include refid="first_due"/> <include refid="dialect.skip_locked"/>
+  </sql>
+  <!-- SQLite writes each payload anew, and nothing else meanwhile: none after the first 8 MiB. -->
+  <sql id="due" databaseId="sqlite">
+    select seq as due_seq, (select now_ms from clock) as now_ms
+      from (select seq, sum(bytes) over (order by due_at, seq) - bytes as bytes_before
+              from (select seq, due_at, octet_length(payload) as bytes <include refid="first_due"/>))
+     where bytes_before &lt; 8388608
+  </sql>
+
   <!--
     Looks at rows whose due_at has come: a scheduled job becomes claimable, a claim whose lease ran out does too, or ends dead
     when that was its last attempt, and a claim that was kept by heartbeats is put off to the end of its lease. Dead ends too what has no claim
@@ -147,14 +161,7 @@
   -->
   <select id="settleDue" resultType="dev.agwp.server.job.store.SettledJob" affectData="true" flushCache="true">
     with <include refid="clock"/>,
-    due as materialized (
-      select seq as due_seq, (select now_ms from clock) as now_ms
-        from job
-       where due_at between #{dueAtMin} and (select now_ms from clock)
-       order by due_at
-       limit <include refid="jobs_max"/>
-      <include refid="dialect.skip_locked"/>
-    )
+    due as materialized (<include refid="due"/>)
     update job
        set state = case when <include refid="ends"/> then 'dead' else state end,
            claimable = (state = 'queued' or <include refid="expired"/>) and not <include refid="ends"/>,
@@ -204,13 +211,17 @@
      or state = 'claimed' and lease_expires_at &lt;= (select now_ms from clock) and attempts_used &lt; max_attempts)
   </sql>
 
+  <!-- SQLite would ask that anew for each job of a paused queue: it is given no name to look for instead. -->
+  <sql id="is_paused_or_limited">exists (select 1 from queue where name = #{queue} and (paused or limited))</sql>
+  <sql id="is_of_open_queue" databaseId="postgresql">queue = #{queue} and not <include refid="is_paused_or_limited"/></sql>
+  <sql id="is_of_open_queue" databaseId="sqlite">queue = (select #{queue} where not <include refid="is_paused_or_limited"/>)</sql>
+
   <sql id="claimable_of_queue">
     select seq as candidate_seq, priority, run_at, octet_length(payload) as bytes
       from job
-     where queue = #{queue}
+     where <include refid="is_of_open_queue"/>
        and claimable
        and <include refid="may_be_claimed"/>
-       and not exists (select 1 from queue where name = #{queue} and (paused or limited))
   </sql>
 
   <sql id="first_in_order">order by priority desc, run_at, seq limit <include refid="jobs_max"/> <include refid="dialect.skip_locked"/></sql>
@@ -320,7 +331,8 @@
   <!--
     The same for queues of which some are limited, and locked by this transaction: what is claimed is counted, so that nothing leaks where a claim
     ends in whatever way (ADR-0048). A job that is given to the next one after its lease ran out was counted before. Of the first jobs in claim order
-    those stay that are not too many together: who got none for that reason asks again.
+    those stay that are not too many together: who got none for that reason asks again. Without the cross join, whose order it keeps, SQLite reads
+    all jobs that there are to find the busy keys.
   -->
   <select id="claimLimited" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
     with <include refid="clock"/>,
@@ -333,10 +345,17 @@
        where name in <foreach collection="queues" item="queue" open="(" separator=", " close=")">#{queue}</foreach>
          and not paused
     ),
+    giving as materialized (
+      select name
+        from room
+       where rate_left &gt; 0
+         and (claims_left &gt; 0 or (select count(case when claimable then 1 end) from job where job.queue = name and state = 'claimed') &gt; 0)
+    ),
     busy as materialized (
       select queue as busy_queue, concurrency_key as busy_key, count(*) as claims, count(*) &gt;= min(of_key_max) as is_full
-        from job join room on name = queue
-       where state = 'claimed'
+        from room cross join job
+       where queue = name
+         and state = 'claimed'
          and concurrency_key is not null
        group by queue, concurrency_key
     ),
@@ -356,17 +375,21 @@
         and claimed_at &lt; (select now_ms from clock) + 60000 + rate_limit_period_seconds * 1000)
   </sql>
 
-  <!-- As little as may be for each queue: SQLite lets a statement read 1,000 tables, and counts those of room and busy wherever they are named. -->
+  <!--
+    As little as may be for each queue: SQLite lets a statement read 1,000 tables, and counts those of room and busy wherever they are named. Of a
+    queue that has nothing to give there is no name to look for, so that its backlog is not read.
+  -->
   <sql id="first_of_limited_queue">
     select candidate_seq, queue, priority, run_at, bytes, concurrency_key, is_new
       from (
         select seq as candidate_seq, queue, priority, run_at, octet_length(payload) as bytes, concurrency_key,
                case when state = 'queued' then 1 else 0 end as is_new
           from job
-         where queue = #{queue}
+         where queue = (select name from giving where name = #{queue})
            and claimable
            and <include refid="may_be_claimed"/>
-           and (select rate_left from room where name = #{queue}) &gt; 0
+        <if test="after != null and !below">and priority = #{after.priority} and (run_at, seq) &gt; (#{after.runAt}, #{after.seq})</if>
+        <if test="after != null and below">and priority &lt; #{after.priority}</if>
            and (state = 'claimed'
                 or (select claims_left from room where name = #{queue}) &gt; 0
                    and (concurrency_key is null or concurrency_key not in (select busy_key from busy where busy_queue = #{queue} and is_full)))

@@ -1,0 +1,144 @@
+package dev.agwp.server.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.agwp.server.AgwpDatabase;
+import dev.agwp.server.job.HotStatements;
+import dev.agwp.server.job.bookmark.Bookmarks;
+import dev.agwp.server.job.store.Claiming;
+import dev.agwp.server.job.store.Holder;
+import dev.agwp.server.job.store.JobCall;
+import dev.agwp.server.job.store.JobMapper;
+import dev.agwp.server.job.store.JobRow;
+import dev.agwp.server.job.write.JobMeters;
+import dev.agwp.server.job.write.JobWrites;
+import dev.agwp.server.lease.integration.ValidatedChanges;
+import dev.agwp.server.queue.LimitedQueues;
+import dev.agwp.server.queue.QueueSignals;
+import dev.agwp.server.testing.EveryDatabase;
+import dev.agwp.server.testing.TestDatabase;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** What jobs that may not be claimed yet cost the calls of others, told by what is read and not by a clock. */
+final class HeldBackJobsTest {
+  private static final int JOBS = 5_000;
+  private static final int KEYS = 20;
+  private static final String KEY_BY_KEY = "'k' || ((n - 1) / " + JOBS / KEYS + ")";
+  private static final long FAR_AHEAD = 4_102_444_800_000L;
+
+  @EveryDatabase
+  void a_claim_does_not_read_the_backlog_of_a_queue_that_is_paused_full_or_at_its_rate(TestDatabase database) throws SQLException {
+    fill(database, "0", "null");
+    database.change("update job set state = 'claimed', claimable = false, lease_expires_at = " + FAR_AHEAD + " where seq = 1");
+    database.change("insert into queue_claims (queue, claimed_at, jobs) values ('q', " + System.currentTimeMillis() + ", 1)");
+
+    for (String closed : List.of("paused = true", "paused = false, concurrency_limit = 1",
+        "concurrency_limit = null, rate_limit = 1, rate_limit_period_seconds = 3600")) {
+      database.change("update queue set " + closed);
+      assertThat(cost(database, "claimLimited", Map.of())).as(closed).isLessThan(JOBS / 2);
+    }
+    database.change("update queue set paused = true, limited = false");
+    assertThat(cost(database, "claim", Map.of("queue", "q"))).isLessThan(JOBS / 2);
+  }
+
+  @EveryDatabase
+  void who_goes_on_behind_a_job_does_not_read_those_before_it(TestDatabase database) throws SQLException {
+    fill(database, "case when n < " + JOBS + " then 1 else 0 end", "'k'");
+    database.change("update job set state = 'claimed', claimable = false, lease_expires_at = " + FAR_AHEAD + " where seq = " + (JOBS - 1));
+    try (Database opened = AgwpDatabase.open(database.url())) {
+      JobRow after = opened.read(tx -> JobMapper.of(tx).find("j" + (JOBS - 1)));
+
+      assertThat(cost(database, "claimLimited", Map.of())).as("from the head").isGreaterThan(JOBS / 2);
+      assertThat(cost(database, "claimLimited", Map.of("after", after, "below", false))).isLessThan(JOBS / 2);
+      assertThat(cost(database, "claimLimited", Map.of("after", after, "below", true))).isLessThan(JOBS / 2);
+    }
+  }
+
+  @EveryDatabase
+  void claims_that_come_together_get_the_first_job_of_each_key_whatever_its_priority(TestDatabase database) {
+    fill(database, "-((n - 1) / " + 3 * JOBS / KEYS + ")", KEY_BY_KEY);
+
+    List<Long> given = claimTogether(database, KEYS + 1, worker -> List.of("q"));
+
+    assertThat(given).isEqualTo(IntStream.range(0, KEYS).mapToObj(key -> 1L + key * JOBS / KEYS).toList());
+  }
+
+  @Test
+  void claims_that_come_together_read_the_jobs_that_wait_for_their_keys_once() {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      fill(database, "0", KEY_BY_KEY);
+
+      assertThat(claimTogether(database, KEYS, worker -> List.of("q"))).hasSize(KEYS);
+
+      assertThat(readInClaimOrder(database)).isLessThan(2 * JOBS);
+    }
+  }
+
+  @Test
+  void claims_that_each_name_a_queue_of_their_own_too_read_them_once() {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      fill(database, "0", "'k'");
+
+      assertThat(claimTogether(database, KEYS, worker -> List.of("q", "own" + worker))).containsExactly(1L);
+
+      assertThat(readInClaimOrder(database)).isLessThan(2 * JOBS);
+    }
+  }
+
+  @Test
+  void on_sqlite_large_jobs_whose_time_comes_together_are_written_8_mib_at_a_time() {
+    try (TestDatabase database = TestDatabase.sqlite(); Database opened = AgwpDatabase.open(database.url())) {
+      fill(database, "0", "null");
+      database.change("update job set claimable = false, due_at = 1, payload = json_object('a', hex(zeroblob(128 * 1024 - 4))) where seq <= 40");
+
+      assertThat(IntStream.range(0, 3).map(each -> opened.inTransaction(tx -> JobMapper.of(tx).settleDue(0, 1_000)).size()))
+          .containsExactly(32, 8, 0);
+    }
+  }
+
+  /** Of the limited queue {@code q}; the two are expressions, of the number {@code n} of the job. */
+  private static void fill(TestDatabase database, String priority, String key) {
+    database.change("insert into queue (name, created_at, limited) values ('q', 1, true)");
+    database.change("with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < " + JOBS + ") "
+        + "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, payload, concurrency_key) "
+        + "select 'j' || n, 'q', 'queued', true, " + priority + ", n, 5, n, n, '{}', " + key + " from numbers");
+  }
+
+  /** In rows of PostgreSQL, or steps of SQLite, of a claim of one job from {@code q}. */
+  private static long cost(TestDatabase database, String statement, Map<String, Object> more) throws SQLException {
+    Map<String, Object> parameters = new HashMap<>(more);
+    parameters.putAll(Map.of("queues", List.of("q"), "rows", HotStatements.claimOf("w", 1), "maxJobs", 1, "jobsMax", 1));
+    HotStatement claim = new HotStatement(database.url(), JobMapper.class.getName() + "." + statement, parameters, List.of("job"));
+    return database.isPostgresql() ? claim.rowsRead() : claim.steps();
+  }
+
+  /** In one transaction; answers the places of the jobs that they get, in the order of the workers. */
+  private static List<Long> claimTogether(TestDatabase database, int workers, IntFunction<List<String>> queues) {
+    List<Claiming> requests =
+        IntStream.range(0, workers).mapToObj(i -> Claiming.of(new Holder("local", "w" + i), queues.apply(i), null, null, null, "call")).toList();
+    QueueSignals signals = new QueueSignals(queue -> {}, queue -> {});
+    try (Database opened = AgwpDatabase.open(database.url()); LimitedQueues limited = new LimitedQueues(opened, signals)) {
+      limited.start();
+      JobWrites writes =
+          new JobWrites(new ValidatedChanges(), limited, new Bookmarks(opened), signals, new JobMeters(new SimpleMeterRegistry()), jobId -> {});
+      Map<JobCall, List<JobRow>> claimed = new IdentityHashMap<>();
+      opened.inTransaction(tx -> writes.claim(tx, requests, claimed));
+      return requests.stream().flatMap(request -> claimed.get(request).stream()).map(JobRow::seq).toList();
+    }
+  }
+
+  /** A connection tells its counts at the latest when it ends, and those of one transaction together. */
+  private static long readInClaimOrder(TestDatabase database) {
+    return await().until(() -> database.number("select idx_tup_read from pg_stat_user_indexes where indexrelname = 'job_claim_order'"),
+        read -> read > 0);
+  }
+}
