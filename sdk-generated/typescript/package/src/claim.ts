@@ -1,4 +1,4 @@
-import { askedMs, LostClaim } from './errors.js';
+import { AgwpError, askedMs, LostClaim } from './errors.js';
 import type { Heartbeats } from './heartbeats.js';
 import type { HeartbeatJobRequest } from './models/HeartbeatJobRequest.js';
 import type { Job } from './models/Job.js';
@@ -144,6 +144,9 @@ export class Claim {
       this.lose(problem.message);
     } else if (leftMs > 0) {
       this.#schedule(againInMs(this.#leaseMs, leftMs, problem));
+      if (this.#isKept && problem instanceof AgwpError) {
+        this.#heartbeats.failed(this, problem);
+      }
     } else {
       this.lose(RAN_OUT);
     }

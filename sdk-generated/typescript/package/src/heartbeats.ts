@@ -1,6 +1,7 @@
 import type { Claim } from './claim.js';
 import type { AgwpClient } from './client.js';
 import { askedMs } from './errors.js';
+import type { AgwpError } from './errors.js';
 import { CallsForMany } from './shared.js';
 import { StandIn } from './stand-in.js';
 
@@ -20,6 +21,8 @@ export class Heartbeats {
   constructor(
     readonly client: AgwpClient,
     readonly leaseSeconds: number,
+    /** Is told of each that did not get through and will be sent again. */
+    readonly failed: (claim: Claim, problem: AgwpError) => void,
   ) {
     // Half of the time between two heartbeats: once taken along, a claim stays in step with the others.
     this.#aheadMs = (leaseSeconds * 1000) / 6;

@@ -43,6 +43,8 @@ export type JobHandler = (job: ClaimedJob) => Outcome | Promise<Outcome>;
 export interface WorkerListener {
   /** A job was claimed and its handler begins. */
   claimed?(job: Job): void;
+  /** A heartbeat did not get through. It is sent again until the lease has run out. Not of those sent while a handler blocks the event loop. */
+  heartbeatFailed?(job: Job, problem: AgwpError): void;
   /** The handler threw; the attempt is about to be reported as failed. */
   handlerFailed?(job: Job, thrown: unknown): void;
   /** The server has taken the outcome: the handler's, or a failure with the reason `outcome_refused` where it refused that. */
@@ -235,7 +237,9 @@ export class Worker {
     }
     this.#requireFencing = given.requireFencing ?? false;
     this.#listener = given.listener ?? {};
-    this.#heartbeats = new Heartbeats(client, this.#leaseSeconds);
+    this.#heartbeats = new Heartbeats(client, this.#leaseSeconds, (claim, problem) => {
+      this.#hear(() => this.#listener.heartbeatFailed?.(claim.job, problem));
+    });
     this.#reports = new Reports(client, this.#leaseSeconds, this.#ended.signal);
     // Every report that runs listens to them.
     setMaxListeners(0, this.#ended.signal, this.#closing.signal);

@@ -195,6 +195,7 @@ export interface Heard {
   unknown: Job[];
   unavailable: AgwpError[];
   handlerFailed: unknown[];
+  heartbeatFailed: string[];
 }
 
 /** A worker that runs until the test ends, and what its listener heard. */
@@ -203,7 +204,7 @@ export function aWorker(
   client: AgwpClient,
   options: Pick<WorkerOptions, 'queues' | 'handler'> & Partial<WorkerOptions>,
 ): { worker: Worker; heard: Heard; ran: Promise<unknown> } {
-  const heard: Heard = { claimed: [], reported: [], released: [], lost: [], unknown: [], unavailable: [], handlerFailed: [] };
+  const heard: Heard = { claimed: [], reported: [], released: [], lost: [], unknown: [], unavailable: [], handlerFailed: [], heartbeatFailed: [] };
   const listener: WorkerListener = {
     claimed: (job) => heard.claimed.push(job),
     reported: (_job, outcome) => heard.reported.push(outcome),
@@ -211,6 +212,7 @@ export function aWorker(
     lost: (_job, why) => heard.lost.push(why),
     unknown: (job) => heard.unknown.push(job),
     unavailable: (problem) => heard.unavailable.push(problem),
+    heartbeatFailed: (job, problem) => heard.heartbeatFailed.push(`${job.jobId}: ${problem.message}`),
     handlerFailed: (_job, thrown) => heard.handlerFailed.push(thrown),
   };
   const worker = new Worker(client, { label: 'w1', waitSeconds: 1, leaseSeconds: 30, graceSeconds: 0, listener, ...options });

@@ -225,6 +225,7 @@ test('a_heartbeat_without_answer_is_unknown_and_sent_again', async (t) => {
 
   await inState(id, 'succeeded');
   assert.deepEqual(heard.lost, []);
+  assert.match(heard.heartbeatFailed[0] ?? '', new RegExp(`^${id}: no answer from`));
 });
 
 test('a_claim_whose_answer_was_lost_strands_no_job', async (t) => {
