@@ -72,6 +72,15 @@ final class HeldBackJobsTest {
     assertThat(given).isEqualTo(IntStream.range(0, KEYS).mapToObj(key -> 1L + key * JOBS / KEYS).toList());
   }
 
+  @EveryDatabase
+  void a_job_behind_those_that_wait_for_their_key_comes_before_later_ones_of_another_queue(TestDatabase database) {
+    fill(database, "case when n <= 5 then 9 else 5 end", "case when n <= 5 then 'k' end");
+    database.change("insert into queue (name, created_at) values ('other', 1)");
+    database.change("update job set queue = 'other', priority = 0 where seq > 7");
+
+    assertThat(claimTogether(database, 4, worker -> List.of("q", "other"))).containsExactly(1L, 6L, 7L, 8L);
+  }
+
   @Test
   void claims_that_come_together_read_the_jobs_that_wait_for_their_keys_once() {
     try (TestDatabase database = TestDatabase.postgresql()) {

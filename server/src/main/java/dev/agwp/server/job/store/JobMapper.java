@@ -59,7 +59,8 @@ public interface JobMapper {
   /**
    * As {@link #claim}, from queues of which some are limited; {@link dev.agwp.server.queue.LimitedQueues#lock} comes before.
    *
-   * @param after null for all jobs; else only those of its priority that come after it in claim order
+   * @param after null for all jobs; else only those of its priority that come after it in claim order. SQLite enters the index at the first
+   *     with its {@code run_at}
    * @param below those of lower priorities instead: the index is entered at one place, and has these behind the others
    */
   List<JobRow> claimLimited(@Param("queues") List<String> queues, @Param("rows") List<Claiming> requests, @Param("maxJobs") int maxJobs,

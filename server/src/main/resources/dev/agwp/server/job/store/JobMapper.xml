@@ -399,23 +399,36 @@
       ) as of_queue
   </sql>
 
+  <!--
+    Where the first ones of a queue were too many for their keys, it may have more behind them: jobs of other queues that come later than the last
+    one read must not go before those.
+  -->
   <sql id="within_limits">
     select candidate_seq, priority, run_at, bytes
       from (
-        select of_keys.*, row_number() over claim_order as place, sum(is_new) over claim_order as place_of_new
+        select of_queues.*,
+               fits = 1 and place &lt;= rate_left and (is_new = 0 or place_of_new &lt;= claims_left) as is_within,
+               count(case when place_read = #{jobsMax} and place &lt; rate_left and place_of_new &lt; claims_left then 1 end)
+                 over (order by priority desc, run_at, candidate_seq rows between unbounded preceding and 1 preceding) as gaps_before
           from (
-            select first_ones.*,
-                   row_number() over (partition by queue, concurrency_key, is_new order by priority desc, run_at, candidate_seq)
-                     + coalesce((select claims from busy where busy_queue = queue and busy_key = concurrency_key), 0) as place_of_key
-              from first_ones
-          ) as of_keys
-         where is_new = 0
-            or concurrency_key is null
-            or place_of_key &lt;= (select of_key_max from room where name = queue)
-        window claim_order as (partition by queue order by priority desc, run_at, candidate_seq)
-      ) as of_queues
-     where place &lt;= (select rate_left from room where name = queue)
-       and (is_new = 0 or place_of_new &lt;= (select claims_left from room where name = queue))
+            select of_keys.*, row_number() over claim_order as place_read, sum(fits) over claim_order as place,
+                   sum(fits * is_new) over claim_order as place_of_new
+              from (<include refid="with_room_for_their_keys"/>) as of_keys
+            window claim_order as (partition by queue order by priority desc, run_at, candidate_seq)
+          ) as of_queues
+      ) as of_all
+     where is_within
+       and gaps_before = 0
+  </sql>
+
+  <sql id="with_room_for_their_keys">
+    select first_ones.*, claims_left, rate_left,
+           case when is_new = 0
+                  or concurrency_key is null
+                  or row_number() over (partition by queue, concurrency_key, is_new order by priority desc, run_at, candidate_seq)
+                     + coalesce((select claims from busy where busy_queue = queue and busy_key = concurrency_key), 0) &lt;= of_key_max
+                then 1 else 0 end as fits
+      from first_ones join room on name = queue
   </sql>
 
   <!-- Why no claim takes a job though it is queued; null where one may. -->
