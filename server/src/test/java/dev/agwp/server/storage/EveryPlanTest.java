@@ -91,6 +91,15 @@ final class EveryPlanTest {
     assertThat(scans).containsExactlyInAnyOrderElementsOf(ON_SQLITE);
   }
 
+  @Test
+  void no_claim_has_a_bare_parameter_as_its_limit_for_which_sqlite_would_plan_it_at_each_call() {
+    try (TestDatabase database = TestDatabase.sqlite(); Database opened = AgwpDatabase.open(database.url());
+        SqlSession session = opened.openSession()) {
+      assertThat(explainable(session)).filteredOn(id -> name(id).matches("JobMapper\\.(claim|claimFromAny|claimLimited|settleDue)")).hasSize(4)
+          .noneMatch(id -> session.getConfiguration().getMappedStatement(id).getBoundSql(lists()).getSql().matches("(?s).*limit\\s+\\?.*"));
+    }
+  }
+
   private static List<String> explainable(SqlSession session) {
     return session.getConfiguration().getMappedStatementNames().stream()
         .filter(id -> id.startsWith(SERVER) && !NOT_EXPLAINED.contains(name(id)))

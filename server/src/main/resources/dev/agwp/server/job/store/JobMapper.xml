@@ -393,9 +393,7 @@
            and (state = 'claimed'
                 or (select claims_left from room where name = #{queue}) &gt; 0
                    and (concurrency_key is null or concurrency_key not in (select busy_key from busy where busy_queue = #{queue} and is_full)))
-         order by priority desc, run_at, seq
-         limit #{jobsMax}
-        <include refid="dialect.skip_locked"/>
+        <include refid="first_in_order"/>
       ) as of_queue
   </sql>
 
