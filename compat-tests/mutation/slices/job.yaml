@@ -1,12 +1,14 @@
 tests:
   - job.*
-  - access.QueuePatternsTest
+  - access.rights.QueuePatternsTest
   - attestation.*
   - audit.AuditEventsTest
   - lease.LeaseAuditTest
   - lease.integration.*
   - queue.QueueTest
   - storage.SearchIndexesTest
+  - storage.HeldBackJobsTest
+  - http.connection.SlowReadersTest
   - schedule.SchedulesTest
   - retention.OldRecordsTest
   - CommandServerTest
@@ -18,12 +20,6 @@ survivors:
     - line: tries < UNIQUE_KEY_TRIES_MAX
       change: boundary
       why: One try more.
-    - line: if (!stored.isEmpty()) {
-      change: negated
-      why: The job with the key must end between the insert and the look-up. Only two transactions at once come here, in a race that no test brings about at will.
-    - line: AuditLog.add(tx, JobEvents.enqueued(job, stored.get(0)));
-      change: removed call
-      why: As above.
   job.FailJob:
     - line: dueJobs.mayBeDueIn(
       change: ''

@@ -5,11 +5,11 @@ tests:
   - job.RequireFencingTest
   - job.LongPollTest
   - job.PromptClaimTest
-  - access.QueuePatternsTest
+  - access.rights.QueuePatternsTest
   - attestation.AttestationPolicyTest
   - attestation.EvidenceFaultsTest
   - audit.AuditEventsTest
-  - operations.DashboardTest
+  - operations.dashboard.DashboardTest
   - retention.EndedJobsTest
   - storage.ManyEndedJobsTest
   - StoppedServerTest

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.testing.Api;
+import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import java.sql.Connection;
@@ -44,6 +45,23 @@ final class EnqueueTest {
       await().until(() -> database.number(waiting + "'advisory'") == 1);
       batch.execute(store.formatted("b") + "; commit");
       assertThat(call.join().ok().findValuesAsText("job_id")).containsExactly("a", "b", "c");
+    }
+  }
+
+  /** The trigger ends it between the insert and the look-up, as the transaction of another could. */
+  @Test
+  void a_job_is_stored_whose_unique_key_comes_free_just_after_it_was_found_taken() {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      Api api = database.serve();
+      String before = api.aQueuedJob("\"unique_key\": \"k\"");
+      database.change("create function end_it() returns trigger language plpgsql as $$ begin "
+          + "update job set state = 'cancelled', claimable = false, finished_at = 1 where job_id = '" + before + "'; return null; end $$");
+      database.change("create trigger end_it after insert on job for each statement execute function end_it()");
+
+      JsonNode job = api.post("/v1/jobs/batch", "{\"jobs\": [{\"queue\": \"q\", \"unique_key\": \"k\"}]}").ok().at("/jobs/0");
+
+      assertThat(database.rows("select job_id from job where state = 'queued'")).containsExactly(job.get("job_id").asText()).doesNotContain(before);
+      assertThat(AuditRows.kinds(database)).containsExactly("job_enqueued", "job_enqueued");
     }
   }
 

@@ -27,6 +27,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Jobs that come after others. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -163,6 +165,30 @@ final class DependenciesTest {
       assertThatNoException().isThrownBy(() -> locks.execute("select from job where job_id = '" + older + "' for update nowait"));
       other.commit();
       call.join().ok();
+    }
+  }
+
+  /** Else a call that has the one and a call that has the other would wait for each other. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_call_locks_the_job_that_it_names_before_it_takes_the_unique_key_of_the_one_after(boolean byId) throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection other = database.connect(); Statement locks = other.createStatement()) {
+      Api api = database.serve();
+      String first = graph(api, job("first")).ok().at("/jobs/0/job_id").asText();
+      // A sequence tells of what is not committed.
+      database.change("create sequence key_taken");
+      database.change("alter table job add check (case when unique_key = 'second' then nextval('key_taken') > 0 end)");
+      locks.execute("begin; select from job for no key update");
+
+      String jobs = byId ? job("second", first) : job("first") + ", " + job("second", "first");
+      CompletableFuture<Api.Answer> call = api.postLater("/v1/jobs/batch", "{\"jobs\": [" + jobs + "]}");
+      await().until(() -> database.number("select count(*) from pg_stat_activity where datname = current_database() "
+          + "and wait_event = 'transactionid' and query like '%set linked%'") == 1);
+
+      assertThat(database.number("select count(*) from key_taken where is_called")).isZero();
+      locks.execute("rollback");
+      call.join().ok();
+      assertThat(database.number("select count(*) from key_taken where is_called")).isOne();
     }
   }
 
