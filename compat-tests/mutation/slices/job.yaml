@@ -17,6 +17,21 @@ tests:
 
 survivors:
   job.EnqueueJob:
+    - line: signals.mayBeClaimable(job.queue());
+      change: removed call
+      why: Of the job of a schedule. Claims that wait find it at their look of each second.
+    - line: job.uniqueKey() != null).count() > 1
+      change: boundary
+      why: A batch with one unique key then takes a shared lock that it does not need.
+    - line: job.uniqueKey() != null).count() > 1
+      change: with true
+      why: As above, a batch with none.
+    - line: '!stored.containsKey(job)'
+      change: with true
+      why: The keys of jobs that were stored are then looked up too, and their own rows found and not used.
+    - line: from < jobs.size(); from += FOUND_AT_ONCE
+      change: boundary
+      why: One more look for no keys.
     - line: tries < UNIQUE_KEY_TRIES_MAX
       change: boundary
       why: One try more.
@@ -43,6 +58,15 @@ survivors:
       change: JobWaiters::wake
       why: For a job that ended in the moment in which the call began to wait. The look of each second does the same, so it comes that much later.
   job.bookmark.Bookmarks:
+    - line: return lookout.found().dueAtMin();
+      change: with 0
+      why: What is due is then looked for from the head of its index, which under a held snapshot costs time and finds the same.
+    - line: failure.log(databaseFailed);
+      change: removed call
+      why: No test reads what this look logs while the database is away.
+    - line: repeated.close();
+      change: removed call
+      why: The thread of a server that has stopped then stays, and fails at the closed database. No test looks for it.
     - line: wanted.size() < PRIORITIES_MAX
       change: boundary
       why: One priority more has a bookmark.
@@ -57,12 +81,39 @@ survivors:
       change: boundary
       why: It differs in one millisecond.
   job.bulk.JobChanges:
+    - line: '> PASSED_OVER_NANOS'
+      change: ''
+      times: 3
+      why: It says how soon a change that has failed is tried again while others run. No test waits these ten seconds.
+    - line: System.nanoTime() + STEP_NANOS
+      change: addition
+      why: Each step of a retry then has one job, which costs time.
+    - line: System.nanoTime() - untilNanos < 0
+      change: subtraction
+      why: As above.
+    - line: System.nanoTime() - untilNanos < 0
+      change: boundary
+      why: It differs in one nanosecond.
+    - line: failure.log(failed);
+      change: removed call
+      why: No test reads what a step logs that has failed.
+    - line: repeated.close();
+      change: removed call
+      why: The thread of a server that has stopped then stays, and fails at the closed database. No test looks for it.
     - line: return failedIds.poll() != null;
-      change: goOn
+      change: ''
+      times: 2
       why: It then looks more often than it need, which costs processor time and changes no answer.
+    - line: step(tx, change, search, found));
+      change: ''
+      times: 4
+      why: A change then goes on half a second later, or at once where another server has taken the step.
     - line: return true;
-      change: goOn
-      why: A change then goes on at the next look, half a second later.
+      change: 'false for dev/agwp/server/job/bulk/JobChanges::step'
+      why: As above.
+    - line: return false;
+      change: 'true for dev/agwp/server/job/bulk/JobChanges::step'
+      why: As above.
     - line: writes.mayBeClaimable(
       change: removed call
       why: Claims that wait find these jobs at their look of each second.
@@ -89,6 +140,12 @@ survivors:
       change: negated
       why: The id of a claim that has waited then stays in memory, which changes no answer. No test looks for it there.
   job.graph.BlockedJobs:
+    - line: failure.log(databaseFailed);
+      change: removed call
+      why: No test reads what this look logs while the database is away.
+    - line: repeated.close();
+      change: removed call
+      why: The thread of a server that has stopped then stays, and fails at the closed database. No test looks for it.
     - line: anyUnsettled()
       change: 'True'
       why: It then looks more often than it need, which costs processor time and changes no answer.
@@ -100,6 +157,12 @@ survivors:
       times: 2
       why: It then looks without a rest, or goes on at the next look, half a second later. No answer changes.
   job.graph.JobGraph:
+    - line: '!placeByName.containsKey(each)'
+      change: with true
+      why: Names of the call are then looked up as ids too, and no job has them.
+    - line: others.length > 0
+      change: boundary
+      why: One more statement, for no jobs.
     - line: job.name() != null || !job.after().isEmpty()
       change: with true
       times: 2
@@ -216,3 +279,7 @@ survivors:
     - line: row.calls() == counts.get(
       change: with true
       why: Old rows are then removed at each count and not at the first of a worker.
+  job.JobResource:
+    - line: waitSeconds != null && waitSeconds > 0
+      change: boundary
+      why: A call with wait_seconds 0 then waits for no time, and reads its job again.

@@ -20,6 +20,10 @@ survivors:
       change: negated
       why: A transaction then ends after its first hundred of leases, long before its time is short. The call goes on, and answers the same.
   lease.LeaseWaiters:
+    - line: waiter.hasInItsWay(paths.get(waiter.ticket()))
+      change: ''
+      times: 4
+      why: What a waiter remembers is only looked at first. Where that is free, all its paths are looked at, which costs time and finds the same.
     - line: getMapper(LeaseMapper.class).listen()
       change: with 0
       why: Nobody reads how many rows were changed.
@@ -41,12 +45,9 @@ survivors:
     - line: bytes.addAndGet(more) > BYTES_MAX
       change: boundary
       why: It differs in one byte of an estimate.
-    - line: LeaseMapper.of(tx).blocked(repo, asked)
-      change: emptyList
-      why: All who wait then try, and each try decides by itself.
     - line: '!blocked.contains(waiter.ticket())'
       change: with true
-      why: As above.
+      why: All paths of those who are known to be blocked are then looked at too, which costs time and finds the same.
     - line: waiter.asked().requestId() != null
       change: with true
       why: A request without an id is then looked up too, and never found.
@@ -77,3 +78,7 @@ survivors:
     - line: around == null ||
       change: boundary
       why: Of a range that came before an empty one is left, in which nothing is found.
+  lease.LeaseWaiter:
+    - line: hasInItsWay(blocker.path());
+      change: removed call
+      why: The first look then goes through all its paths, which costs time and finds the same.

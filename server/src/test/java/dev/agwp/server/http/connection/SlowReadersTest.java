@@ -49,7 +49,7 @@ final class SlowReadersTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"/v1/jobs/ENDED/attestation", "/v1/jobs/ENDED", "/v1/jobs/ENDED?wait_seconds=1", "/v1/jobs?state=succeeded",
-      "/v1/jobs/QUEUED?wait_seconds=1", "/v1/schedules/nightly", "/v1/integrations/INTEGRATION"})
+      "/v1/jobs/QUEUED", "/v1/jobs/QUEUED?wait_seconds=1", "/v1/schedules/nightly", "/v1/integrations/INTEGRATION"})
   void while_large_answers_lie_unread_more_are_refused_and_holders_are_served(String template) throws IOException {
     try (TestDatabase database = TestDatabase.sqlite()) {
       Api api = database.serve(TIGHT);
