@@ -81,6 +81,9 @@ survivors:
       change: boundary
       why: It differs in one millisecond.
   job.bulk.JobChanges:
+    - line: System.nanoTime() - untilNanos < 0
+      change: negated
+      why: A step then has one job while there is time. One that is late goes on, and the test of that passes after it has failed and begun anew.
     - line: '> PASSED_OVER_NANOS'
       change: ''
       times: 3
