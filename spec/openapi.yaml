@@ -2616,7 +2616,7 @@ components:
           maximum: 100
           description: |
             How many jobs to claim at most, 1 to 100; fewer are given once their payloads take 8 MiB together, or less while the server is short of
-            memory. Defaults to 1.
+            memory, and where jobs with one `concurrency_key` follow each other. Defaults to 1.
           x-server-default: 1
           x-protobuf-data-type: uint32
           x-protobuf-index: 5
