@@ -50,6 +50,7 @@ import dev.agwp.server.schedule.ScheduleResource;
 import dev.agwp.server.schedule.ScheduledRuns;
 import dev.agwp.server.storage.CannotOpenDatabase;
 import dev.agwp.server.storage.Database;
+import dev.agwp.server.storage.DatabaseKind;
 import dev.agwp.server.storage.ReplicaSignals;
 import dev.agwp.server.storage.StalledTransactions;
 import dev.agwp.server.telemetry.LogBuffer;
@@ -113,7 +114,7 @@ public final class AgwpServer implements RunningServer {
     eventWaiters = new EventWaiters(database);
     Counter expiredLeases = counter(metrics, "agwp.leases.expired", "Leases this server found to have run out");
     replicas = database.hasReplicas() ? replicaSignals() : null;
-    stalls = database.hasReplicas() ? endingStalls() : null;
+    stalls = database.kind() == DatabaseKind.POSTGRESQL ? endingStalls() : null;
     QueueSignals signals = new QueueSignals(waiters::wake, queue -> tellReplicas(QueueSignals.CHANNEL, queue));
     limitedQueues = new LimitedQueues(database, signals);
     bookmarks = new Bookmarks(database);

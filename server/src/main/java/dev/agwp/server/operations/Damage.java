@@ -1,6 +1,7 @@
 package dev.agwp.server.operations;
 
 import dev.agwp.server.storage.Database;
+import dev.agwp.server.storage.DatabaseKind;
 import dev.agwp.server.storage.Migrations;
 import java.sql.SQLException;
 import java.util.Map;
@@ -27,10 +28,10 @@ public final class Damage {
   public static Map<String, String> missing(Database database) {
     Map<String, String> missing = new TreeMap<>();
     for (String script : database.read(tx -> tx.mapper(DatabaseMapper.class).migrations())) {
-      String file = (database.hasReplicas() ? "postgresql/" : "sqlite/") + script;
+      String file = database.kind().databaseId() + "/" + script;
       String statements = Migrations.text(file);
       CREATED.matcher(statements).results().forEach(created -> missing.put(created.group(1), file));
-      if (database.hasReplicas()) {
+      if (database.kind() == DatabaseKind.POSTGRESQL) {
         TABLE.matcher(statements).results().flatMap(table -> keys(table.group(1), table.group(2))).forEach(key -> missing.put(key, file));
       }
     }

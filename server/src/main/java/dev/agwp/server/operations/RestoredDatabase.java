@@ -5,6 +5,7 @@ import dev.agwp.server.audit.AuditMapper;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.lease.LeaseMapper;
 import dev.agwp.server.storage.Database;
+import dev.agwp.server.storage.DatabaseKind;
 import dev.agwp.spec.audit.Event;
 import dev.agwp.spec.audit.Event.Field;
 import dev.agwp.spec.audit.EventKind;
@@ -46,7 +47,7 @@ public final class RestoredDatabase {
    */
   public Lifted lift(long atLeast) {
     long by = atLeast + Math.min(CLAIMS_MAX, CLAIMS_A_SECOND * secondsSinceLastWritten());
-    if (database.hasReplicas()) {
+    if (database.kind() == DatabaseKind.POSTGRESQL) {
       database.inTransaction(tx -> tx.mapper(DatabaseMapper.class).raiseSequences());
     }
     int leases = database.inTransaction(tx -> {

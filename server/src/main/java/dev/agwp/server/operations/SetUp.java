@@ -34,7 +34,7 @@ public record SetUp(boolean readOnly, String encoding, boolean commitsWait, bool
 
   /** Each with what to do. */
   public static List<String> warnings(Database database) {
-    return database.hasReplicas() ? database.read(tx -> tx.mapper(DatabaseMapper.class).setUp()).warnings() : ofFile(database.file(), MOUNTS);
+    return database.file() == null ? database.read(tx -> tx.mapper(DatabaseMapper.class).setUp()).warnings() : ofFile(database.file(), MOUNTS);
   }
 
   /** @param mounts as Linux lists them, with the place second */

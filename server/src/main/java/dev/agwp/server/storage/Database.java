@@ -63,10 +63,9 @@ public final class Database implements AutoCloseable {
       SqlSessionFactory sessions) {
     this.kind = kind;
     this.url = url;
-    this.reserve = kind == DatabaseKind.SQLITE
-        ? new DiskReserve(Migrations.file(url), DiskReserve.BYTES, () -> read(tx -> tx.mapper(FileMapper.class).freeBytes())) : null;
-    this.writer = kind == DatabaseKind.SQLITE ? new OneWriter(writePool.getConnectionTimeout()) : null;
-    this.openFile = kind == DatabaseKind.SQLITE ? new OpenFile(Migrations.file(url)) : null;
+    this.reserve = file() == null ? null : new DiskReserve(file(), DiskReserve.BYTES, () -> read(tx -> tx.mapper(FileMapper.class).freeBytes()));
+    this.writer = hasReplicas() ? null : new OneWriter(writePool.getConnectionTimeout());
+    this.openFile = file() == null ? null : new OpenFile(file());
     this.tables = tables;
     this.writePool = writePool;
     this.readPool = readPool;
@@ -87,11 +86,8 @@ public final class Database implements AutoCloseable {
     try {
       return open(kind, url, tables);
     } catch (CannotOpenDatabase failed) {
-      if (kind == DatabaseKind.SQLITE && DiskReserve.lacksRoomToOpen(Migrations.file(url))) {
-        throw new CannotOpenDatabase("the disk of the database is full; free some megabytes on it and try again, but delete neither "
-            + Migrations.file(url) + " nor its -wal file", failed);
-      }
-      throw failed;
+      Path file = kind.file(url);
+      throw file != null && DiskReserve.lacksRoomToOpen(file) ? CannotOpenDatabase.onFullDisk(file, failed) : failed;
     }
   }
 
@@ -131,14 +127,18 @@ public final class Database implements AutoCloseable {
     return writePool.getMaximumPoolSize();
   }
 
-  /** That of SQLite; null on PostgreSQL. */
-  public Path file() {
-    return hasReplicas() ? null : Migrations.file(url);
+  public DatabaseKind kind() {
+    return kind;
   }
 
-  /** Whether other servers may work on the same database. */
+  /** That of SQLite; null on PostgreSQL. */
+  public Path file() {
+    return kind.file(url);
+  }
+
+  /** Whether other servers may work on the same database, and many transactions write at once. */
   public boolean hasReplicas() {
-    return kind == DatabaseKind.POSTGRESQL;
+    return kind.hasReplicas();
   }
 
   /**

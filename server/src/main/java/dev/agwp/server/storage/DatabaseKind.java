@@ -6,8 +6,10 @@ import com.zaxxer.hikari.pool.HikariPool;
 import dev.agwp.server.allowance.Deadline;
 import dev.agwp.server.storage.postgresql.PostgresSessions;
 import dev.agwp.server.storage.postgresql.PostgresUrl;
+import dev.agwp.server.storage.sqlite.SqliteUrl;
 import dev.agwp.server.storage.sqlite.StatementCache;
 import java.net.UnknownHostException;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -22,9 +24,14 @@ import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteOpenMode;
 
 /** What is particular to each database outside of SQL: how its pools are set, and what its errors mean. */
-enum DatabaseKind {
+public enum DatabaseKind {
   /** Two turns: one that writes, and one that is next. */
-  SQLITE("jdbc:sqlite:", "sqlite", 4, 2) {
+  SQLITE("jdbc:sqlite:", "sqlite", false, 4, 2) {
+    @Override
+    Path file(String url) {
+      return SqliteUrl.file(url);
+    }
+
     @Override
     HikariConfig writePool(String url) {
       // One connection, which OneWriter hands on: SQLite's own wait is neither fair nor cheap.
@@ -41,11 +48,7 @@ enum DatabaseKind {
     HikariConfig readPool(String url) {
       HikariConfig pool = pool(url, SQLITE_READERS_MAX);
       pool.setPoolName("agwp-read");
-      // DEFERRED, or a reader would take the write lock as it begins.
-      SQLiteConfig config = sqlite(SQLiteConfig.TransactionMode.DEFERRED);
-      // Who only reads must not bring an empty database into being where the name of the file is wrong.
-      config.resetOpenMode(SQLiteOpenMode.CREATE);
-      pool.setDataSource(StatementCache.connections(url, config));
+      pool.setDataSource(StatementCache.connections(url, sqliteToRead()));
       pool.setConnectionInitSql("pragma query_only = on");
       return pool;
     }
@@ -79,7 +82,12 @@ enum DatabaseKind {
   },
 
   /** The turns leave a connection that listens, and one for each lane in which heartbeats are written. */
-  POSTGRESQL("jdbc:postgresql:", "postgresql", 5, 7) {
+  POSTGRESQL("jdbc:postgresql:", "postgresql", true, 5, 7) {
+    @Override
+    Path file(String url) {
+      return null;
+    }
+
     @Override
     HikariConfig writePool(String url) {
       refuseIfMistyped(url);
@@ -125,7 +133,7 @@ enum DatabaseKind {
     }
   };
 
-  private static final String APART_WAITS_SECONDS = "2";
+  private static final int APART_WAITS_SECONDS = 2;
   private static final Set<SQLiteErrorCode> SQLITE_UNAVAILABLE = EnumSet.of(SQLiteErrorCode.SQLITE_BUSY, SQLiteErrorCode.SQLITE_LOCKED,
       SQLiteErrorCode.SQLITE_FULL, SQLiteErrorCode.SQLITE_READONLY, SQLiteErrorCode.SQLITE_IOERR, SQLiteErrorCode.SQLITE_CANTOPEN);
   private static final int SQLITE_READERS_MAX = 6;
@@ -141,12 +149,14 @@ enum DatabaseKind {
 
   private final String urlPrefix;
   private final String databaseId;
+  private final boolean hasReplicas;
   private final int browsingMax;
   private final int turnsMax;
 
-  DatabaseKind(String urlPrefix, String databaseId, int browsingMax, int turnsMax) {
+  DatabaseKind(String urlPrefix, String databaseId, boolean hasReplicas, int browsingMax, int turnsMax) {
     this.urlPrefix = urlPrefix;
     this.databaseId = databaseId;
+    this.hasReplicas = hasReplicas;
     this.browsingMax = browsingMax;
     this.turnsMax = turnsMax;
   }
@@ -161,9 +171,13 @@ enum DatabaseKind {
     throw new CannotOpenDatabase("the database must be jdbc:sqlite:FILE or jdbc:postgresql://HOST/NAME", null);
   }
 
-  /** Names this database in the mapper files and the folder of its migrations. */
-  String databaseId() {
+  /** Names this database in the mapper files and the folders of its scripts. */
+  public String databaseId() {
     return databaseId;
+  }
+
+  boolean hasReplicas() {
+    return hasReplicas;
   }
 
   /** How many connections lists and counts may have at once (ADR-0063). */
@@ -176,6 +190,9 @@ enum DatabaseKind {
     return turnsMax;
   }
 
+  /** Null where the database is no file on this machine. */
+  abstract Path file(String url);
+
   abstract HikariConfig writePool(String url);
 
   /** Null when reads go through the write pool. */
@@ -183,17 +200,10 @@ enum DatabaseKind {
 
   /** One that is in no pool, to read, and for which nobody waits longer than a few seconds. */
   Connection connectApart(String url) throws SQLException {
-    Properties options = new Properties();
-    if (this == SQLITE) {
-      SQLiteConfig config = sqlite(SQLiteConfig.TransactionMode.DEFERRED);
-      config.resetOpenMode(SQLiteOpenMode.CREATE);
-      options = config.toProperties();
-    } else {
-      options.setProperty("ApplicationName", "agwp-server-probe");
-      for (String each : List.of("loginTimeout", "connectTimeout", "socketTimeout")) {
-        options.setProperty(each, APART_WAITS_SECONDS);
-      }
-    }
+    Properties options = switch (this) {
+      case SQLITE -> sqliteToRead().toProperties();
+      case POSTGRESQL -> PostgresSessions.ofProbe(APART_WAITS_SECONDS);
+    };
     return DriverManager.getConnection(url, options);
   }
 
@@ -277,6 +287,14 @@ enum DatabaseKind {
     // Connections rest in auto-commit: on SQLite switching it off begins the transaction and takes the write lock.
     pool.setAutoCommit(true);
     return pool;
+  }
+
+  private static SQLiteConfig sqliteToRead() {
+    // DEFERRED, or a reader would take the write lock as it begins.
+    SQLiteConfig config = sqlite(SQLiteConfig.TransactionMode.DEFERRED);
+    // Who only reads must not bring an empty database into being where the name of the file is wrong.
+    config.resetOpenMode(SQLiteOpenMode.CREATE);
+    return config;
   }
 
   private static SQLiteConfig sqlite(SQLiteConfig.TransactionMode mode) {

@@ -4,7 +4,6 @@ import dev.agwp.server.storage.postgresql.PostgresSessions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.URLDecoder;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
@@ -45,18 +44,19 @@ public final class Migrations {
       migrate(kind, withoutTimeLimits(url));
       return;
     }
+    Path file = kind.file(url);
     // Two processes may open one new file at the same moment; SQLite has no lock that outlives a transaction. The lock's file
     // stays: deleting it would let a third process lock another file of the same name.
-    Path lockFile = Path.of(file(url) + ".migrating");
+    Path lockFile = Path.of(file + ".migrating");
     try (FileChannel channel = FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock held = channel.lock()) {
       // After a crash all of a young database may still be in its log, and to write it anew takes room that a full disk has not.
-      if (Files.size(file(url)) <= ONE_PAGE && !isCurrent(pool)) {
+      if (kind == DatabaseKind.SQLITE && Files.size(file) <= ONE_PAGE && !isCurrent(pool)) {
         letItShrink(pool);
       }
       migrate(kind, pool);
     } catch (NoSuchFileException another) {
-      throw new CannotOpenDatabase("SQLite has opened another file than " + file(url) + ": take the parameters off the URL", another);
+      throw new CannotOpenDatabase("SQLite has opened another file than " + file + ": take the parameters off the URL", another);
     } catch (IOException unwritable) {
       throw new CannotOpenDatabase("the folder of the database must be writable: " + lockFile + " cannot be written", unwritable);
     }
@@ -163,16 +163,5 @@ public final class Migrations {
     public String getCallbackName() {
       return on.getId();
     }
-  }
-
-  /** That of an SQLite URL. */
-  static Path file(String url) {
-    String path = url.strip().substring("jdbc:sqlite:".length()).replaceFirst("\\?.*", "");
-    if (!path.startsWith("file:")) {
-      return Path.of(path);
-    }
-    // A URI, as SQLite reads it: with no host but this one, and a plus sign is one.
-    return Path.of(URLDecoder.decode(path.replaceFirst("^file:(//(localhost)?)?", "").replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"),
-        StandardCharsets.UTF_8));
   }
 }

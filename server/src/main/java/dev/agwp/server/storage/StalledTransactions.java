@@ -26,7 +26,7 @@ public final class StalledTransactions {
   private long looks;
   private boolean warned;
 
-  /** @param database one that {@link Database#hasReplicas} */
+  /** @param database one of PostgreSQL */
   public StalledTransactions(Database database) {
     this.database = database;
   }

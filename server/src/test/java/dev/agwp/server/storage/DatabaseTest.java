@@ -236,7 +236,7 @@ final class DatabaseTest {
 
   /** The files that bring a schema up to date. */
   private static SortedSet<String> migrations(TestDatabase file) {
-    String kind = file.isPostgresql() ? "postgresql" : "sqlite";
+    String kind = DatabaseKind.of(file.url()).databaseId();
     return new TreeSet<>(List.of(Path.of("src/main/resources/dev/agwp/server/storage/migrations", kind).toFile().list()));
   }
 

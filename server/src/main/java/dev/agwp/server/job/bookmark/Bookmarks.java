@@ -7,6 +7,7 @@ import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.store.Stretch;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.Database;
+import dev.agwp.server.storage.DatabaseKind;
 import dev.agwp.server.storage.RepeatedFailure;
 import dev.agwp.server.waiting.RepeatedWork;
 import java.time.Duration;
@@ -47,7 +48,7 @@ public final class Bookmarks implements AutoCloseable {
   }
 
   public void start() {
-    if (database.hasReplicas()) {
+    if (database.kind() == DatabaseKind.POSTGRESQL) {
       repeated.start();
     }
   }

@@ -44,7 +44,7 @@ public final class SearchIndexes {
   }
 
   private void run(String script) {
-    try (InputStream sql = SearchIndexes.class.getResourceAsStream((database.hasReplicas() ? "postgresql/" : "sqlite/") + script);
+    try (InputStream sql = SearchIndexes.class.getResourceAsStream(database.kind().databaseId() + "/" + script);
         Connection connection = DriverManager.getConnection(url);
         Statement statement = connection.createStatement()) {
       // One by one: PostgreSQL builds no index beside the calls within a transaction.

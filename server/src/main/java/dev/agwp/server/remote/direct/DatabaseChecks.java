@@ -11,6 +11,7 @@ import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.remote.Finding;
 import dev.agwp.server.storage.CannotOpenDatabase;
 import dev.agwp.server.storage.Database;
+import dev.agwp.server.storage.DatabaseKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +37,7 @@ final class DatabaseChecks {
 
   static List<JsonNode> run(DatabaseOption option) {
     try (Database database = option.openToRead()) {
-      List<String> blockers = database.hasReplicas() ? blockers(database) : List.of();
+      List<String> blockers = database.kind() == DatabaseKind.POSTGRESQL ? blockers(database) : List.of();
       if (!blockers.isEmpty()) {
         // The other checks might wait for them too.
         return List.of(Finding.fault("locks", "calls must wait for the session " + Table.printable(String.join(", ", blockers))
@@ -48,7 +49,7 @@ final class DatabaseChecks {
       long mebibytes = tables.stream().mapToLong(SizeRow::bytes).sum() / MIB;
       return Stream.of(
           Stream.of(schema(database), room(database, mebibytes), deadRows(tables), transactions(oldest), pool(free, database.connectionsMax())),
-          database.hasReplicas() ? Stream.<JsonNode>empty() : Stream.of(file(database, mebibytes)),
+          database.kind() == DatabaseKind.SQLITE ? Stream.of(file(database, mebibytes)) : Stream.<JsonNode>empty(),
           SetUp.warnings(database).stream().map(warning -> Finding.warning("set-up", warning)),
           database.isCurrent() ? rows(database).stream() : Stream.<JsonNode>empty()).flatMap(findings -> findings).toList();
     } catch (CannotOpenDatabase | ApiException | PersistenceException unreadable) {
@@ -89,7 +90,7 @@ final class DatabaseChecks {
   /** What a move of the database, or a clock that was wrong, has left. */
   private static Optional<JsonNode> rows(Database database) {
     try {
-      if (database.hasReplicas() && database.read(tx -> tx.mapper(DatabaseMapper.class).sequencesBehind()) > 0) {
+      if (database.kind() == DatabaseKind.POSTGRESQL && database.read(tx -> tx.mapper(DatabaseMapper.class).sequencesBehind()) > 0) {
         return Optional.of(Finding.fault("rows", "a sequence is behind its table, as after logical replication, so enqueues will fail. "
             + "Stop the servers and run agwp-server restored."));
       }

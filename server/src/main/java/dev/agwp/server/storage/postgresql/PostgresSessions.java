@@ -21,6 +21,14 @@ public final class PostgresSessions {
 
   private PostgresSessions() {}
 
+  /** What the driver is told for a connection that only asks whether the database answers, and waits so long at each step. */
+  public static Properties ofProbe(int waitSeconds) {
+    Properties driver = new Properties();
+    PGProperty.APPLICATION_NAME.set(driver, "agwp-server-probe");
+    Stream.of(PGProperty.LOGIN_TIMEOUT, PGProperty.CONNECT_TIMEOUT, PGProperty.SOCKET_TIMEOUT).forEach(each -> each.set(driver, waitSeconds));
+    return driver;
+  }
+
   /**
    * The settings are sent as a connection begins, and set once more: {@code options} in the URL take their place there, and a pooler may drop them.
    * One that those options name stays as they say.
