@@ -23,7 +23,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.apache.ibatis.exceptions.PersistenceException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,7 +57,11 @@ public final class EndedJobs implements AutoCloseable {
   private final Deque<Old> found = new ArrayDeque<>();
 
   /** Jobs to be removed in one transaction. */
-  private record Old(Shelf shelf, Long[] seqs) {}
+  private record Old(Shelf shelf, Portion<EndedRow> jobs) {
+    Long[] seqs() {
+      return jobs.rows().stream().map(EndedRow::seq).toArray(Long[]::new);
+    }
+  }
 
   /** @param archive where the jobs are written before; null for nowhere */
   public EndedJobs(Database database, Retention retention, Archive archive, Counter removed) {
@@ -164,7 +167,7 @@ public final class EndedJobs implements AutoCloseable {
   /** Some to be removed next. With an archive as many as go into a file, which is closed when this returns. */
   private void find() throws IOException {
     if (archive == null) {
-      Stream.ofNullable(findSome()).forEach(found::add);
+      found.addAll(findSome());
       return;
     }
     Instant now = Instant.ofEpochMilli(database.read(tx -> AuditMapper.of(tx).now()));
@@ -172,12 +175,13 @@ public final class EndedJobs implements AutoCloseable {
     long lastSeqBefore = lastSeq;
     List<Old> written = new ArrayList<>();
     try (ArchiveFile file = archive.begin(now)) {
-      while (!shelves.isEmpty() && file.lines() < JOBS_A_FILE) {
-        Old old = findSome();
-        if (old != null) {
+      long bytes = 0;
+      while (!shelves.isEmpty() && file.lines() < JOBS_A_FILE && bytes < Portion.BYTES_A_FILE) {
+        for (Old old : findSome()) {
           turn.keep();
           ArchivedJobs.write(database, file, old.seqs());
           written.add(old);
+          bytes += old.jobs().bytes();
         }
       }
       if (file.lines() > 0) {
@@ -194,8 +198,8 @@ public final class EndedJobs implements AutoCloseable {
     found.addAll(written);
   }
 
-  /** Looks at the next jobs of the first shelf, and goes on to the next one behind the last of them. Null where none is old. */
-  private Old findSome() {
+  /** Looks at the next jobs of the first shelf, and goes on to the next one behind the last of them. */
+  private List<Old> findSome() {
     Shelf shelf = shelves.peek();
     List<EndedRow> jobs = database.read(tx -> RetentionMapper.of(tx).ended(shelf, lastSeq, JOBS_AT_ONCE));
     if (jobs.size() < JOBS_AT_ONCE || jobs.get(jobs.size() - 1).isYoung()) {
@@ -204,8 +208,7 @@ public final class EndedJobs implements AutoCloseable {
     } else {
       lastSeq = jobs.get(jobs.size() - 1).seq();
     }
-    Long[] old = jobs.stream().filter(EndedRow::isOld).map(EndedRow::seq).toArray(Long[]::new);
-    return old.length == 0 ? null : new Old(shelf, old);
+    return Portion.of(jobs.stream().filter(EndedRow::isOld).toList(), EndedRow::bytes).stream().map(old -> new Old(shelf, old)).toList();
   }
 
   /** Who takes back a time that was too short keeps what is left, though millions were about to go. */

@@ -21,7 +21,7 @@ final class OldAttestations implements OldRecords.Kind<OldAttestations.Attested>
    * @param queue that of its job, whether that is kept or not
    * @param storedAt when its job ended, in milliseconds since 1970
    */
-  public record Attested(String jobId, String queue, long storedAt, boolean isOld) {}
+  public record Attested(String jobId, String queue, long storedAt, boolean isOld, long bytes) {}
 
   /**
    * Goes through them from the first.
@@ -44,6 +44,11 @@ final class OldAttestations implements OldRecords.Kind<OldAttestations.Attested>
     }
     lastId = next.get(next.size() - 1).jobId();
     return next.stream().filter(Attested::isOld).toList();
+  }
+
+  @Override
+  public long bytes(Attested attested) {
+    return attested.bytes();
   }
 
   @Override

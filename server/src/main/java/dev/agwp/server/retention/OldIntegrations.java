@@ -22,7 +22,7 @@ final class OldIntegrations implements OldRecords.Kind<OldIntegrations.Integrate
   private long lastSequence;
 
   /** One that was looked at. */
-  public record Integrated(long sequence, String integrationId, boolean isOld) {}
+  public record Integrated(long sequence, String integrationId, boolean isOld, long bytes) {}
 
   /** @param now by the database's clock, once for finding and removing: what ends anew in between is not as the archive has it, and stays */
   OldIntegrations(String repo, long keptSeconds, Instant now) {
@@ -43,6 +43,11 @@ final class OldIntegrations implements OldRecords.Kind<OldIntegrations.Integrate
 
   private Stream<Integrated> after(Transaction tx, long sequence) {
     return RetentionMapper.of(tx).integrations(repo, sequence, endedUntil, AT_ONCE).stream().takeWhile(Integrated::isOld);
+  }
+
+  @Override
+  public long bytes(Integrated integrated) {
+    return integrated.bytes();
   }
 
   @Override

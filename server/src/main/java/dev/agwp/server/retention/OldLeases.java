@@ -5,7 +5,6 @@ import dev.agwp.server.lease.JsonList;
 import dev.agwp.server.lease.LeaseMapper;
 import dev.agwp.server.lease.LeaseRepo;
 import dev.agwp.server.lease.LeaseRow;
-import dev.agwp.server.lease.PathRow;
 import dev.agwp.server.storage.Transaction;
 import java.time.Instant;
 import java.util.List;
@@ -15,7 +14,6 @@ import java.util.List;
  * given after all that overlap it had ended.
  */
 final class OldLeases implements OldRecords.Kind<OldLeases.Ended> {
-  /** Each may have a megabyte of paths. */
   private static final int AT_ONCE = 100;
 
   private final String repo;
@@ -24,7 +22,7 @@ final class OldLeases implements OldRecords.Kind<OldLeases.Ended> {
   private long lastToken;
 
   /** @param isYoung whether it was given so late that neither it nor any after it can have ended long enough ago */
-  public record Ended(long fencingToken, String leaseId, boolean isOld, boolean isYoung) {}
+  public record Ended(long fencingToken, String leaseId, boolean isOld, boolean isYoung, long bytes) {}
 
   /** @param paths as its row has them */
   public record Gone(long fencingToken, String leaseId, String paths) {}
@@ -47,6 +45,11 @@ final class OldLeases implements OldRecords.Kind<OldLeases.Ended> {
   }
 
   @Override
+  public long bytes(Ended ended) {
+    return ended.bytes();
+  }
+
+  @Override
   public Object line(Transaction tx, Ended ended) {
     LeaseRow lease = LeaseMapper.of(tx).find(ended.leaseId());
     return lease == null ? null : lease.toMessage();
@@ -60,7 +63,7 @@ final class OldLeases implements OldRecords.Kind<OldLeases.Ended> {
     if (removed.isEmpty()) {
       return null;
     }
-    removed.forEach(lease -> mapper.removeLeasePaths(repo, lease.fencingToken(), PathRow.of(JsonList.texts(lease.paths()))));
+    removed.forEach(lease -> mapper.removeLeasePaths(repo, lease.fencingToken(), JsonList.texts(lease.paths()).toArray(String[]::new)));
     Removed.LEASE.note(tx, removed.stream().map(Gone::leaseId).toList());
     return "leases=" + removed.size() + " kept_seconds=" + keptSeconds + " repo=" + repo;
   }

@@ -51,6 +51,9 @@ public final class OldRecords implements AutoCloseable {
     /** The next are looked at: those of them that are old enough, or null when there are no more. */
     List<R> find(Transaction tx);
 
+    /** What one weighs in a {@link Portion}. */
+    long bytes(R record);
+
     /** One as a line of the archive. */
     Object line(Transaction tx, R record);
 
@@ -59,9 +62,9 @@ public final class OldRecords implements AutoCloseable {
   }
 
   /** Some that were found together, and are removed in one transaction. */
-  private record Old<R>(Kind<R> kind, List<R> records) {
+  private record Old<R>(Kind<R> kind, Portion<R> records) {
     String remove(Transaction tx) {
-      String told = kind.remove(tx, records);
+      String told = kind.remove(tx, records.rows());
       if (told != null) {
         AuditLog.add(tx, Event.of(EventKind.RECORDS_REMOVED, AuditMapper.of(tx).now()).with(Field.DETAIL, told));
       }
@@ -119,7 +122,7 @@ public final class OldRecords implements AutoCloseable {
   }
 
   /** Those of one repo after the other. */
-  private final class OfRepos<R> implements Supplier<Old<R>> {
+  private final class OfRepos<R> implements Supplier<List<Old<R>>> {
     private final Function<String, Kind<R>> kindOf;
     private final Deque<String> repos = new ArrayDeque<>();
     private String lastRepo = "";
@@ -130,9 +133,9 @@ public final class OldRecords implements AutoCloseable {
     }
 
     @Override
-    public Old<R> get() {
-      Old<R> old = kind == null ? null : next(kind);
-      while (old == null && nextRepo()) {
+    public List<Old<R>> get() {
+      List<Old<R>> old = kind == null ? List.of() : next(kind);
+      while (old.isEmpty() && nextRepo()) {
         kind = kindOf.apply(lastRepo);
         old = next(kind);
       }
@@ -151,28 +154,27 @@ public final class OldRecords implements AutoCloseable {
     }
   }
 
-  private <R> Old<R> next(Kind<R> kind) {
-    while (!closing) {
+  /** Empty when there are no more. */
+  private <R> List<Old<R>> next(Kind<R> kind) {
+    List<R> old = List.of();
+    while (old != null && old.isEmpty() && !closing) {
       turn.keep();
-      List<R> old = database.read(kind::find);
-      if (old == null) {
-        return null;
-      }
-      if (!old.isEmpty()) {
-        return new Old<>(kind, old);
-      }
+      old = database.read(kind::find);
     }
-    return null;
+    return old == null ? List.of() : Portion.of(old, kind::bytes).stream().map(portion -> new Old<>(kind, portion)).toList();
   }
 
   /** Removes them all, as many at a time as go into a file of the archive, which is closed before. */
-  private <R> void remove(String name, Supplier<Old<R>> all) throws IOException {
-    Old<R> next = all.get();
-    while (next != null && !closing) {
+  private <R> void remove(String name, Supplier<List<Old<R>>> all) throws IOException {
+    List<Old<R>> next = all.get();
+    while (!next.isEmpty() && !closing) {
       List<Old<R>> some = new ArrayList<>();
-      for (int records = 0; next != null && records < RECORDS_A_FILE; next = all.get()) {
-        some.add(next);
-        records += next.records().size();
+      for (long records = 0, bytes = 0; !next.isEmpty() && records < RECORDS_A_FILE && bytes < Portion.BYTES_A_FILE; next = all.get()) {
+        for (Old<R> old : next) {
+          some.add(old);
+          records += old.records().rows().size();
+          bytes += old.records().bytes();
+        }
       }
       if (archive != null) {
         write(name, some);
@@ -192,7 +194,7 @@ public final class OldRecords implements AutoCloseable {
     try (ArchiveFile file = archive.begin(now)) {
       for (Old<R> old : some) {
         turn.keep();
-        for (R record : old.records()) {
+        for (R record : old.records().rows()) {
           Object line = database.read(tx -> old.kind().line(tx, record));
           if (line != null) {
             file.add(line);

@@ -1,6 +1,5 @@
 package dev.agwp.server.retention;
 
-import dev.agwp.server.lease.PathRow;
 import dev.agwp.server.storage.Transaction;
 import java.util.List;
 import org.apache.ibatis.annotations.Param;
@@ -67,7 +66,7 @@ public interface RetentionMapper {
   /** Those of them that nobody has renewed meanwhile. */
   List<OldLeases.Gone> removeLeases(@Param("repo") String repo, @Param("tokens") List<Long> tokens, @Param("endedUntil") long endedUntil);
 
-  int removeLeasePaths(@Param("repo") String repo, @Param("fencingToken") long fencingToken, @Param("rows") List<PathRow> paths);
+  int removeLeasePaths(@Param("repo") String repo, @Param("fencingToken") long fencingToken, @Param("names") String[] paths);
 
   /** The next integrations of a repo, in their order. */
   List<OldIntegrations.Integrated> integrations(

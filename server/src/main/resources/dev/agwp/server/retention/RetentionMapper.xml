@@ -29,23 +29,25 @@
     <include refid="policy_of_queue"/> where name = #{queue}
   </select>
 
-  <!-- What a queue says goes before what the server is set to. Only where something has ended: there may be a queue for each run or customer. -->
+  <!--
+    What a queue says goes before what the server is set to. Only where something has ended: there may be a queue for each run or customer. Each
+    is looked up by itself: as a join PostgreSQL may read all queues for it.
+  -->
   <select id="shelves" resultType="dev.agwp.server.retention.Shelf">
     with kept as materialized (
-      select name as queue, 'succeeded' as state, coalesce(retain_succeeded, #{succeeded,jdbcType=BIGINT}) as kept_seconds, retain_attestations
-        from queue
-       union all
-      select name, 'dead', coalesce(retain_dead, #{dead,jdbcType=BIGINT}), retain_attestations from queue
-       union all
-      select name, 'cancelled', coalesce(retain_cancelled, #{cancelled,jdbcType=BIGINT}), retain_attestations from queue
-    ),
-    ended as materialized (
-      select queue, state from job_ended_now group by queue, state having sum(jobs) &gt; 0
+      select queue, state,
+             (select case state when 'succeeded' then coalesce(retain_succeeded, #{succeeded,jdbcType=BIGINT})
+                                when 'dead' then coalesce(retain_dead, #{dead,jdbcType=BIGINT})
+                                when 'cancelled' then coalesce(retain_cancelled, #{cancelled,jdbcType=BIGINT}) end
+                from queue
+               where name = ended.queue) as kept_seconds
+        from (select queue, state from job_ended_now group by queue, state having sum(jobs) &gt; 0) as ended
     )
     select queue, state, kept_seconds, (select <include refid="dialect.now_ms"/>) - kept_seconds * 1000 as ended_until,
-           coalesce(retain_attestations, #{attestations,jdbcType=BIGINT}) is not null as leaves_attestations,
+           coalesce((select retain_attestations from queue where name = kept.queue), #{attestations,jdbcType=BIGINT}) is not null
+             as leaves_attestations,
            (<include refid="policy_of_queue"/> where name = kept.queue) as policy
-      from kept join ended using (queue, state)
+      from kept
      where kept_seconds is not null
   </select>
 
@@ -58,7 +60,9 @@
     select seq,
            finished_at &lt;= #{shelf.endedUntil}
              and not exists (select 1 from integration where integration.job_id = job.job_id) as is_old,
-           created_at &gt; #{shelf.endedUntil} and created_at &lt;= <include refid="dialect.now_ms"/> as is_young
+           created_at &gt; #{shelf.endedUntil} and created_at &lt;= <include refid="dialect.now_ms"/> as is_young,
+           <include refid="dev.agwp.server.job.store.JobMapper.bytes"/>
+             + coalesce((select octet_length(body) from attestation where attestation.job_id = job.job_id), 0) as bytes
       from job
      where queue = #{shelf.queue}
        and <include refid="dialect.is_in_state"/>
@@ -140,7 +144,8 @@
   <!-- By the ids of their jobs, which are in the order of time: no other index has to be kept for it. -->
   <select id="attested" resultType="dev.agwp.server.retention.OldAttestations$Attested">
     with looked_at as materialized (
-      select job_id, stored_at, coalesce(queue, (select job.queue from job where job.job_id = attestation.job_id)) as of_queue
+      select job_id, stored_at, coalesce(queue, (select job.queue from job where job.job_id = attestation.job_id)) as of_queue,
+             octet_length(body) as bytes
         from attestation
        where job_id &gt; #{afterId}
          and job_id &lt; #{endId}
@@ -149,7 +154,8 @@
     )
     select job_id, of_queue as queue, stored_at,
            coalesce(stored_at &lt;= <include refid="dialect.now_ms"/>
-             - 1000 * coalesce((select retain_attestations from queue where name = of_queue), #{attestations,jdbcType=BIGINT}), 1 = 0) as is_old
+             - 1000 * coalesce((select retain_attestations from queue where name = of_queue), #{attestations,jdbcType=BIGINT}), 1 = 0) as is_old,
+           bytes
       from looked_at
      order by job_id
   </select>
@@ -174,11 +180,15 @@
      limit #{reposMax}
   </select>
 
+  <!-- Each path has a row of its own, and to remove that takes as long as some kilobytes do. -->
+  <sql id="bytes_of_paths">128 * octet_length(paths) as bytes</sql>
+
   <!-- One that expired while no overlapping one was given could still be renewed: until now. -->
   <select id="leases" resultType="dev.agwp.server.retention.OldLeases$Ended">
     select fencing_token, lease_id,
            coalesce(ended_at, expires_at) &lt;= #{endedUntil} as is_old,
-           acquired_at &gt; #{endedUntil} as is_young
+           acquired_at &gt; #{endedUntil} as is_young,
+           <include refid="bytes_of_paths"/>
       from lease
      where repo = #{repo}
        and fencing_token &gt; #{afterToken}
@@ -198,14 +208,15 @@
   <delete id="removeLeasePaths">
     delete from lease_path
      where repo = #{repo}
-       and path in (select value->>'path' from <include refid="dialect.rows"/>)
+       and path <include refid="dialect.is_among_names"/>
        and fencing_token = #{fencingToken}
   </delete>
 
   <select id="integrations" resultType="dev.agwp.server.retention.OldIntegrations$Integrated">
     select sequence, integration_id,
            (integration.job_id is null or job.job_id is null or job.state in ('succeeded', 'dead', 'cancelled'))
-             and coalesce(job.finished_at, integration.created_at) &lt;= #{endedUntil} as is_old
+             and coalesce(job.finished_at, integration.created_at) &lt;= #{endedUntil} as is_old,
+           <include refid="bytes_of_paths"/>
       from integration left join job on job.job_id = integration.job_id
      where repo = #{repo}
        and sequence &gt; #{afterSequence}

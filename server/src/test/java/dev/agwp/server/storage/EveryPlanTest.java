@@ -38,6 +38,10 @@ final class EveryPlanTest {
   /** The same ones, as far as SQLite has no key for them. */
   private static final List<String> ON_SQLITE = List.of("DatabaseMapper.writtenAhead job", "DependencyMapper.anyUnsettled job_dependency_unsettled",
       "DependencyMapper.takeUnsettled job_dependency_unsettled", "LeaseMapper.endAll lease", "LeaseMapper.endAllPaths lease_path_of_lease");
+  private static final String OF_THE_CATALOG = "(DatabaseMapper|ReplicaMapper)\\..*";
+  /** The queues of one claim, or one row. */
+  private static final List<String> WITH_FEW_ROWS =
+      List.of("JobMapper.claimLimited", "LeaseMapper.release", "LeaseMapper.renew", "WebhookMapper.takeTurn");
   /** Of as many jobs and leases as numbers, which are then under way. */
   private static final List<String> BY_DAY = List.of(
       "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, payload, unique_key) "
@@ -48,6 +52,8 @@ final class EveryPlanTest {
       "insert into job_dependency (job_id, after_id, unsettled) select 'j' || n, 'j' || n + 1, true from numbers",
       "insert into attestation (job_id, attempts, media_type, digest, body, stored_at) select 'j' || n, 1, 't', 'd', 'b', n from numbers",
       "insert into audit_event (seq, preimage, chain_hash) select n, 'e', sha256('e') from numbers",
+      "insert into job_change (job_change_id, state, request, principal, before_seq, found, changed, refused, created_at, finished_at) "
+          + "select 'c' || n, 'done', '{}', 'local', n, 0, 0, 0, n, n from numbers",
       "insert into lease_repo (repo, last_token, last_sequence) select 'r', max(n), max(n) from numbers",
       "insert into lease (repo, fencing_token, lease_id, paths, holder, request_id, state, acquired_at, expires_at) "
           + "select 'r', n, 'l' || n, '[]', 'local|' || md5(cast(n % 16 as text)), gen_random_uuid(), 'held', n, n from numbers",
@@ -62,14 +68,30 @@ final class EveryPlanTest {
 
   @Test
   void no_statement_reads_all_of_a_table_that_grows_or_of_its_index_but_those_that_are_meant_to() throws SQLException, IOException {
-    try (TestDatabase database = TestDatabase.postgresql()) {
-      database.change("insert into queue (name, created_at) values ('q', 1)");
-      BY_DAY.forEach(change -> database.change("with numbers (n) as (select generate_series(1, 6000)) " + change));
-      BY_NIGHT.forEach(database::change);
-
+    try (TestDatabase database = atNight()) {
       assertThat(scansWithoutAKey(database))
           .containsExactlyInAnyOrderElementsOf(Stream.concat(AT_AN_END.stream(), MEANT_TO_READ_ALL.stream()).toList());
     }
+  }
+
+  /** Without hash and merge joins, one that has no index reads all of one side for each row of the other. */
+  @Test
+  void no_statement_joins_without_a_key_but_those_with_few_rows_on_one_side() throws SQLException, IOException {
+    try (TestDatabase database = atNight()) {
+      Map<String, JsonNode> plans = plans(database);
+
+      assertThat(plans.keySet()).filteredOn(name -> !name.matches(OF_THE_CATALOG))
+          .filteredOn(name -> steps(plans.get(name)).anyMatch(step -> step.has("Join Filter") && !step.at("/Plans/1").has("Index Cond")))
+          .containsExactlyInAnyOrderElementsOf(WITH_FEW_ROWS);
+    }
+  }
+
+  private static TestDatabase atNight() {
+    TestDatabase database = TestDatabase.postgresql();
+    database.change("insert into queue (name, created_at) values ('q', 1)");
+    BY_DAY.forEach(change -> database.change("with numbers (n) as (select generate_series(1, 6000)) " + change));
+    BY_NIGHT.forEach(database::change);
+    return database;
   }
 
   @Test
@@ -118,16 +140,23 @@ final class EveryPlanTest {
         + "coalesce(nullif(pg_get_indexdef(indexrelid, 1, true), 'repo'), pg_get_indexdef(indexrelid, 2, true)) from pg_index").stream()
         .map(row -> row.split("\\|", 2)).collect(toMap(row -> row[0], row -> row[1]));
     Set<String> scans = new TreeSet<>();
+    plans(database).forEach((name, plan) -> steps(plan)
+        .filter(step -> step.get("Node Type").asText().endsWith("Scan") && GROWING.contains(step.path("Relation Name").asText()))
+        .filter(step -> !step.path("Index Cond").asText().contains("(" + firstColumns.get(step.path("Index Name").asText()) + " "))
+        .forEach(step -> scans.add(name + " " + step.path("Index Name").asText(step.get("Relation Name").asText()))));
+    return scans;
+  }
+
+  /** Those of PostgreSQL, by the names of their statements. */
+  private static Map<String, JsonNode> plans(TestDatabase database) throws SQLException, IOException {
+    Map<String, JsonNode> plans = new HashMap<>();
     try (Database opened = AgwpDatabase.open(HotStatement.withOpenParameters(database.url())); SqlSession session = opened.openSession()) {
       for (String id : explainable(session)) {
         String plan = new HotStatement(database.url(), id, lists(), List.of()).explained(session, "explain (generic_plan, format json) ").get(0);
-        steps(new ObjectMapper().readTree(plan).get(0).get("Plan"))
-            .filter(step -> step.get("Node Type").asText().endsWith("Scan") && GROWING.contains(step.path("Relation Name").asText()))
-            .filter(step -> !step.path("Index Cond").asText().contains("(" + firstColumns.get(step.path("Index Name").asText()) + " "))
-            .forEach(step -> scans.add(name(id) + " " + step.path("Index Name").asText(step.get("Relation Name").asText())));
+        plans.put(name(id), new ObjectMapper().readTree(plan).get(0).get("Plan"));
       }
     }
-    return scans;
+    return plans;
   }
 
   private static Stream<JsonNode> steps(JsonNode plan) {
