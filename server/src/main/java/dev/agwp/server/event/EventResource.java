@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 /** watchEvents (ADR-0051). */
 public final class EventResource implements EventsApi {
   private static final int HEARTBEAT_SECONDS = 15;
-  /** That a call looks through before it answers or waits. */
+  /** That a call looks through which does not wait. */
   private static final int WINDOWS_MAX = 10;
   /** By so much may the order of events differ from that of their times: a call may take so long. */
   private static final long DISORDER_MS = 10_000;
@@ -52,9 +52,11 @@ public final class EventResource implements EventsApi {
     EventFilter filter = new EventFilter(caller.queues(), queue, jobId, EventFilter.kinds(kinds));
     Long named = resumed(request, after);
     Job job = jobId == null || named != null ? null : jobs.one(caller, jobId);
-    WatchEventsResponse first = database.browse(tx -> first(tx, filter, job == null ? EventWindow.start(tx, named) : before(tx, job)));
-
     boolean waits = waitSeconds != null && waitSeconds > 0;
+    // The waiters read on without a thread of calls: after an outage all who follow the log come at once, and far behind.
+    int windowsMax = waits || StreamedAnswers.isAsked(request) ? 1 : WINDOWS_MAX;
+    WatchEventsResponse first = database.browse(tx -> first(tx, filter, job == null ? EventWindow.start(tx, named) : before(tx, job), windowsMax));
+
     EventWaiters.Reader reader =
         new EventWaiters.Reader(filter, waits ? waitSeconds : HEARTBEAT_SECONDS, Caller.goneOrLapsed(request), ClientConnection.behind(request));
     if (StreamedAnswers.isAsked(request)) {
@@ -96,9 +98,9 @@ public final class EventResource implements EventsApi {
     return low;
   }
 
-  private static WatchEventsResponse first(Transaction tx, EventFilter filter, long after) {
+  private static WatchEventsResponse first(Transaction tx, EventFilter filter, long after, int windowsMax) {
     EventWindow window = EventWindow.read(tx, after);
-    for (int read = 1; read < WINDOWS_MAX && window.isFull() && window.wanted(filter).isEmpty(); read++) {
+    for (int read = 1; read < windowsMax && window.isFull() && window.wanted(filter).isEmpty(); read++) {
       window = EventWindow.read(tx, window.lastSeq());
     }
     return new WatchEventsResponse().events(window.wanted(filter)).lastSeq(window.lastSeq());

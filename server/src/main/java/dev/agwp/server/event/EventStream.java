@@ -5,6 +5,7 @@ import dev.agwp.server.message.AuditEvent;
 import dev.agwp.server.message.WatchEventsResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Iterator;
 import org.glassfish.jersey.server.ChunkedOutput;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -12,6 +13,8 @@ import org.slf4j.LoggerFactory;
 /** Server-sent events: one long poll after the other, written to one answer. */
 final class EventStream {
   private static final Logger LOG = LoggerFactory.getLogger(EventStream.class);
+  /** Grizzly keeps the last large array that it was given for as long as the answer lasts, and a page may have a megabyte. */
+  private static final int PIECE_CHARACTERS = 16 * 1024;
 
   private final EventWaiters waiters;
   private final EventWaiters.Reader reader;
@@ -34,22 +37,26 @@ final class EventStream {
         output.close();
         return;
       }
-      output.write(text(page).getBytes(StandardCharsets.UTF_8));
+      write(page);
       waiters.next(reader, page.getLastSeq()).whenComplete(this::goOn);
     } catch (IOException left) {
       LOG.debug("a reader of events has left: {}", left.getMessage());
     }
   }
 
-  /** An id without data is no event, and tells a reader how far the log was looked through. */
-  private static String text(WatchEventsResponse page) throws IOException {
+  private void write(WatchEventsResponse page) throws IOException {
     if (page.getEvents().isEmpty()) {
-      return ": heartbeat\nid: " + page.getLastSeq() + "\n\n";
+      // An id without data is no event, and tells a reader how far the log was looked through.
+      output.write((": heartbeat\nid: " + page.getLastSeq() + "\n\n").getBytes(StandardCharsets.UTF_8));
     }
-    StringBuilder text = new StringBuilder();
-    for (AuditEvent event : page.getEvents()) {
-      text.append("id: ").append(event.getSeq()).append("\ndata: ").append(Json.MAPPER.writeValueAsString(event)).append("\n\n");
+    StringBuilder piece = new StringBuilder();
+    for (Iterator<AuditEvent> events = page.getEvents().iterator(); events.hasNext();) {
+      AuditEvent event = events.next();
+      piece.append("id: ").append(event.getSeq()).append("\ndata: ").append(Json.MAPPER.writeValueAsString(event)).append("\n\n");
+      if (piece.length() >= PIECE_CHARACTERS || !events.hasNext()) {
+        output.write(piece.toString().getBytes(StandardCharsets.UTF_8));
+        piece.setLength(0);
+      }
     }
-    return text.toString();
   }
 }

@@ -1,5 +1,6 @@
 package dev.agwp.server.event;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,22 +9,33 @@ import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.Scope;
 import dev.agwp.server.storage.Database;
+import dev.agwp.server.testing.AgwpCommand;
+import dev.agwp.server.testing.AgwpCommand.Running;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -143,14 +155,56 @@ final class WatchEventsTest {
     }
   }
 
+  @Test
+  void who_may_wait_and_is_far_behind_catches_up_among_the_waiters() {
+    try (TestDatabase database = TestDatabase.sqlite()) {
+      Api api = database.serve();
+      IntStream.range(0, 3).forEach(batch -> enqueueAThousand(api));
+      api.post("/v1/jobs", "{\"queue\": \"late\"}").ok();
+      AuditRows.awaitSealed(database);
+
+      Iterator<String> stream = stream(api.request("/v1/events?queue=late&after=0"));
+
+      assertThat(block(stream)).isEqualTo(": heartbeat\nid: 1000\n");
+      assertThat(block(stream)).startsWith("id: 3001\ndata: {");
+      assertThat(api.get("/v1/events?queue=late&after=0&wait_seconds=60").ok().findValuesAsText("seq")).containsExactly("3001");
+      assertThat(api.get("/v1/events?queue=late&after=0").ok().findValuesAsText("seq")).containsExactly("3001");
+    }
+  }
+
+  @Test
+  void streams_keep_nothing_of_what_their_readers_have_taken(@TempDir Path folder) throws IOException {
+    try (Running server = new AgwpCommand(folder).serveWithHeap(96)) {
+      Api api = Api.at(server.address());
+      enqueueAThousand(api);
+      await().until(() -> api.get("/v1/events").ok().get("last_seq").asInt() == 1_000);
+      List<Iterator<String>> open = new ArrayList<>();
+
+      // All that they are sent is more than is free of the heap.
+      while (open.size() < 100) {
+        Iterator<String> stream = stream(api.request("/v1/events?after=0"));
+        assertThat(IntStream.rangeClosed(1, 1_000).allMatch(seq -> block(stream).startsWith("id: " + seq + "\ndata: {"))).isTrue();
+        open.add(stream);
+      }
+
+      String next = api.aQueuedJob();
+      assertThat(open).allSatisfy(stream -> assertThat(Stream.generate(() -> block(stream)).dropWhile(block -> block.startsWith(":")).findFirst())
+          .get().asString().contains(next));
+    }
+  }
+
+  private static void enqueueAThousand(Api api) {
+    api.post("/v1/jobs/batch", "{\"jobs\": [" + String.join(",", Collections.nCopies(1_000, "{\"queue\": \"q\"}")) + "]}").ok();
+  }
+
   private static void awaitWaiting(Api api, int calls) {
     await().until(() -> api.get("/metrics").text().contains("agwp_events_waited " + calls + ".0"));
   }
 
   private static Iterator<String> stream(HttpRequest.Builder request) {
-    HttpResponse<Stream<String>> answer = HTTP.sendAsync(request.header("Accept", "text/event-stream").build(), BodyHandlers.ofLines()).join();
+    HttpResponse<InputStream> answer = HTTP.sendAsync(request.header("Accept", "text/event-stream").build(), BodyHandlers.ofInputStream()).join();
     assertThat(answer.headers().firstValue("Content-Type")).contains("text/event-stream");
-    return answer.body().iterator();
+    return new BufferedReader(new InputStreamReader(answer.body(), UTF_8)).lines().iterator();
   }
 
   private static String block(Iterator<String> lines) {
