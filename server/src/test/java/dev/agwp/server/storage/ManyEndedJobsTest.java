@@ -164,11 +164,26 @@ final class ManyEndedJobsTest {
     }
   }
 
+  /** As behind a backlog, which is all that the latest jobs are. */
+  @Test
+  void sqlite_finds_the_newest_of_a_state_that_is_not_rare_without_reading_the_others() throws SQLException {
+    try (TestDatabase database = TestDatabase.sqlite()) {
+      database.change(ROWS.replace("% " + QUEUES, "% 2"));
+      database.change("insert into queue (name, created_at) select distinct queue, 1 from job");
+
+      assertThat(newest(database, null, List.of("succeeded"), 10, null).steps()).isLessThan(JOBS / 10);
+    }
+  }
+
   private static long read(TestDatabase database, String queue, List<String> states, int jobsMax, Integer latestMax) throws SQLException {
+    return newest(database, queue, states, jobsMax, latestMax).rowsRead();
+  }
+
+  private static HotStatement newest(TestDatabase database, String queue, List<String> states, int jobsMax, Integer latestMax) {
     Map<String, Object> parameters = new HashMap<>(Map.of("states", states, "beforeSeq", Long.MAX_VALUE, "jobsMax", jobsMax));
     parameters.put("queue", queue);
     parameters.put("latestMax", latestMax);
-    return new HotStatement(database.url(), "dev.agwp.server.job.store.JobMapper.newest", parameters, List.of("job", "queue")).rowsRead();
+    return new HotStatement(database.url(), "dev.agwp.server.job.store.JobMapper.newest", parameters, List.of("job", "queue"));
   }
 
   /** Until the last byte is there. */

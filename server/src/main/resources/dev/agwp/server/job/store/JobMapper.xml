@@ -799,7 +799,12 @@
               limit #{jobsMax}) as of_queue
   </sql>
   <sql id="of_each_queue" databaseId="sqlite">
-    job where queue = name and state = #{states[0]} and seq &lt; #{beforeSeq}
+    job
+     where seq in (select seq
+                     from job
+                    where queue = name and state = #{states[0]} and seq &lt; #{beforeSeq}
+                    order by seq desc
+                    limit #{jobsMax})
   </sql>
 
   <sql id="of_states">
@@ -815,7 +820,7 @@
 
   <!--
     The newest jobs below a place, of a queue, a state, both or neither. Those of a queue come from job_by_state, which is in their order for each
-    state. Those of a state are among the latest of all, or so rare that job_by_state has few of them in all queues.
+    state. Those of a state are among the latest of all, or else among the newest that job_by_state has in each queue.
   -->
   <select id="newest" resultType="dev.agwp.server.http.page.Page$Row">
     with found as materialized (
@@ -835,10 +840,9 @@
     </choose>
     )
     select seq,
-           (select <include refid="bytes"/> from job where job.seq = found.seq) as bytes
-      from found
+           (select <include refid="bytes"/> from job where job.seq = shown.seq) as bytes
+      from (select seq from found order by seq desc limit #{jobsMax}) as shown
      order by seq desc
-     limit #{jobsMax}
   </select>
 
   <select id="hasSearchIndexes" resultType="boolean" databaseId="postgresql">
