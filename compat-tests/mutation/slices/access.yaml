@@ -53,6 +53,13 @@ survivors:
       change: return with true
       why: Only a call that waits asks it, and then ends early with what there is, as it may at any time.
   access.Tokens:
+    - line: TokenText.parse(text).id()
+      change: replaced return
+      why: It is asked where a token cannot be printed, which takes a process of its own.
     - line: TokenMapper.of(tx).create(
       change: with 0
       why: Nobody reads how many rows were changed.
+  access.KeysBehindUrl:
+    - line: .close(CloseMode.IMMEDIATE)
+      change: removed call
+      why: A client that has never connected holds nothing but memory.

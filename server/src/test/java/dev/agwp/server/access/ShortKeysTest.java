@@ -35,6 +35,7 @@ final class ShortKeysTest {
     try (LogLines log = LogLines.of(IssuerKeys.class)) {
       IssuerKeys keys = IssuerKeys.of(file.toString());
       await().until(() -> keys.of(ANY).size() == 2);
+      assertThat(log.lines()).map(ILoggingEvent::getFormattedMessage).anyMatch(line -> line.contains("the kid old"));
 
       all.add(new RSAKeyGenerator(2_048).keyID("new").generate());
       Files.writeString(file, new JWKSet(all).toString());
