@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 /** watchEvents (ADR-0051). */
 public final class EventResource implements EventsApi {
   private static final int HEARTBEAT_SECONDS = 15;
-  /** That a call looks through which does not wait. */
+  /** That a call looks through which does not wait, or may not. */
   private static final int WINDOWS_MAX = 10;
   /** By so much may the order of events differ from that of their times: a call may take so long. */
   private static final long DISORDER_MS = 10_000;
@@ -54,7 +54,7 @@ public final class EventResource implements EventsApi {
     Job job = jobId == null || named != null ? null : jobs.one(caller, jobId);
     boolean waits = waitSeconds != null && waitSeconds > 0;
     // The waiters read on without a thread of calls: after an outage all who follow the log come at once, and far behind.
-    int windowsMax = waits || StreamedAnswers.isAsked(request) ? 1 : WINDOWS_MAX;
+    int windowsMax = (waits || StreamedAnswers.isAsked(request)) && waiters.hasRoom() ? 1 : WINDOWS_MAX;
     WatchEventsResponse first = database.browse(tx -> first(tx, filter, job == null ? EventWindow.start(tx, named) : before(tx, job), windowsMax));
 
     EventWaiters.Reader reader =

@@ -1,17 +1,23 @@
 package dev.agwp.server.event;
 
 import static dev.agwp.server.problem.ErrorCode.RESOURCE_EXHAUSTED;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
 
+import dev.agwp.server.audit.AuditMapper;
 import dev.agwp.server.message.AuditEvent;
 import dev.agwp.server.message.WatchEventsResponse;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.waiting.Waiter;
 import dev.agwp.server.waiting.Waiters;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.ibatis.exceptions.PersistenceException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,6 +26,8 @@ import org.slf4j.LoggerFactory;
 public final class EventWaiters implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(EventWaiters.class);
   private static final int WAITERS_MAX = 1_000;
+  /** So many places far behind are read for, before those at the end of the log have their turn again. */
+  private static final int FAR_AT_ONCE = 4;
   private static final String THE_LOG = "log";
 
   private final Database database;
@@ -36,6 +44,8 @@ public final class EventWaiters implements AutoCloseable {
   private static final class Next extends Waiter<WatchEventsResponse> {
     private final Reader reader;
     private volatile long after;
+    /** Of those that are far behind, who has waited longest since is next. */
+    private volatile long lookedNanos = System.nanoTime();
 
     private Next(Reader reader, long after) {
       super(List.of(THE_LOG), reader.gone());
@@ -47,6 +57,7 @@ public final class EventWaiters implements AutoCloseable {
       List<AuditEvent> events = window.wanted(reader.filter());
       if (events.isEmpty()) {
         after = window.lastSeq();
+        lookedNanos = System.nanoTime();
       } else {
         answer().complete(new WatchEventsResponse().events(events).lastSeq(window.lastSeq()));
       }
@@ -61,9 +72,13 @@ public final class EventWaiters implements AutoCloseable {
     this.database = database;
   }
 
+  boolean hasRoom() {
+    return waiting() < WAITERS_MAX;
+  }
+
   /** @throws ApiException {@code resource_exhausted} when no more may wait */
   void checkRoom() {
-    if (waiting() >= WAITERS_MAX) {
+    if (!hasRoom()) {
       throw new ApiException(RESOURCE_EXHAUSTED, WAITERS_MAX + " calls wait for events already; try again, or ask for JSON with wait_seconds 0");
     }
   }
@@ -96,20 +111,34 @@ public final class EventWaiters implements AutoCloseable {
 
   private void tellAll() {
     waiters.all().stream().filter(Waiter::callerIsGone).forEach(Next::end);
-    waiters.all().stream().filter(next -> !next.reader.behind().getAsBoolean()).collect(Collectors.groupingBy(next -> next.after))
-        .forEach(this::tell);
+    List<Next> ready = waiters.all().stream().filter(next -> !next.reader.behind().getAsBoolean())
+        .sorted(Comparator.comparingLong(next -> next.lookedNanos)).toList();
+    orFail(ready, () -> {
+      Map<Long, List<Next>> byPlace = ready.stream().collect(groupingBy(next -> next.after, LinkedHashMap::new, toList()));
+      long near = database.read(tx -> AuditMapper.of(tx).head()).seq() - EventWindow.EVENTS_MAX;
+      List<Long> far = byPlace.keySet().stream().filter(place -> place < near).toList();
+      Stream.concat(byPlace.keySet().stream().filter(place -> place >= near), far.stream().limit(FAR_AT_ONCE))
+          .forEach(place -> orFail(byPlace.get(place), () -> tell(place, byPlace.get(place))));
+      if (far.size() > FAR_AT_ONCE) {
+        wake();
+      }
+    });
   }
 
   private void tell(long after, List<Next> all) {
+    // The log may have gone back since they came, as when a standby has taken over that lacks its end.
+    EventWindow window = database.read(tx -> EventWindow.read(tx, EventWindow.start(tx, after)));
+    all.forEach(next -> next.look(window));
+    if (window.isFull()) {
+      wake();
+    }
+  }
+
+  private static void orFail(List<Next> all, Runnable tell) {
     try {
-      // The log may have gone back since they came, as when a standby has taken over that lacks its end.
-      EventWindow window = database.read(tx -> EventWindow.read(tx, EventWindow.start(tx, after)));
-      all.forEach(next -> next.look(window));
-      if (window.isFull()) {
-        wake();
-      }
+      tell.run();
     } catch (ApiException | PersistenceException failed) {
-      LOG.debug("could not read events after {}: {}", after, failed.getMessage());
+      LOG.debug("could not read events: {}", failed.getMessage());
       all.forEach(next -> next.answer().completeExceptionally(failed));
     }
   }

@@ -23,15 +23,19 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpResponse.BodySubscribers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -141,10 +145,9 @@ final class WatchEventsTest {
   void a_reader_that_is_behind_gets_no_more_until_it_has_read_and_holds_up_nobody() {
     try (TestDatabase database = TestDatabase.sqlite(); Database log = AgwpDatabase.open(database.url());
         EventWaiters waiters = new EventWaiters(log)) {
-      EventFilter all = new EventFilter(NamePatterns.ALL, null, null, List.of());
       AtomicBoolean behind = new AtomicBoolean(true);
-      var slow = waiters.next(new EventWaiters.Reader(all, 60, () -> false, behind::get), 0).toCompletableFuture();
-      var quick = waiters.next(new EventWaiters.Reader(all, 60, () -> false, () -> false), 0).toCompletableFuture();
+      var slow = waiters.next(reader(behind::get), 0).toCompletableFuture();
+      var quick = waiters.next(reader(() -> false), 0).toCompletableFuture();
 
       database.serve().aQueuedJob();
 
@@ -173,6 +176,44 @@ final class WatchEventsTest {
   }
 
   @Test
+  void who_is_at_the_end_of_the_log_does_not_wait_for_all_who_are_far_behind() {
+    try (TestDatabase database = TestDatabase.sqlite(); Database log = AgwpDatabase.open(database.url());
+        EventWaiters waiters = new EventWaiters(log)) {
+      Api api = database.serve();
+      IntStream.range(0, 3).forEach(batch -> enqueueAThousand(api));
+      AuditRows.awaitSealed(database);
+      List<Long> told = new CopyOnWriteArrayList<>();
+      AtomicBoolean held = new AtomicBoolean(true);
+      LongStream.rangeClosed(1, 40).forEach(after -> waiters.next(reader(held::get), after).thenRun(() -> told.add(after)));
+      waiters.next(reader(held::get), 2_999).thenRun(() -> told.add(2_999L));
+      waiters.next(reader(told::isEmpty), 2_998).thenRun(() -> told.add(2_998L));
+
+      held.set(false);
+
+      await().until(() -> told.size() == 42);
+      assertThat(told.subList(0, 20)).as("one that came before them, and one that came while they were served").contains(2_999L, 2_998L);
+    }
+  }
+
+  @Test
+  void where_no_more_may_wait_a_call_still_finds_what_is_there() {
+    try (TestDatabase database = TestDatabase.sqlite()) {
+      Api api = database.serve();
+      enqueueAThousand(api);
+      api.post("/v1/jobs", "{\"queue\": \"late\"}").ok();
+      AuditRows.awaitSealed(database);
+      // Each is read to its end, which comes with that of the server.
+      HttpRequest waits = api.request("/v1/events?wait_seconds=60").header("Accept", "text/event-stream").build();
+      IntStream.range(0, 1_000).forEach(each -> HTTP.sendAsync(waits, BodyHandlers.ofPublisher()).join().body()
+          .subscribe(BodySubscribers.discarding()));
+      awaitWaiting(api, 1_000);
+
+      assertThat(api.get("/v1/events?queue=late&after=0&wait_seconds=60").ok().findValuesAsText("seq")).containsExactly("1001");
+      api.get("/v1/events?queue=none&after=0&wait_seconds=60").refused(429, "resource_exhausted");
+    }
+  }
+
+  @Test
   void streams_keep_nothing_of_what_their_readers_have_taken(@TempDir Path folder) throws IOException {
     try (Running server = new AgwpCommand(folder).serveWithHeap(96)) {
       Api api = Api.at(server.address());
@@ -191,6 +232,10 @@ final class WatchEventsTest {
       assertThat(open).allSatisfy(stream -> assertThat(Stream.generate(() -> block(stream)).dropWhile(block -> block.startsWith(":")).findFirst())
           .get().asString().contains(next));
     }
+  }
+
+  private static EventWaiters.Reader reader(BooleanSupplier behind) {
+    return new EventWaiters.Reader(new EventFilter(NamePatterns.ALL, null, null, List.of()), 60, () -> false, behind);
   }
 
   private static void enqueueAThousand(Api api) {
