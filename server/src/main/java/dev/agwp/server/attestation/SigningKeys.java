@@ -1,11 +1,10 @@
 package dev.agwp.server.attestation;
 
 import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.mapping;
-import static java.util.stream.Collectors.toList;
 
 import dev.agwp.attestation.VerificationKey;
 import dev.agwp.server.storage.Database;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -18,7 +17,9 @@ public final class SigningKeys {
   private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final Database database;
-  private Map<String, List<VerificationKey>> byPrincipal;
+  /** By their ids, and only those that were asked for: to check one takes long, and there may be one for each machine. */
+  private final Map<String, VerificationKey> checked = new HashMap<>();
+  private Map<String, List<KeyRow>> byPrincipal;
   private long readNanos;
 
   public SigningKeys(Database database) {
@@ -31,9 +32,10 @@ public final class SigningKeys {
     if (byPrincipal == null || now - readNanos > FRESH_NANOS) {
       byPrincipal = database.read(tx -> KeyMapper.of(tx).list()).stream()
           .filter(key -> key.revokedAt() == null)
-          .collect(groupingBy(KeyRow::principal, mapping(key -> VerificationKey.ofDer(key.publicKey()), toList())));
+          .collect(groupingBy(KeyRow::principal));
       readNanos = now;
     }
-    return byPrincipal.getOrDefault(principal, List.of());
+    return byPrincipal.getOrDefault(principal, List.of()).stream()
+        .map(key -> checked.computeIfAbsent(key.keyId(), id -> VerificationKey.ofDer(key.publicKey()))).toList();
   }
 }

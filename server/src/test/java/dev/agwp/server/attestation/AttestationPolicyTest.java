@@ -185,6 +185,16 @@ final class AttestationPolicyTest {
     }
   }
 
+  @EveryDatabase
+  void a_completion_does_not_pay_for_a_look_into_the_keys_of_other_principals(TestDatabase file) {
+    Signer own = Signer.ed25519().addedFor("ci", file);
+    Signer.ed25519().addedFor("other", file);
+    file.change("update attestation_key set public_key = substr(public_key, 1, 9) where principal = 'other'");
+    try (Database database = AgwpDatabase.open(file.url())) {
+      assertThat(new SigningKeys(database).of("ci")).extracting(VerificationKey::id).containsExactly(own.key().id());
+    }
+  }
+
   private static void require(Api api, String policy) {
     assertThat(api.patch("/v1/queues/q", "{\"attestation\": \"" + policy + "\"}").ok().get("attestation").asText()).isEqualTo(policy);
   }
