@@ -19,6 +19,9 @@ final class ServerChecks {
   private static final int WAITING_SECONDS_MAX = 300;
   private static final int UNSEALED_SECONDS_MAX = 10;
   private static final int KEPT_MAX = 1_000_000;
+  /** Each takes a call, and there may be a queue for each run or customer. */
+  private static final int ASKED_FOR_CALLERS_MAX = 1_000;
+  private static final int NAMES_MAX = 20;
   /** With an archive one hour is usual. */
   private static final Duration OVERDUE_MAX = Duration.ofHours(2);
 
@@ -31,7 +34,7 @@ final class ServerChecks {
 
   List<JsonNode> run() {
     try {
-      List<JsonNode> queues = QueuesCommand.all(server).map(queue -> QueuesCommand.one(server, queue.path("queue").asText())).toList();
+      List<JsonNode> queues = QueuesCommand.all(server).toList();
       findings.add(Finding.ok("server", server.base() + " answers, and tells of " + queues.size() + " queues"));
       clock();
       certificate();
@@ -68,9 +71,15 @@ final class ServerChecks {
     check("paused", names(queues, isPaused), "no queue is", "nobody gets jobs of ", server.program() + " queues resume QUEUE ends that.");
     check("waiting", names(queues, isPaused.negate().and(queue -> queue.path("oldest_claimable_age_seconds").asLong() > WAITING_SECONDS_MAX)),
         "no job does for long", "for more than 5 minutes jobs of ", "Start workers for them; " + server.program() + " workers shows who works.");
-    check("fencing", callers(queues, "unfenced_calls"), "every worker sends its token", "calls without a token in the last 30 days by ",
+    List<JsonNode> asked = queues.stream().limit(ASKED_FOR_CALLERS_MAX)
+        .map(queue -> QueuesCommand.one(server, queue.path("queue").asText())).toList();
+    if (asked.size() < queues.size()) {
+      findings.add(Finding.ok("queues", "fencing and evidence are of the first " + asked.size()
+          + "; agwp_unfenced_calls and agwp_attestation_faults of /metrics tell of all"));
+    }
+    check("fencing", callers(asked, "unfenced_calls"), "every worker sends its token", "calls without a token in the last 30 days by ",
         "Raise their SDKs to 1.1.0 or later.");
-    check("evidence", callers(queues, "attestation_faults"), "none was doubtful", "a queue that requires attestations would refuse that of ",
+    check("evidence", callers(asked, "attestation_faults"), "none was doubtful", "a queue that requires attestations would refuse that of ",
         "attestation_faults of getQueue says why.");
     long kept = queues.stream().map(queue -> queue.path("depth"))
         .mapToLong(depth -> depth.path("succeeded").asLong() + depth.path("dead").asLong() + depth.path("cancelled").asLong()).sum();
@@ -87,7 +96,9 @@ final class ServerChecks {
   }
 
   private void check(String check, Stream<String> found, String ifNone, String before, String next) {
-    String names = found.collect(Collectors.joining(", "));
+    List<String> all = found.toList();
+    String names = all.stream().limit(NAMES_MAX).collect(Collectors.joining(", "))
+        + (all.size() > NAMES_MAX ? " and " + (all.size() - NAMES_MAX) + " more" : "");
     findings.add(names.isEmpty() ? Finding.ok(check, ifNone) : Finding.warning(check, before + names + ". " + next));
   }
 

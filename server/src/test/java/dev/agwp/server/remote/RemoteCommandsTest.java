@@ -50,6 +50,17 @@ final class RemoteCommandsTest {
   }
 
   @Test
+  void doctor_neither_asks_for_each_of_very_many_queues_nor_names_them_all() {
+    try (TestDatabase many = TestDatabase.sqlite()) {
+      many.change("with recursive numbers (n) as (select 10001 union all select n + 1 from numbers where n < 12500) "
+          + "insert into queue (name, created_at, paused) select 'q' || n, 1, n > 12470 from numbers");
+
+      assertThat(here("doctor", "--server", many.serve().base().toString()).out())
+          .contains("tells of 2500 queues", "fencing and evidence are of the first 1000", "jobs of q12471, ", ", q12490 and 10 more. ");
+    }
+  }
+
+  @Test
   void each_task_of_the_night_is_one_command() throws IOException {
     String dead = aJobThatDied("validate", "checker_crashed");
     String stuck = aJob("validate");
