@@ -41,3 +41,7 @@ survivors:
     - line: is none", noEvent
       change: addition
       why: Only the number in the message about a line that is no event.
+  audit.Sequencer:
+    - line: failure.log(failed)
+      change: removed call
+      why: It is a line in the log. No test lets the database fail while events are sealed in the background.

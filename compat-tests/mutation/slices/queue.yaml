@@ -16,6 +16,9 @@ tests:
 
 survivors:
   queue.EndedCounts:
+    - line: failure.log(databaseFailed)
+      change: removed call
+      why: It is a line in the log.
     - line: == CHANGES_MAX
       change: with 0
       why: Beyond 20,000 the rest is then added a second later. It is counted meanwhile as well.
@@ -36,6 +39,9 @@ survivors:
       change: with true
       why: Claims from other queues then go the way of limited ones, which takes longer and gives the same jobs.
   queue.NewQueues:
+    - line: '!queues.names.contains(name)'
+      change: with true
+      why: A queue that this transaction has made is then made again, which costs a statement.
     - line: known.add(names)
       change: removed call
       why: Each enqueue then sees to it that its queue is there, which costs a statement.
