@@ -8,7 +8,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,8 +21,9 @@ final class ServerChecks {
   private static final int WAITING_SECONDS_MAX = 300;
   private static final int UNSEALED_SECONDS_MAX = 10;
   private static final int KEPT_MAX = 1_000_000;
-  /** Each takes a call, and there may be a queue for each run or customer. */
-  private static final int ASKED_FOR_CALLERS_MAX = 1_000;
+  private static final int FEW_QUEUES = 100;
+  private static final Pattern QUEUE_OF_CALLER =
+      Pattern.compile("^agwp_(?:unfenced_calls|attestation_faults)\\{(?:.*,)?queue=\"([^\"]+)\"", Pattern.MULTILINE);
   private static final int NAMES_MAX = 20;
   /** With an archive one hour is usual. */
   private static final Duration OVERDUE_MAX = Duration.ofHours(2);
@@ -71,12 +74,7 @@ final class ServerChecks {
     check("paused", names(queues, isPaused), "no queue is", "nobody gets jobs of ", server.program() + " queues resume QUEUE ends that.");
     check("waiting", names(queues, isPaused.negate().and(queue -> queue.path("oldest_claimable_age_seconds").asLong() > WAITING_SECONDS_MAX)),
         "no job does for long", "for more than 5 minutes jobs of ", "Start workers for them; " + server.program() + " workers shows who works.");
-    List<JsonNode> asked = queues.stream().limit(ASKED_FOR_CALLERS_MAX)
-        .map(queue -> QueuesCommand.one(server, queue.path("queue").asText())).toList();
-    if (asked.size() < queues.size()) {
-      findings.add(Finding.ok("queues", "fencing and evidence are of the first " + asked.size()
-          + "; agwp_unfenced_calls and agwp_attestation_faults of /metrics tell of all"));
-    }
+    List<JsonNode> asked = mayHaveCallers(queues).map(name -> QueuesCommand.one(server, name)).toList();
     check("fencing", callers(asked, "unfenced_calls"), "every worker sends its token", "calls without a token in the last 30 days by ",
         "Raise their SDKs to 1.1.0 or later.");
     check("evidence", callers(asked, "attestation_faults"), "none was doubtful", "a queue that requires attestations would refuse that of ",
@@ -85,6 +83,14 @@ final class ServerChecks {
         .mapToLong(depth -> depth.path("succeeded").asLong() + depth.path("dead").asLong() + depth.path("cancelled").asLong()).sum();
     findings.add(kept < KEPT_MAX ? Finding.ok("retention", kept + " ended jobs are kept")
         : Finding.warning("retention", kept + " ended jobs are kept. serve --retain-succeeded 30d removes old ones."));
+  }
+
+  /** To ask one for its callers takes a call, and there may be a queue for each run or customer: of many, the metrics say which to ask. */
+  private Stream<String> mayHaveCallers(List<JsonNode> queues) {
+    String metrics = queues.size() > FEW_QUEUES ? server.metrics() : "";
+    Set<String> named = QUEUE_OF_CALLER.matcher(metrics).results().map(series -> series.group(1)).collect(Collectors.toSet());
+    boolean areTold = metrics.contains("\nagwp_queue_depth{");
+    return names(queues, queue -> !areTold || named.contains(queue.path("queue").asText()));
   }
 
   private static Stream<String> names(List<JsonNode> queues, Predicate<JsonNode> which) {

@@ -61,8 +61,10 @@
            finished_at &lt;= #{shelf.endedUntil}
              and not exists (select 1 from integration where integration.job_id = job.job_id) as is_old,
            created_at &gt; #{shelf.endedUntil} and created_at &lt;= <include refid="dialect.now_ms"/> as is_young,
-           <include refid="dev.agwp.server.job.store.JobMapper.bytes"/>
-             + coalesce((select octet_length(body) from attestation where attestation.job_id = job.job_id), 0) as bytes
+           case when finished_at &lt;= #{shelf.endedUntil}
+                then <include refid="dev.agwp.server.job.store.JobMapper.bytes"/>
+                     + coalesce((select octet_length(body) from attestation where attestation.job_id = job.job_id), 0)
+                else 0 end as bytes
       from job
      where queue = #{shelf.queue}
        and <include refid="dialect.is_in_state"/>

@@ -196,6 +196,7 @@ final class WatchEventsTest {
   }
 
   @Test
+  @Timeout(300)
   void where_no_more_may_wait_a_call_still_finds_what_is_there() {
     try (TestDatabase database = TestDatabase.sqlite()) {
       Api api = database.serve();
@@ -214,6 +215,7 @@ final class WatchEventsTest {
   }
 
   @Test
+  @Timeout(300)
   void streams_keep_nothing_of_what_their_readers_have_taken(@TempDir Path folder) throws IOException {
     try (Running server = new AgwpCommand(folder).serveWithHeap(96)) {
       Api api = Api.at(server.address());

@@ -54,9 +54,14 @@ final class RemoteCommandsTest {
     try (TestDatabase many = TestDatabase.sqlite()) {
       many.change("with recursive numbers (n) as (select 10001 union all select n + 1 from numbers where n < 12500) "
           + "insert into queue (name, created_at, paused) select 'q' || n, 1, n > 12470 from numbers");
+      many.change("insert into unfenced_call (queue, principal, worker, calls, last_at) values ('q12400', 'ci', 'w', 1, unixepoch() * 1000)");
+      many.change("insert into attestation_fault (queue, principal, worker, kind, completions, last_at) "
+          + "values ('q12401', 'ci', 'v', 'missing', 1, unixepoch() * 1000)");
+      Api served = many.serve();
 
-      assertThat(here("doctor", "--server", many.serve().base().toString()).out())
-          .contains("tells of 2500 queues", "fencing and evidence are of the first 1000", "jobs of q12471, ", ", q12490 and 10 more. ");
+      assertThat(here("doctor", "--server", served.base().toString()).out())
+          .contains("tells of 2500 queues", "jobs of q12471, ", ", q12490 and 10 more. ", "30 days by ci|w. ", "refuse that of ci|v. ");
+      assertThat(served.get("/metrics").text()).containsPattern("_count\\{.*getQueue.*} 2\n");
     }
   }
 

@@ -179,8 +179,13 @@ public final class Server {
 
   /** The value of a metric without labels; empty where it has none, or does not tell this caller. */
   public OptionalDouble metric(String name) {
-    return new String(send(request("/metrics").build()).body(), StandardCharsets.UTF_8).lines().filter(line -> line.startsWith(name + " "))
-        .mapToDouble(line -> Double.parseDouble(line.substring(name.length()))).findFirst();
+    return metrics().lines().filter(line -> line.startsWith(name + " ")).mapToDouble(line -> Double.parseDouble(line.substring(name.length())))
+        .findFirst();
+  }
+
+  /** In the text format of Prometheus; a refusal where it does not tell this caller. */
+  public String metrics() {
+    return new String(send(request("/metrics").build()).body(), StandardCharsets.UTF_8);
   }
 
   private HttpRequest.Builder request(String path) {
