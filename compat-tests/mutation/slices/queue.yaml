@@ -29,6 +29,16 @@ survivors:
       change: negated
       why: 'Counts stay right and it only costs: it would ask on and on while little is to add, and add a backlog a part each time. No test counts these statements.'
   queue.LimitedQueues:
+    - line: looks++ % READ_ANYWAY_EVERY
+      change: Replaced long
+      times: 2
+      why: The names are then read more often, or only when their number has changed. No test lets a database go back to as many other limited queues.
+    - line: looks++ % READ_ANYWAY_EVERY
+      change: negated
+      why: The names are then read nearly each second, which costs a statement.
+    - line: forEach(signals::mayBeClaimable)
+      change: removed call
+      why: Claims that wait find the jobs at their look of each second.
     - line: addClaims(queue, count) > 0
       change: boundary
       why: A queue without a rate limit then has a statement more, which finds nothing to forget.
@@ -67,3 +77,7 @@ survivors:
     - line: .listen()
       change: with 0
       why: Nobody reads how many rows were changed.
+  queue.QueueLocks:
+    - line: return doubtful;
+      change: emptyList
+      why: It is empty there.
