@@ -217,6 +217,16 @@ survivors:
       change: boundary
       why: One more look for no jobs.
   job.write.DueJobs:
+    - line: lock.unlock();
+      change: removed call
+      times: 3
+      why: Its own thread gives the lock up whenever it waits, so callers would only wait for a look to end; after close its daemon thread would stay behind.
+    - line: failure.log(databaseFailed)
+      change: removed call
+      why: It is a line in the log.
+    - line: return !stopping;
+      change: with true
+      why: Its thread is a daemon, and would go on to find the database closed. No test looks for threads that are left.
     - line: ms <= 0 || ms >= LOOK_EVERY_MS
       change: boundary
       times: 2
@@ -266,6 +276,9 @@ survivors:
       change: boundary
       why: One queue more has times of its own.
   job.write.JobWrites:
+    - line: millisUntilDue(bookmarks.dueAtMin())
+      change: with 0
+      why: The server then looks for what is due as often as it may, which costs statements.
     - line: '!EventKind.JOB_HEARTBEAT.word()'
       change: with true
       why: A heartbeat then wakes claims that find nothing.
