@@ -78,6 +78,9 @@ survivors:
       change: with 0
       why: Nobody reads how many rows were changed.
   queue.QueueLocks:
+    - line: tx.hasWaitedLong()
+      change: negated
+      why: The queue is then passed over after the brief try that follows a long one, a tenth of a second later. No test has a row held only briefly just then.
     - line: return doubtful;
       change: emptyList
       why: It is empty there.

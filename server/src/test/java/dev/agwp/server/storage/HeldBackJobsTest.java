@@ -103,6 +103,13 @@ final class HeldBackJobsTest {
     }
   }
 
+  @EveryDatabase
+  void a_queue_that_had_a_job_for_one_claim_is_asked_for_the_next_too_whatever_else_that_names(TestDatabase database) {
+    fill(database, "0", "null");
+
+    assertThat(claimTogether(database, 3, worker -> List.of("q", "own" + worker))).containsExactly(1L, 2L, 3L);
+  }
+
   @Test
   void on_sqlite_large_jobs_whose_time_comes_together_are_written_8_mib_at_a_time() {
     try (TestDatabase database = TestDatabase.sqlite(); Database opened = AgwpDatabase.open(database.url())) {
