@@ -136,7 +136,7 @@ survivors:
     - line: records < RECORDS_A_FILE
       change: boundary
       why: It says how much goes into one file. All is written either way.
-    - line: records += next
+    - line: records += old
       change: addition
       why: It says how much goes into one file. All is written either way.
     - line: file.lines() > 0
