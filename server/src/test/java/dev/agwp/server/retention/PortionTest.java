@@ -78,7 +78,7 @@ final class PortionTest {
 
   @Test
   @Thorough
-  void a_file_of_the_archive_is_closed_once_its_jobs_weigh_256_mebibytes() throws IOException {
+  void a_file_of_the_archive_is_closed_after_the_thousand_jobs_that_take_it_beyond_256_mebibytes() throws IOException {
     try (TestDatabase database = TestDatabase.postgresql()) {
       succeeded(database, 1_001, 270_000);
 
