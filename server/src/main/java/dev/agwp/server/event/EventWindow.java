@@ -52,6 +52,10 @@ public record EventWindow(List<AuditEvent> events, long lastSeq) {
     return events.stream().filter(filter::wants).toList();
   }
 
+  public boolean hasWanted(EventFilter filter, long after) {
+    return events.stream().anyMatch(event -> event.getSeq() > after && filter.wants(event));
+  }
+
   /** With none but the wanted, and no more of them than this: it ends sooner then. */
   public EventWindow firstWanted(EventFilter filter, int eventsMax) {
     List<AuditEvent> first = events.stream().filter(filter::wants).limit(eventsMax).toList();

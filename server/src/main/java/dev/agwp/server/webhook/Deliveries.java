@@ -27,6 +27,8 @@ import org.slf4j.LoggerFactory;
 public final class Deliveries implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Deliveries.class);
   private static final long LOOK_EVERY_MS = 500;
+  /** Not due again in the same look, which on a busy server would never end, but in the next. */
+  private static final long PASSED_OVER_MS = LOOK_EVERY_MS;
   private static final int AT_ONCE = 100;
   /** After so long another server takes over: more than it takes to send for {@link #SENDING} and wait for the last answer. */
   static final Duration TURN = Duration.ofSeconds(30);
@@ -69,15 +71,32 @@ public final class Deliveries implements AutoCloseable {
   private void takeTurns() {
     try {
       while (!repeated.isStopping() && free.availablePermits() > 0) {
-        WebhookRow webhook = database.inTransaction(tx -> WebhookMapper.of(tx).takeTurn(UUID.randomUUID().toString(), TURN.toMillis()));
-        if (webhook == null) {
+        String turn = UUID.randomUUID().toString();
+        List<WebhookRow> due = database.inTransaction(tx -> WebhookMapper.of(tx).takeTurns(turn, TURN.toMillis(), free.availablePermits()));
+        if (due.isEmpty()) {
           return;
         }
-        free.acquireUninterruptibly();
-        begin(() -> turn(webhook));
+        for (WebhookRow webhook : due.size() == 1 ? due : concerned(due, turn)) {
+          free.acquireUninterruptibly();
+          begin(() -> turn(webhook));
+        }
       }
     } catch (ApiException | PersistenceException databaseFailed) {
       failure.log(databaseFailed);
+    }
+  }
+
+  /** Those that may have something to send. The turns of the others end here, all in one statement. */
+  private List<WebhookRow> concerned(List<WebhookRow> due, String turn) {
+    try {
+      SharedReading read = database.read(tx -> SharedReading.of(tx, due));
+      if (!read.unconcerned().isEmpty()) {
+        database.inTransaction(tx -> WebhookMapper.of(tx).passOver(read.names(), turn, read.lastSeq(), PASSED_OVER_MS));
+      }
+      return due.stream().filter(webhook -> !read.unconcerned().contains(webhook)).toList();
+    } catch (ApiException | PersistenceException databaseFailed) {
+      failure.log(databaseFailed);
+      return due;
     }
   }
 

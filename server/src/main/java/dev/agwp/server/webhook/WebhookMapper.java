@@ -29,13 +29,15 @@ public interface WebhookMapper {
 
   WebhookRow remove(@Param("name") String name);
 
-  WebhookRow takeTurn(@Param("turn") String turn, @Param("turnMs") long turnMs);
+  List<WebhookRow> takeTurns(@Param("turn") String turn, @Param("turnMs") long turnMs, @Param("rowsMax") int rowsMax);
 
   // Of who has taken a turn: 0 when it has lost that.
 
   int moveOn(@Param("webhook") WebhookRow webhook, @Param("afterSeq") long afterSeq);
 
   int endTurn(@Param("webhook") WebhookRow webhook);
+
+  int passOver(@Param("names") String[] names, @Param("turn") String turn, @Param("afterSeq") long afterSeq, @Param("restMs") long restMs);
 
   int fail(@Param("webhook") WebhookRow webhook, @Param("why") String why, @Param("gone") boolean gone, @Param("waitMs") int waitMs);
 }

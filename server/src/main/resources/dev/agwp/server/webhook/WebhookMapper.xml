@@ -67,9 +67,9 @@
     returning <include refid="columns"/>
   </select>
 
-  <!-- Of those that have something to send, the one that has waited longest, less 10 s for each of its failures up to a minute.
+  <!-- Of those that have something to send, the ones that have waited longest, less 10 s for each failure up to a minute.
        None waits for two hours, but by a clock that was ahead and has been set right. -->
-  <select id="takeTurn" resultType="dev.agwp.server.webhook.WebhookRow" affectData="true" flushCache="true">
+  <select id="takeTurns" resultType="dev.agwp.server.webhook.WebhookRow" affectData="true" flushCache="true">
     with due as materialized (
       select name as due_name
         from webhook
@@ -77,7 +77,7 @@
          and next_at - <include refid="dialect.now_ms"/> not between 1 and 7200000
          and after_seq &lt; (select seq from audit_head)
        order by next_at + 10000 * case when failures &gt; 6 then 6 else failures end
-       limit 1
+       limit #{rowsMax}
       <include refid="dialect.skip_locked"/>
     )
     update webhook
@@ -103,6 +103,16 @@
            turn = null
      where name = #{webhook.name}
        and ltrim(turn, '-') = #{webhook.turn}
+  </update>
+
+  <!-- moveOn and endTurn at once. One that was changed meanwhile stays where it is: it may want what it did not. -->
+  <update id="passOver">
+    update webhook
+       set after_seq = case when turn = #{turn} then #{afterSeq} else after_seq end,
+           next_at = <include refid="dialect.now_ms"/> + #{restMs},
+           turn = null
+     where name <include refid="dialect.is_among_names"/>
+       and ltrim(turn, '-') = #{turn}
   </update>
 
   <!-- A second, doubled with each failure up to an hour, and no less than the receiver asked for. -->

@@ -39,9 +39,9 @@ final class EveryPlanTest {
   private static final List<String> ON_SQLITE = List.of("DatabaseMapper.writtenAhead job", "DependencyMapper.anyUnsettled job_dependency_unsettled",
       "DependencyMapper.takeUnsettled job_dependency_unsettled", "LeaseMapper.endAll lease", "LeaseMapper.endAllPaths lease_path_of_lease");
   private static final String OF_THE_CATALOG = "(DatabaseMapper|ReplicaMapper)\\..*";
-  /** The queues of one claim, or one row. */
+  /** The queues of one claim, the webhooks that a server sends to at once, or one row. */
   private static final List<String> WITH_FEW_ROWS =
-      List.of("JobMapper.claimLimited", "LeaseMapper.release", "LeaseMapper.renew", "WebhookMapper.takeTurn");
+      List.of("JobMapper.claimLimited", "LeaseMapper.release", "LeaseMapper.renew", "WebhookMapper.takeTurns");
   /** Of as many jobs and leases as numbers, which are then under way. */
   private static final List<String> BY_DAY = List.of(
       "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, payload, unique_key) "

@@ -1,5 +1,8 @@
 package dev.agwp.server.webhook;
 
+import dev.agwp.server.message.UpdateWebhookRequest;
+import java.util.List;
+import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -62,6 +65,49 @@ final class WaitingWebhooksTest {
   }
 
   @EveryDatabase
+  void many_that_want_nothing_go_on_as_one_and_none_passes_what_it_wants(TestDatabase database) {
+    Api api = database.serve(Webhooks.LOOPBACK);
+    List<String> names = List.of("cut", "early", "had-it", "idle", "late", "other");
+    names.forEach(name -> api.patch("/v1/webhooks/" + name, Webhooks.PAUSED).ok());
+    api.post("/v1/jobs", "{\"queue\": \"early\"}").ok();
+    api.post("/v1/jobs", "{\"queue\": \"had-it\"}").ok();
+    api.post("/v1/jobs/batch", "{\"jobs\": [" + String.join(",", Collections.nCopies(1_000, "{\"queue\": \"q\"}")) + "]}").ok();
+    api.post("/v1/jobs", "{\"queue\": \"late\"}").ok();
+    AuditRows.awaitSealed(database);
+    database.change("insert into audit_cut select 1, seq, chain_hash, 'none' from audit_event where seq = 2");
+
+    database.change("update webhook set paused = 1 = 0, queue = name, after_seq = case name when 'cut' then 1 when 'had-it' then 8 else 2 end");
+
+    await().untilAsserted(() -> assertThat(database.rows("select name, coalesce(last_error, cast(after_seq as text)) from webhook order by name"))
+        .zipSatisfy(List.of("cut|events 2 to 2 are no longer kept", "early|event 7 was not", "had-it|1009", "idle|1009", "late|event 1009 was not",
+            "other|1009"), (row, expected) -> assertThat(row).startsWith(expected)));
+    if (database.isPostgresql()) {
+      assertThat(database.number("select count(distinct cast(xmin as text)) from webhook where failures = 0")).as("transactions").isOne();
+    }
+  }
+
+  @EveryDatabase
+  void one_that_was_changed_while_the_log_was_read_for_it_is_not_passed_over(TestDatabase database) {
+    Api api = database.serve();
+    String[] names = {"changed", "same", "taken-over"};
+    Stream.of(names).forEach(name -> database.change("insert into webhook (name, url, secret, after_seq) values ('" + name + "', 'u', 's', 0)"));
+    api.aQueuedJob();
+    AuditRows.awaitSealed(database);
+
+    try (Database opened = AgwpDatabase.open(database.url())) {
+      opened.inTransaction(tx -> WebhookMapper.of(tx).takeTurns("mine", 30_000, names.length));
+      opened.inTransaction(tx -> WebhookMapper.of(tx).change("changed", new UpdateWebhookRequest().queue("q"), 0, 30_000));
+      database.change("update webhook set turn = 'theirs' where name = 'taken-over'");
+      opened.inTransaction(tx -> WebhookMapper.of(tx).passOver(names, "mine", 1, 60_000));
+
+      assertThat(database.rows("select name, after_seq, coalesce(turn, 'free') from webhook order by name"))
+          .containsExactly("changed|0|free", "same|1|free", "taken-over|0|theirs");
+      List<WebhookRow> dueAtOnce = opened.inTransaction(tx -> WebhookMapper.of(tx).takeTurns("next", 30_000, names.length));
+      assertThat(dueAtOnce).isEmpty();
+    }
+  }
+
+  @EveryDatabase
   void one_that_has_failed_comes_after_the_others_but_not_for_ever(TestDatabase database) {
     Api api = database.serve(Webhooks.LOOPBACK);
     Stream.of("failed-now", "failed-long-ago", "well").forEach(name -> api.patch("/v1/webhooks/" + name, Webhooks.PAUSED).ok());
@@ -71,7 +117,7 @@ final class WaitingWebhooksTest {
         + "next_at = case name when 'failed-long-ago' then 1000 when 'failed-now' then 61000 else 62000 end");
 
     try (Database opened = AgwpDatabase.open(database.url())) {
-      assertThat(Stream.generate(() -> opened.inTransaction(tx -> WebhookMapper.of(tx).takeTurn("turn", 30_000)).name()).limit(3))
+      assertThat(Stream.generate(() -> opened.inTransaction(tx -> WebhookMapper.of(tx).takeTurns("turn", 30_000, 1)).get(0).name()).limit(3))
           .containsExactly("failed-long-ago", "well", "failed-now");
     }
   }
