@@ -93,6 +93,11 @@ public final class DsseEnvelope {
     return StrictJson.object(WHAT, payload).at("/predicate/result").textValue();
   }
 
+  /** How many signatures it has, valid or not: at most {@link #SIGNATURES_MAX}. */
+  public int signatureCount() {
+    return signatures.size();
+  }
+
   /** Whether one of the signatures is valid by this key. Their {@code keyid} decides nothing: whoever writes an envelope chooses it. */
   public boolean isSignedBy(VerificationKey key) {
     byte[] signed = preAuthenticationEncoding(payloadType, payload);

@@ -16,6 +16,7 @@ import dev.agwp.attestation.VerificationKey;
 import dev.agwp.server.problem.ApiException;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -25,12 +26,13 @@ import java.util.Set;
  *
  * @param statement null when the bytes are something else, or could not be read
  * @param enveloped whether the statement came in a DSSE envelope
- * @param keyId the key of the sender that signed it; null for none
+ * @param keyIds the first two keys of the sender that signed it: the second counts where the first has just been revoked
  * @param faults those that show without a look at the job
  * @param objection how a queue that requires attestations refuses it, whoever holds the job; null where the claim is asked for first
  */
 public record Evidence(
-    StoredAttestation stored, Statement statement, boolean enveloped, String keyId, Set<EvidenceFault> faults, ApiException objection) {
+    StoredAttestation stored, Statement statement, boolean enveloped, List<String> keyIds, Set<EvidenceFault> faults, ApiException objection) {
+  private static final int KEYS_MAX = 2;
   private static final String FIELD = "attestation.body";
 
   /**
@@ -45,25 +47,26 @@ public record Evidence(
     try {
       return read(stored, principal, jobId, keys);
     } catch (MalformedAttestation malformed) {
-      return new Evidence(stored, null, false, null, Set.of(EvidenceFault.of(malformed)), notWhatItSays(malformed.getMessage()));
+      return new Evidence(stored, null, false, List.of(), Set.of(EvidenceFault.of(malformed)), notWhatItSays(malformed.getMessage()));
     }
   }
 
   private static Evidence read(StoredAttestation stored, String principal, String jobId, SigningKeys keys) {
     if (stored.mediaType().equalsIgnoreCase(Statement.MEDIA_TYPE)) {
-      return held(stored, ReadingRoom.read(stored.body().length, () -> Statement.parse(stored.body())), false, null, principal, jobId);
+      return held(stored, ReadingRoom.read(stored.body().length, () -> Statement.parse(stored.body())), false, List.of(), principal, jobId);
     }
     if (stored.mediaType().equalsIgnoreCase(DsseEnvelope.MEDIA_TYPE)) {
       DsseEnvelope envelope = ReadingRoom.read(stored.body().length, () -> DsseEnvelope.parse(stored.body()));
       Statement statement = ReadingRoom.read(stored.body().length, envelope::statement);
-      String keyId = keys.of(principal).stream().filter(envelope::isSignedBy).findFirst().map(VerificationKey::id).orElse(null);
-      return held(stored, statement, true, keyId, principal, jobId);
+      List<String> keyIds = keys.of(principal).stream().filter(envelope::isSignedBy).limit(Math.min(envelope.signatureCount(), KEYS_MAX))
+          .map(VerificationKey::id).toList();
+      return held(stored, statement, true, keyIds, principal, jobId);
     }
-    return new Evidence(stored, null, false, null, Set.of(NOT_A_STATEMENT), null);
+    return new Evidence(stored, null, false, List.of(), Set.of(NOT_A_STATEMENT), null);
   }
 
   private static Evidence held(
-      StoredAttestation stored, Statement statement, boolean enveloped, String keyId, String principal, String jobId) {
+      StoredAttestation stored, Statement statement, boolean enveloped, List<String> keyIds, String principal, String jobId) {
     Map<EvidenceFault, ApiException> objections = new EnumMap<>(EvidenceFault.class);
     if (statement.isOld()) {
       objections.put(OLD_STATEMENT, notWhatItSays("the in-toto Statement must have the _type " + Statement.TYPE));
@@ -74,7 +77,7 @@ public record Evidence(
     if (statement.principal() != null && !statement.principal().equals(principal)) {
       objections.put(OTHER_PRINCIPAL, mismatch("names another principal than the caller, which is " + principal));
     }
-    return new Evidence(stored, statement, enveloped, keyId, Set.copyOf(objections.keySet()),
+    return new Evidence(stored, statement, enveloped, keyIds, Set.copyOf(objections.keySet()),
         objections.values().stream().findFirst().orElse(null));
   }
 
@@ -123,6 +126,6 @@ public record Evidence(
     if (!enveloped) {
       return "unsigned";
     }
-    return keyId == null ? "unverified" : "signed";
+    return keyIds.isEmpty() ? "unverified" : "signed";
   }
 }

@@ -84,7 +84,7 @@ final class RefusedAttestation {
     if (!evidence.enveloped()) {
       return refused(job, ATTESTATION_UNSIGNED, "requires a signed attestation: send the in-toto Statement in " + DsseEnvelope.MEDIA_TYPE);
     }
-    if (evidence.keyId() == null || KeyMapper.of(tx).find(evidence.keyId()).revokedAt() != null) {
+    if (evidence.keyIds().stream().allMatch(keyId -> KeyMapper.of(tx).find(keyId).revokedAt() != null)) {
       return refused(job, ATTESTATION_INVALID, "requires an attestation that is signed by a key of the principal "
           + completion.call().holder().principal() + ": none of its keys that is not revoked made a signature of this one");
     }

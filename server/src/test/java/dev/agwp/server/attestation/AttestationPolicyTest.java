@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -115,6 +116,24 @@ final class AttestationPolicyTest {
       assertThat(each.job(before).get("attestation_key_id").asText()).isEqualTo(signer.key().id());
       each.call("complete", before, "w", TOKEN, attestation).ok();
     }
+  }
+
+  @EveryDatabase
+  void what_the_old_and_the_new_key_have_signed_is_taken_the_moment_after_the_old_one_is_revoked(TestDatabase database) {
+    Api api = database.serve();
+    Signer old = Signer.ed25519().addedFor("local", database);
+    Signer young = Signer.p256().addedFor("local", database);
+    List<String> jobs = List.of(api.aClaimedJob("w", SUBJECT), api.aClaimedJob("w", SUBJECT), api.aClaimedJob("w", SUBJECT));
+    require(api, "signed");
+    List<String> byBoth = jobs.stream().map(job -> enveloped(young.signed(statement(HEX, job, 1), old))).toList();
+    IntFunction<Api.Answer> complete = i -> api.call("complete", jobs.get(i), "w", TOKEN, byBoth.get(i));
+    assertThat(complete.apply(0).ok().get("attestation_key_id").asText()).isEqualTo(old.key().id());
+
+    database.change("update attestation_key set revoked_at = 1 where key_id = '" + old.key().id() + "'");
+    assertThat(complete.apply(1).ok().get("attestation_key_id").asText()).isEqualTo(young.key().id());
+
+    database.change("update attestation_key set revoked_at = 1");
+    refusedWith(complete.apply(2), "attestation_invalid");
   }
 
   @EveryDatabase

@@ -5,9 +5,14 @@ import static dev.agwp.server.job.LongPollTest.awaitWaiting;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.server.job.claim.ClaimWaiters;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.postgresql.PGConnection;
 
 /** A waiting claim gets its job at once, and not when the server next looks for itself. */
 @Isolated("half a second is for the server, not for tests beside it")
@@ -156,6 +162,42 @@ final class PromptClaimTest {
       other.post("/v1/jobs/claim", LongPollTest.named("w", 0, "r")).ok();
 
       assertThat(claim.orTimeout(20, TimeUnit.SECONDS).join().ok().get("jobs")).isEmpty();
+    }
+  }
+
+  @Test
+  void a_repeat_that_is_given_a_job_of_a_limited_queue_ends_the_wait_at_another_replica_too() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection replica = database.connect();
+        Statement listens = replica.createStatement()) {
+      Api api = database.serve();
+      api.post("/v1/jobs", "{\"queue\": \"free\"}").ok();
+      api.patch("/v1/queues/q", "{\"rate_limit\": 1, \"rate_limit_period_seconds\": 60}").ok();
+      api.aQueuedJob();
+      listens.execute("listen " + ClaimWaiters.CHANNEL);
+
+      assertThat(api.post("/v1/jobs/claim", LongPollTest.named("w", 0, "free").replace("\"q\"", "\"free\"")).ok().get("jobs")).hasSize(1);
+      assertThat(api.post("/v1/jobs/claim", LongPollTest.named("w", 0, "limited")).ok().get("jobs")).hasSize(1);
+
+      assertThat(replica.unwrap(PGConnection.class).getNotifications(10_000)).singleElement()
+          .satisfies(told -> assertThat(told.getParameter()).contains("limited local|w"));
+    }
+  }
+
+  @Test
+  void a_repeat_that_waits_is_told_what_the_first_was_given_at_another_replica_however_many_wait() {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      Api one = database.serve();
+      Api other = database.serve();
+      IntStream.range(0, 500).forEach(i -> other.postLater("/v1/jobs/claim", LongPollTest.named("idle", 60, "r" + i)));
+      awaitWaiting(other, 500);
+      CompletableFuture<Api.Answer> repeat = other.postLater("/v1/jobs/claim", LongPollTest.named("w", 60, "r"));
+      awaitWaiting(other, 501);
+
+      // Of another queue, so that the first gets it for certain.
+      one.post("/v1/jobs", "{\"queue\": \"p\"}").ok();
+      JsonNode given = one.post("/v1/jobs/claim", LongPollTest.named("w", 60, "r").replace("\"q\"", "\"p\"")).ok().get("jobs");
+
+      assertThat(repeat.orTimeout(20, TimeUnit.SECONDS).join().ok().get("jobs")).hasSize(1).isEqualTo(given);
     }
   }
 

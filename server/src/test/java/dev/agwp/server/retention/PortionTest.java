@@ -89,6 +89,20 @@ final class PortionTest {
     }
   }
 
+  @Test
+  @Thorough
+  void a_file_of_attestations_is_closed_after_the_thousand_that_take_it_beyond_256_mebibytes() throws IOException {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      database.change("insert into attestation (job_id, queue, attempts, media_type, digest, body, stored_at) select '00' || n, 'q', 1, "
+          + "'text/plain', 'd', convert_to(repeat('0', 270000), 'utf8'), n from generate_series(1, 1001) as n");
+
+      database.serve(new Retention(null, null, null, MOMENT, null, null, null, archive));
+
+      await().atMost(Duration.ofMinutes(2)).until(() -> database.number("select count(*) from attestation") == 0);
+      assertThat(Archive.toRead(archive).files("attestations-v1-")).hasSize(2);
+    }
+  }
+
   private static void succeeded(TestDatabase database, int jobs, int payloadBytes) {
     int digits = payloadBytes - "{\"x\":\"\"}".length();
     String text = database.isPostgresql() ? "repeat('0', " + digits + ")" : "hex(zeroblob(" + digits / 2 + "))";

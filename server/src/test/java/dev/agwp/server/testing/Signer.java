@@ -11,6 +11,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
 import java.security.spec.ECGenParameterSpec;
 import java.util.Base64;
+import java.util.stream.Stream;
 
 /** Somebody with a key of its own, and what it attests. */
 public record Signer(SigningKey key) {
@@ -67,9 +68,10 @@ public record Signer(SigningKey key) {
         + "\",\"predicate\":" + predicate + "}";
   }
 
-  /** An envelope around it that this signer signed. */
-  public String signed(String statement) {
-    return new String(DsseEnvelope.sign(statement.getBytes(StandardCharsets.UTF_8), key).toJson(), StandardCharsets.UTF_8);
+  /** An envelope around it that this signer signed, and then the others. */
+  public String signed(String statement, Signer... others) {
+    SigningKey[] keys = Stream.concat(Stream.of(this), Stream.of(others)).map(Signer::key).toArray(SigningKey[]::new);
+    return new String(DsseEnvelope.sign(statement.getBytes(StandardCharsets.UTF_8), keys).toJson(), StandardCharsets.UTF_8);
   }
 
   /** The field of a completion that carries a bare statement. */

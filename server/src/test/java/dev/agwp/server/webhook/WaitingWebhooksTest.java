@@ -1,12 +1,10 @@
 package dev.agwp.server.webhook;
 
-import dev.agwp.server.message.UpdateWebhookRequest;
-import java.util.List;
-import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.AgwpDatabase;
+import dev.agwp.server.message.UpdateWebhookRequest;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;
@@ -16,6 +14,8 @@ import dev.agwp.server.testing.Webhooks;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

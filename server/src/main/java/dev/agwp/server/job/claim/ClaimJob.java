@@ -53,7 +53,8 @@ public final class ClaimJob {
     if (waitSeconds == 0) {
       Supplier<List<JobRow>> claim = () -> tryTogether(List.of(wanted)).get(0).get();
       boolean withdraws = request.getWaitSeconds() != null && wanted.requestId() != null;
-      return CompletableFuture.completedFuture(response(caller, withdraws ? waiters.claimInsteadOfWaiting(wanted, claim) : claim.get()));
+      List<JobRow> jobs = withdraws ? waiters.claimInsteadOfWaiting(wanted, writes.isLimited(wanted), claim) : claim.get();
+      return CompletableFuture.completedFuture(response(caller, jobs));
     }
     return waiters.claimOrWait(wanted, waitSeconds, callerGone, this::tryTogether).thenApply(jobs -> response(caller, jobs));
   }

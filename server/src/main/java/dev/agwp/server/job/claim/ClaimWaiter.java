@@ -24,6 +24,10 @@ final class ClaimWaiter extends Waiter<List<JobRow>> {
     this.claims = claims;
   }
 
+  Claiming wanted() {
+    return wanted;
+  }
+
   /** True when this claim is answered and no longer waits, so that the next one may try. */
   boolean tryNow() {
     return begin() ? tryAlone() : answer().isDone();

@@ -11,10 +11,11 @@ import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.ReplicaSignals.Channel;
 import dev.agwp.server.waiting.Waiters;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,14 +38,16 @@ public final class ClaimWaiters implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ClaimWaiters.class);
   private static final int WAITERS_MAX = 10_000;
   private static final int TOGETHER_MAX = 64;
+  /** So that a look costs little however many wait. */
+  private static final int REQUESTS_A_LOOK = 500;
   private static final int THREADS = 4;
   /** One may look, and wait for a database that is away; the other ends the waits in time all the same. */
   private static final int TIMER_THREADS = 2;
 
   private final Database database;
   private final Consumer<String> replicas;
-  /** Those that have an id, each in the order in which they came. Guarded by itself. */
-  private final Map<String, Deque<ClaimWaiter>> ofRequest = new HashMap<>();
+  /** Those that have an id, each in the order in which they came; first the request that was longest not looked for. Guarded by itself. */
+  private final Map<String, Deque<ClaimWaiter>> ofRequest = new LinkedHashMap<>();
   private final Waiters<ClaimWaiter> waiters =
       Waiters.onThreads(THREADS, TIMER_THREADS, "agwp-claim-waiters", this::letTry, this::look);
 
@@ -109,12 +112,14 @@ public final class ClaimWaiters implements AutoCloseable {
   /**
    * Claims without a wait, and ends that of a claim with the same request id. A worker that stops asks so for what its last claim was given, and
    * behind many proxies the server does not see that it has hung up.
+   *
+   * @param limited whether one of its queues is: there the first may wait though there are jobs
    */
-  List<JobRow> claimInsteadOfWaiting(Claiming wanted, Supplier<List<JobRow>> claim) {
+  List<JobRow> claimInsteadOfWaiting(Claiming wanted, boolean limited, Supplier<List<JobRow>> claim) {
     withdraw(request(wanted));
     List<JobRow> jobs = claim.get();
     // Else a busy queue would pay a signal for each claim; and where there are jobs, the first has as a rule been given one.
-    if (jobs.isEmpty()) {
+    if (jobs.isEmpty() || limited) {
       replicas.accept(request(wanted));
     }
     return jobs;
@@ -175,9 +180,33 @@ public final class ClaimWaiters implements AutoCloseable {
     }
     try {
       wakeEachOnce(database.read(tx -> QueueMapper.of(tx).claimableAmong(waited.toArray(String[]::new))));
+      if (database.hasReplicas()) {
+        lookForRepeats();
+      }
     } catch (ApiException | PersistenceException databaseFailed) {
       LOG.debug("could not look for claimable jobs, trying again: {}", databaseFailed.getMessage());
     }
+  }
+
+  /** The first of a repeated claim may wait at another replica, and be given jobs there that nobody hears of. */
+  private void lookForRepeats() {
+    List<ClaimWaiter> next = nextOfRequests();
+    if (!next.isEmpty()) {
+      List<JobRow> given = database.read(tx -> JobMapper.of(tx).findClaimed(next.stream().map(ClaimWaiter::wanted).toList()));
+      next.stream().filter(waiter -> given.stream().anyMatch(waiter.wanted()::gave)).forEach(ClaimWaiter::tryNow);
+    }
+  }
+
+  private List<ClaimWaiter> nextOfRequests() {
+    List<ClaimWaiter> next = new ArrayList<>();
+    synchronized (ofRequest) {
+      for (String request : ofRequest.keySet().stream().limit(REQUESTS_A_LOOK).toList()) {
+        Deque<ClaimWaiter> all = ofRequest.remove(request);
+        ofRequest.put(request, all);
+        next.add(all.getLast());
+      }
+    }
+    return next;
   }
 
   /** Answers every waiting claim with no jobs; later ones do not wait. */

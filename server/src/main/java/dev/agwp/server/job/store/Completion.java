@@ -28,10 +28,19 @@ public record Completion(
     return evidence == null ? null : evidence.stored().digest();
   }
 
-  /** What it signed about another job or principal says nothing of this completion. */
   @JsonProperty
   public String attestationKeyId() {
-    return evidence != null && evidence.isOfThisJobAndCaller() ? evidence.keyId() : null;
+    return keyId(0);
+  }
+
+  @JsonProperty
+  public String secondKeyId() {
+    return keyId(1);
+  }
+
+  /** What it signed about another job or principal says nothing of this completion. */
+  private String keyId(int index) {
+    return evidence != null && evidence.isOfThisJobAndCaller() && index < evidence.keyIds().size() ? evidence.keyIds().get(index) : null;
   }
 
   /** As far as it shows without a look at the job. */

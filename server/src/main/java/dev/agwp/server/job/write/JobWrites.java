@@ -115,6 +115,10 @@ public final class JobWrites {
     return rows;
   }
 
+  public boolean isLimited(Claiming request) {
+    return limited.isAmong(request.queues());
+  }
+
   /**
    * Gives each request its jobs: those that it has claimed already, else new ones.
    *

@@ -514,9 +514,9 @@
              value->>'result' as new_result,
              value->>'log_url' as new_log_url,
              value->>'attestation_digest' as new_attestation_digest,
-             (select key_id from attestation_key
-               where key_id = value->>'attestation_key_id'
-                 and revoked_at is null) as new_attestation_key_id,
+             case when value->>'attestation_key_id' is not null then coalesce(
+               (select key_id from attestation_key where key_id = value->>'attestation_key_id' and revoked_at is null),
+               (select key_id from attestation_key where key_id = value->>'second_key_id' and revoked_at is null)) end as new_attestation_key_id,
              cast(value->>'is_faultless' as boolean) as is_faultless,
              value->>'stated_subjects' as stated_subjects,
              cast(value->>'stated_attempts' as bigint) as stated_attempts
