@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.ibatis.exceptions.PersistenceException;
@@ -26,8 +27,8 @@ import org.slf4j.LoggerFactory;
 public final class EventWaiters implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(EventWaiters.class);
   private static final int WAITERS_MAX = 1_000;
-  /** So many places far behind are read for, before those at the end of the log have their turn again. */
-  private static final int FAR_AT_ONCE = 4;
+  /** Of the places far behind so many of the nearest are read for, and as many of the longest waiting; then those at the log's end again. */
+  private static final int FAR_AT_ONCE = 2;
   private static final String THE_LOG = "log";
 
   private final Database database;
@@ -38,14 +39,17 @@ public final class EventWaiters implements AutoCloseable {
    *
    * @param gone whether it has left, or its credential has lapsed
    * @param behind whether it has not yet taken what it was sent
+   * @param lookedNanos when the log was last read for it; a stream keeps its place in the line through its heartbeats
    */
-  record Reader(EventFilter filter, int waitSeconds, BooleanSupplier gone, BooleanSupplier behind) {}
+  record Reader(EventFilter filter, int waitSeconds, BooleanSupplier gone, BooleanSupplier behind, AtomicLong lookedNanos) {
+    Reader(EventFilter filter, int waitSeconds, BooleanSupplier gone, BooleanSupplier behind) {
+      this(filter, waitSeconds, gone, behind, new AtomicLong(System.nanoTime()));
+    }
+  }
 
   private static final class Next extends Waiter<WatchEventsResponse> {
     private final Reader reader;
     private volatile long after;
-    /** Of those that are far behind, who has waited longest since is next. */
-    private volatile long lookedNanos = System.nanoTime();
 
     private Next(Reader reader, long after) {
       super(List.of(THE_LOG), reader.gone());
@@ -54,10 +58,10 @@ public final class EventWaiters implements AutoCloseable {
     }
 
     private void look(EventWindow window) {
+      reader.lookedNanos().set(System.nanoTime());
       List<AuditEvent> events = window.wanted(reader.filter());
       if (events.isEmpty()) {
         after = window.lastSeq();
-        lookedNanos = System.nanoTime();
       } else {
         answer().complete(new WatchEventsResponse().events(events).lastSeq(window.lastSeq()));
       }
@@ -112,12 +116,14 @@ public final class EventWaiters implements AutoCloseable {
   private void tellAll() {
     waiters.all().stream().filter(Waiter::callerIsGone).forEach(Next::end);
     List<Next> ready = waiters.all().stream().filter(next -> !next.reader.behind().getAsBoolean())
-        .sorted(Comparator.comparingLong(next -> next.lookedNanos)).toList();
+        .sorted(Comparator.comparingLong(next -> next.reader.lookedNanos().get())).toList();
     orFail(ready, () -> {
       Map<Long, List<Next>> byPlace = ready.stream().collect(groupingBy(next -> next.after, LinkedHashMap::new, toList()));
       long near = database.read(tx -> AuditMapper.of(tx).head()).seq() - EventWindow.EVENTS_MAX;
       List<Long> far = byPlace.keySet().stream().filter(place -> place < near).toList();
-      Stream.concat(byPlace.keySet().stream().filter(place -> place >= near), far.stream().limit(FAR_AT_ONCE))
+      // The nearest: who was at the end before a large batch of jobs is soon there again.
+      Stream<Long> turns = Stream.concat(far.stream().sorted(Comparator.reverseOrder()).limit(FAR_AT_ONCE), far.stream().limit(FAR_AT_ONCE));
+      Stream.concat(byPlace.keySet().stream().filter(place -> place >= near), turns.distinct())
           .forEach(place -> orFail(byPlace.get(place), () -> tell(place, byPlace.get(place))));
       if (far.size() > FAR_AT_ONCE) {
         wake();

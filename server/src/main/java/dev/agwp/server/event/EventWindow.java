@@ -17,7 +17,7 @@ import java.util.List;
  * @param lastSeq from where to go on
  */
 public record EventWindow(List<AuditEvent> events, long lastSeq) {
-  static final int EVENTS_MAX = 1_000;
+  public static final int EVENTS_MAX = 1_000;
 
   /**
    * @param after 0 for the oldest that are kept

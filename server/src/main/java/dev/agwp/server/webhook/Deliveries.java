@@ -27,8 +27,6 @@ import org.slf4j.LoggerFactory;
 public final class Deliveries implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Deliveries.class);
   private static final long LOOK_EVERY_MS = 500;
-  /** Not due again in the same look, which on a busy server would never end, but in the next. */
-  private static final long PASSED_OVER_MS = LOOK_EVERY_MS;
   private static final int AT_ONCE = 100;
   /** After so long another server takes over: more than it takes to send for {@link #SENDING} and wait for the last answer. */
   static final Duration TURN = Duration.ofSeconds(30);
@@ -70,7 +68,7 @@ public final class Deliveries implements AutoCloseable {
 
   private void takeTurns() {
     try {
-      while (!repeated.isStopping() && free.availablePermits() > 0) {
+      while (!repeated.isStopping() && hasRoomSoon()) {
         String turn = UUID.randomUUID().toString();
         List<WebhookRow> due = database.inTransaction(tx -> WebhookMapper.of(tx).takeTurns(turn, TURN.toMillis(), free.availablePermits()));
         if (due.isEmpty()) {
@@ -86,12 +84,22 @@ public final class Deliveries implements AutoCloseable {
     }
   }
 
+  private boolean hasRoomSoon() {
+    boolean room = acquires(free, TimeUnit.MILLISECONDS.toNanos(LOOK_EVERY_MS));
+    if (room) {
+      free.release();
+    }
+    return room;
+  }
+
   /** Those that may have something to send. The turns of the others end here, all in one statement. */
   private List<WebhookRow> concerned(List<WebhookRow> due, String turn) {
     try {
       SharedReading read = database.read(tx -> SharedReading.of(tx, due));
       if (!read.unconcerned().isEmpty()) {
-        database.inTransaction(tx -> WebhookMapper.of(tx).passOver(read.names(), turn, read.lastSeq(), PASSED_OVER_MS));
+        // Else they would be due again in the same look, which on a busy server would never end.
+        long restMs = read.isAtEnd() ? LOOK_EVERY_MS : 0;
+        database.inTransaction(tx -> WebhookMapper.of(tx).passOver(read.names(), turn, read.lastSeq(), restMs));
       }
       return due.stream().filter(webhook -> !read.unconcerned().contains(webhook)).toList();
     } catch (ApiException | PersistenceException databaseFailed) {
@@ -167,7 +175,7 @@ public final class Deliveries implements AutoCloseable {
 
   /** An empty one where others read until its turn is over. */
   private EventWindow after(WebhookRow webhook, long seq, long endNanos) {
-    if (!mayRead(endNanos)) {
+    if (!acquires(reading, endNanos - System.nanoTime())) {
       return new EventWindow(List.of(), seq);
     }
     try {
@@ -177,9 +185,9 @@ public final class Deliveries implements AutoCloseable {
     }
   }
 
-  private boolean mayRead(long endNanos) {
+  private static boolean acquires(Semaphore places, long withinNanos) {
     try {
-      return reading.tryAcquire(endNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+      return places.tryAcquire(withinNanos, TimeUnit.NANOSECONDS);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       return false;

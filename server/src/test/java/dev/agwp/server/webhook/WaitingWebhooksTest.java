@@ -26,6 +26,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Webhooks whose receivers have failed, or that are behind. */
 @Execution(ExecutionMode.CONCURRENT)
 final class WaitingWebhooksTest {
+  private static final String THOUSAND_JOBS = "{\"jobs\": [" + String.join(",", Collections.nCopies(1_000, "{\"queue\": \"q\"}")) + "]}";
 
   @EveryDatabase
   void one_that_went_on_with_what_was_left_loses_nothing_unseen_to_the_next_cut(TestDatabase database) {
@@ -71,7 +72,7 @@ final class WaitingWebhooksTest {
     names.forEach(name -> api.patch("/v1/webhooks/" + name, Webhooks.PAUSED).ok());
     api.post("/v1/jobs", "{\"queue\": \"early\"}").ok();
     api.post("/v1/jobs", "{\"queue\": \"had-it\"}").ok();
-    api.post("/v1/jobs/batch", "{\"jobs\": [" + String.join(",", Collections.nCopies(1_000, "{\"queue\": \"q\"}")) + "]}").ok();
+    api.post("/v1/jobs/batch", THOUSAND_JOBS).ok();
     api.post("/v1/jobs", "{\"queue\": \"late\"}").ok();
     AuditRows.awaitSealed(database);
     database.change("insert into audit_cut select 1, seq, chain_hash, 'none' from audit_event where seq = 2");
@@ -84,6 +85,26 @@ final class WaitingWebhooksTest {
     if (database.isPostgresql()) {
       assertThat(database.number("select count(distinct cast(xmin as text)) from webhook where failures = 0")).as("transactions").isOne();
     }
+  }
+
+  @EveryDatabase
+  void the_log_is_read_where_most_stand_however_far_behind_and_for_ten_thousand_events(TestDatabase database) {
+    Api api = database.serve();
+    IntStream.range(0, 18).forEach(i -> api.post("/v1/jobs/batch", THOUSAND_JOBS).ok());
+    AuditRows.awaitSealed(database);
+
+    try (Database opened = AgwpDatabase.open(database.url())) {
+      SharedReading far = opened.read(tx -> SharedReading.of(tx, List.of(at(999, "x"), at(1_000, "x"), at(6_000, "x"), at(6_000, "q"),
+          at(17_000, "x"))));
+      assertThat(far).isEqualTo(new SharedReading(List.of(at(1_000, "x"), at(6_000, "x")), 11_000, false));
+
+      SharedReading apart = opened.read(tx -> SharedReading.of(tx, List.of(at(1, "q"), at(2, "q"), at(17_000, "x"))));
+      assertThat(apart).as("what lies between is not read").isEqualTo(new SharedReading(List.of(at(17_000, "x")), 18_000, true));
+    }
+  }
+
+  private static WebhookRow at(long afterSeq, String queue) {
+    return new WebhookRow(queue + afterSeq, "u", "s", null, queue, "", false, afterSeq, 0, null, 0, "turn");
   }
 
   @EveryDatabase
