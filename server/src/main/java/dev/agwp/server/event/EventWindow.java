@@ -10,6 +10,7 @@ import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.problem.Reason;
 import dev.agwp.server.storage.Transaction;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The next sealed events behind a place in the audit log, which is all that who follows it has to keep (ADR-0051).
@@ -52,14 +53,11 @@ public record EventWindow(List<AuditEvent> events, long lastSeq) {
     return events.stream().filter(filter::wants).toList();
   }
 
-  public boolean hasWanted(EventFilter filter, long after) {
-    return events.stream().anyMatch(event -> event.getSeq() > after && filter.wants(event));
-  }
-
-  /** With none but the wanted, and no more of them than this: it ends sooner then. */
-  public EventWindow firstWanted(EventFilter filter, int eventsMax) {
-    List<AuditEvent> first = events.stream().filter(filter::wants).limit(eventsMax).toList();
-    return new EventWindow(first, first.size() == eventsMax ? first.get(eventsMax - 1).getSeq() : lastSeq);
+  /** These, and the wanted ones behind them in the next, but no more than so many in all: it ends sooner than the next then. */
+  public EventWindow andWanted(EventWindow next, EventFilter filter, int eventsMax) {
+    List<AuditEvent> all = Stream.concat(events.stream(), next.events.stream().filter(event -> event.getSeq() > lastSeq && filter.wants(event)))
+        .limit(eventsMax).toList();
+    return new EventWindow(all, all.size() == eventsMax ? all.get(eventsMax - 1).getSeq() : next.lastSeq);
   }
 
   /** Whether there may be more behind it. */

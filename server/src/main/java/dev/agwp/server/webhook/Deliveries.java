@@ -74,9 +74,11 @@ public final class Deliveries implements AutoCloseable {
         if (due.isEmpty()) {
           return;
         }
-        for (WebhookRow webhook : due.size() == 1 ? due : concerned(due, turn)) {
+        SharedReading read = due.size() == 1 ? SharedReading.NONE : readFor(due, turn);
+        for (WebhookRow webhook : due.stream().filter(each -> !read.passes(each)).toList()) {
+          EventWindow first = read.wanted().get(webhook);
           free.acquireUninterruptibly();
-          begin(() -> turn(webhook));
+          begin(() -> turn(webhook, first));
         }
       }
     } catch (ApiException | PersistenceException databaseFailed) {
@@ -92,19 +94,20 @@ public final class Deliveries implements AutoCloseable {
     return room;
   }
 
-  /** Those that may have something to send. The turns of the others end here, all in one statement. */
-  private List<WebhookRow> concerned(List<WebhookRow> due, String turn) {
+  /** The turns of those that it passes end here, all in one statement. */
+  private SharedReading readFor(List<WebhookRow> due, String turn) {
     try {
-      SharedReading read = database.read(tx -> SharedReading.of(tx, due));
-      if (!read.unconcerned().isEmpty()) {
+      SharedReading read = database.read(tx -> SharedReading.of(tx, due, EVENTS_MAX));
+      String[] passed = due.stream().filter(read::passes).map(WebhookRow::name).toArray(String[]::new);
+      if (passed.length > 0) {
         // Else they would be due again in the same look, which on a busy server would never end.
         long restMs = read.isAtEnd() ? LOOK_EVERY_MS : 0;
-        database.inTransaction(tx -> WebhookMapper.of(tx).passOver(read.names(), turn, read.lastSeq(), restMs));
+        database.inTransaction(tx -> WebhookMapper.of(tx).passOver(passed, turn, read.lastSeq(), restMs));
       }
-      return due.stream().filter(webhook -> !read.unconcerned().contains(webhook)).toList();
+      return read;
     } catch (ApiException | PersistenceException databaseFailed) {
       failure.log(databaseFailed);
-      return due;
+      return SharedReading.NONE;
     }
   }
 
@@ -117,9 +120,10 @@ public final class Deliveries implements AutoCloseable {
     }
   }
 
-  private void turn(WebhookRow webhook) {
+  /** @param first what was read for it already; null for nothing */
+  private void turn(WebhookRow webhook, EventWindow first) {
     try {
-      Failure failure = sendForAWhile(webhook);
+      Failure failure = sendForAWhile(webhook, first);
       if (failure == null || repeated.isStopping() || !endsWith(failure, webhook)) {
         database.inTransaction(tx -> WebhookMapper.of(tx).endTurn(webhook));
       }
@@ -146,7 +150,7 @@ public final class Deliveries implements AutoCloseable {
   }
 
   /** Null when nothing failed. */
-  private Failure sendForAWhile(WebhookRow webhook) {
+  private Failure sendForAWhile(WebhookRow webhook, EventWindow first) {
     long end = System.nanoTime() + SENDING.toNanos();
     try {
       // 0 stands for the oldest that is kept. Which that is now is noted, or a later cut would take events unseen.
@@ -154,7 +158,7 @@ public final class Deliveries implements AutoCloseable {
       if (seq > webhook.afterSeq() && !goesOn(webhook, seq, end)) {
         return null;
       }
-      for (EventWindow window = after(webhook, seq, end); window.lastSeq() > seq; window = after(webhook, seq, end)) {
+      for (EventWindow window = first == null ? after(webhook, seq, end) : first; window.lastSeq() > seq; window = after(webhook, seq, end)) {
         for (AuditEvent event : window.events()) {
           Failure failure = send(webhook, event);
           if (failure != null || !goesOn(webhook, event.getSeq(), end)) {
@@ -175,11 +179,12 @@ public final class Deliveries implements AutoCloseable {
 
   /** An empty one where others read until its turn is over. */
   private EventWindow after(WebhookRow webhook, long seq, long endNanos) {
+    EventWindow none = new EventWindow(List.of(), seq);
     if (!acquires(reading, endNanos - System.nanoTime())) {
-      return new EventWindow(List.of(), seq);
+      return none;
     }
     try {
-      return database.read(tx -> EventWindow.read(tx, seq).firstWanted(webhook.filter(), EVENTS_MAX));
+      return database.read(tx -> none.andWanted(EventWindow.read(tx, seq), webhook.filter(), EVENTS_MAX));
     } finally {
       reading.release();
     }

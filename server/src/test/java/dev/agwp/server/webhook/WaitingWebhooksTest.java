@@ -1,9 +1,12 @@
 package dev.agwp.server.webhook;
 
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
 import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.AgwpDatabase;
+import dev.agwp.server.message.AuditEvent;
 import dev.agwp.server.message.UpdateWebhookRequest;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.Api;
@@ -16,6 +19,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,7 +30,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Webhooks whose receivers have failed, or that are behind. */
 @Execution(ExecutionMode.CONCURRENT)
 final class WaitingWebhooksTest {
-  private static final String THOUSAND_JOBS = "{\"jobs\": [" + String.join(",", Collections.nCopies(1_000, "{\"queue\": \"q\"}")) + "]}";
+  private static final String THOUSAND_JOBS = "{\"jobs\": [" + String.join(",", Collections.nCopies(999, "{\"queue\": \"q\"}"))
+      + ", {\"queue\": \"rare\"}]}";
 
   @EveryDatabase
   void one_that_went_on_with_what_was_left_loses_nothing_unseen_to_the_next_cut(TestDatabase database) {
@@ -94,13 +99,18 @@ final class WaitingWebhooksTest {
     AuditRows.awaitSealed(database);
 
     try (Database opened = AgwpDatabase.open(database.url())) {
-      SharedReading far = opened.read(tx -> SharedReading.of(tx, List.of(at(999, "x"), at(1_000, "x"), at(6_000, "x"), at(6_000, "q"),
-          at(17_000, "x"))));
-      assertThat(far).isEqualTo(new SharedReading(List.of(at(1_000, "x"), at(6_000, "x")), 11_000, false));
-
-      SharedReading apart = opened.read(tx -> SharedReading.of(tx, List.of(at(1, "q"), at(2, "q"), at(17_000, "x"))));
-      assertThat(apart).as("what lies between is not read").isEqualTo(new SharedReading(List.of(at(17_000, "x")), 18_000, true));
+      assertThat(read(opened, at(999, "x"), at(1_000, "x"), at(6_000, "x"), at(6_000, "q"), at(11_000, "x")))
+          .containsOnly(entry("x1000", "[] to 11000"), entry("x6000", "[] to 11000"), entry("q6000", "[6001, 6002, 6003] to 6003"));
+      assertThat(read(opened, at(1, "q"), at(2, "q"), at(17_000, "x"))).as("what lies between is not read")
+          .containsOnly(entry("q1", "[2, 3, 4] to 4"), entry("q2", "[3, 4, 5] to 5"), entry("x17000", "[] to 18000"));
+      assertThat(read(opened, at(15_999, "rare"), at(16_000, "rare")))
+          .containsOnly(entry("rare15999", "[16000, 17000, 18000] to 18000"), entry("rare16000", "[17000, 18000] to 18000"));
     }
+  }
+
+  private static Map<String, String> read(Database database, WebhookRow... webhooks) {
+    return database.read(tx -> SharedReading.of(tx, List.of(webhooks), 3)).wanted().entrySet().stream().collect(toMap(each -> each.getKey().name(),
+        each -> each.getValue().events().stream().map(AuditEvent::getSeq).toList() + " to " + each.getValue().lastSeq()));
   }
 
   private static WebhookRow at(long afterSeq, String queue) {

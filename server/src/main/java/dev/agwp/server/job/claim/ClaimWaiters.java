@@ -192,8 +192,8 @@ public final class ClaimWaiters implements AutoCloseable {
   private void lookForRepeats() {
     List<ClaimWaiter> next = nextOfRequests();
     if (!next.isEmpty()) {
-      List<JobRow> given = database.read(tx -> JobMapper.of(tx).findClaimed(next.stream().map(ClaimWaiter::wanted).toList()));
-      next.stream().filter(waiter -> given.stream().anyMatch(waiter.wanted()::gave)).forEach(ClaimWaiter::tryNow);
+      Set<String> given = database.read(tx -> JobMapper.of(tx).givenJobs(next.stream().map(ClaimWaiter::wanted).toList()));
+      next.stream().filter(waiter -> given.contains(request(waiter.wanted()))).forEach(ClaimWaiter::tryNow);
     }
   }
 

@@ -6,6 +6,7 @@ import dev.agwp.server.http.page.Page;
 import dev.agwp.server.storage.Transaction;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.ibatis.annotations.Param;
 
 /** The statements of JobMapper.xml. A null row means refused: nothing was changed. */
@@ -70,6 +71,9 @@ public interface JobMapper {
   String waitingFor(@Param("jobId") String jobId);
 
   List<JobRow> findClaimed(@Param("rows") List<Claiming> requests);
+
+  /** Those for which {@link #findClaimed} would find some, each as its id, a space and its holder. */
+  Set<String> givenJobs(@Param("rows") List<Claiming> requests);
 
   /** Null when the job is not claimed by this holder. */
   Long awaitHeld(@Param("jobId") String jobId, @Param("holder") String holder);

@@ -471,6 +471,17 @@
     <include refid="given_before"/>
   </select>
 
+  <!-- Reads none of their jobs, which may be megabytes for each. -->
+  <select id="givenJobs" resultType="string">
+    with request as materialized (
+      select value->>'holder' as holder, value->>'request_id' as request_id
+        from <include refid="dialect.rows"/>
+    )
+    select request_id || ' ' || holder
+      from request
+     where (select 1 from job where <include refid="of_request"/> limit 1) is not null
+  </select>
+
   <!--
     Gives claims a new lease. No row: the caller does not hold the job. due_at stays, unless the new lease ends before it or the
     old one was already found to have run out.
