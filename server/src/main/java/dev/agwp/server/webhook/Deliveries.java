@@ -100,7 +100,7 @@ public final class Deliveries implements AutoCloseable {
       SharedReading read = database.read(tx -> SharedReading.of(tx, due, EVENTS_MAX));
       String[] passed = due.stream().filter(read::passes).map(WebhookRow::name).toArray(String[]::new);
       if (passed.length > 0) {
-        // Else they would be due again in the same look, which on a busy server would never end.
+        // At the end of the log they rest: on a busy server they would be due again at once, for ever.
         long restMs = read.isAtEnd() ? LOOK_EVERY_MS : 0;
         database.inTransaction(tx -> WebhookMapper.of(tx).passOver(passed, turn, read.lastSeq(), restMs));
       }

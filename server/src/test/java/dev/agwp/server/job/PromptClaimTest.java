@@ -166,7 +166,7 @@ final class PromptClaimTest {
   }
 
   @Test
-  void a_repeat_that_is_given_a_job_of_a_limited_queue_ends_the_wait_at_another_replica_too() throws SQLException {
+  void a_repeat_that_is_given_a_job_tells_the_other_replicas_only_where_the_queue_is_limited() throws SQLException {
     try (TestDatabase database = TestDatabase.postgresql(); Connection replica = database.connect();
         Statement listens = replica.createStatement()) {
       Api api = database.serve();
@@ -184,7 +184,7 @@ final class PromptClaimTest {
   }
 
   @Test
-  void a_repeat_that_waits_is_told_what_the_first_was_given_at_another_replica_however_many_wait() {
+  void a_repeat_that_waits_is_told_what_the_first_was_given_at_another_replica_though_500_wait_before_it() {
     try (TestDatabase database = TestDatabase.postgresql()) {
       Api one = database.serve();
       Api other = database.serve();
