@@ -28,7 +28,6 @@ public class Waiter<A> {
   }
 
   public final boolean callerIsGone() {
-    // Once it is answered, what comes on its connection is the next request.
     return answer.isDone() || callerGone.getAsBoolean();
   }
 

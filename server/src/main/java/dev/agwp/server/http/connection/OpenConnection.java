@@ -3,8 +3,11 @@ package dev.agwp.server.http.connection;
 import com.fasterxml.jackson.core.util.ByteArrayBuilder;
 import dev.agwp.server.allowance.LastRead;
 import dev.agwp.server.allowance.Unread;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -44,6 +47,7 @@ public final class OpenConnection {
   private volatile boolean spare;
   private long requests;
   private long answersBegun;
+  private boolean lostBytes;
 
   private OpenConnection(Connection<?> connection, AtomicLong heldBytes) {
     this.connection = connection;
@@ -163,9 +167,29 @@ public final class OpenConnection {
     return requests;
   }
 
-  /** Before bytes of an answer are written. */
-  synchronized void answerBegins() {
+  /** Before bytes of an answer are written. False when it must be the last, since bytes of a request behind it are lost. */
+  synchronized boolean answerBegins() {
     answersBegun = requests;
+    return !lostBytes;
+  }
+
+  /**
+   * Whether the client has closed its end while the request with this number is being answered. Grizzly does not look then, so this reads from
+   * the socket. Who has sent a request ahead loses a byte of it, is told {@code Connection: close}, and sends it again (RFC 9112, 9.3.2).
+   */
+  synchronized boolean hasLeftDuring(long request) {
+    if (answersBegun >= request && !owes(What.TOO_LATE)) {
+      // What comes now is its next request. After the beginning of a stream none is taken.
+      return false;
+    }
+    try {
+      int bytes = ((SocketChannel) ((NIOConnection) connection).getChannel()).read(ByteBuffer.allocate(1));
+      lostBytes |= bytes > 0;
+      // Over TLS it is a part of a record: as a rule of the one with which a client ends, since none sends requests ahead.
+      return bytes < 0 || bytes > 0 && SSLUtils.getSSLEngine(connection) != null;
+    } catch (IOException reset) {
+      return true;
+    }
   }
 
   /**

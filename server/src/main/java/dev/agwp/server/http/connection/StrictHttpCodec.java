@@ -119,8 +119,8 @@ public final class StrictHttpCodec extends HttpServerFilter {
       response.setStatus(TOO_MANY_REQUESTS);
     }
     OpenConnection client = OpenConnection.of(context.getConnection());
-    if (!response.isAcknowledgement()) {
-      client.answerBegins();
+    if (!response.isAcknowledgement() && !client.answerBegins() && !response.isCommitted()) {
+      response.setHeader(Header.Connection, "close");
     }
     connections.writes(client, packet instanceof HttpContent content ? content.getContent().remaining() : 0);
     NextAction next = super.handleWrite(context);

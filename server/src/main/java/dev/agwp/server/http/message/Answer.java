@@ -13,7 +13,6 @@ import java.io.IOException;
 public final class Answer implements ContainerResponseFilter, WriterInterceptor {
   private static final String STATUS = "agwp.status";
   private static final String MEDIA_TYPE = "agwp.mediaType";
-  private static final String CLOSE = "agwp.close";
   private static final int OK = 200;
 
   public static void status(ContainerRequestContext request, int status) {
@@ -24,15 +23,8 @@ public final class Answer implements ContainerResponseFilter, WriterInterceptor 
     request.setProperty(MEDIA_TYPE, mediaType);
   }
 
-  public static void closeConnection(ContainerRequestContext request) {
-    request.setProperty(CLOSE, true);
-  }
-
   @Override
   public void filter(ContainerRequestContext request, ContainerResponseContext response) {
-    if (request.getProperty(CLOSE) != null) {
-      response.getHeaders().putSingle("Connection", "close");
-    }
     if (response.getStatus() != OK) {
       return;
     }
