@@ -89,8 +89,8 @@ final class BearerTokens {
   boolean anyEver() {
     long now = System.nanoTime();
     long next = nextLookNanos.get();
-    if (!anyEver && now - next >= 0 && nextLookNanos.compareAndSet(next, now + LOOK_EVERY_NANOS)) {
-      anyEver = look();
+    if (!anyEver && now - next >= 0 && nextLookNanos.compareAndSet(next, now + LOOK_EVERY_NANOS) && look()) {
+      anyEver = true;
     }
     return anyEver;
   }

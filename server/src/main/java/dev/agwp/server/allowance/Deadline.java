@@ -6,11 +6,12 @@ import dev.agwp.server.problem.ApiException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,21 +30,25 @@ public final class Deadline {
   private final Thread thread = Thread.currentThread();
   private final long endNanos;
   private final ScheduledExecutorService clock;
+  private final Executor aborts;
   private final BiConsumer<ApiException, StackTraceElement> answerInstead;
   private Connection waitsFor;
+  private Connection aborted;
   private boolean passed;
   private long interruptedNanos;
   private boolean ended;
   private volatile boolean stuck;
 
-  private Deadline(long endNanos, ScheduledExecutorService clock, BiConsumer<ApiException, StackTraceElement> answerInstead) {
+  private Deadline(long endNanos, ScheduledExecutorService clock, Executor aborts, BiConsumer<ApiException, StackTraceElement> answerInstead) {
     this.endNanos = endNanos;
     this.clock = clock;
+    this.aborts = aborts;
     this.answerInstead = answerInstead;
   }
 
-  static Deadline ofThread(long endNanos, ScheduledExecutorService clock, BiConsumer<ApiException, StackTraceElement> answerInstead) {
-    Deadline deadline = new Deadline(endNanos, clock, answerInstead);
+  static Deadline ofThread(long endNanos, ScheduledExecutorService clock, Executor aborts,
+      BiConsumer<ApiException, StackTraceElement> answerInstead) {
+    Deadline deadline = new Deadline(endNanos, clock, aborts, answerInstead);
     OF_THREAD.set(deadline);
     return deadline;
   }
@@ -83,7 +88,8 @@ public final class Deadline {
     thread.interrupt();
     if (waitsFor != null) {
       try {
-        waitsFor.abort(ForkJoinPool.commonPool());
+        aborted = waitsFor;
+        aborted.abort(aborts);
       } catch (SQLException closed) {
         LOG.debug("a connection that is waited for too long cannot be ended: {}", closed.getMessage());
       }
@@ -147,7 +153,23 @@ public final class Deadline {
     }
   }
 
-  private synchronized void waits(Connection connection) {
+  /**
+   * This thread is about to give its connection back.
+   *
+   * @param discard is given one that is being ended, which another thread may do only when the next call has it
+   */
+  public static void stopWaiting(Consumer<Connection> discard) {
+    Deadline deadline = OF_THREAD.get();
+    Connection doomed = deadline == null ? null : deadline.waits(null);
+    if (doomed != null) {
+      discard.accept(doomed);
+    }
+  }
+
+  /** @return the one it waited for until now, if that is being ended */
+  private synchronized Connection waits(Connection connection) {
+    Connection doomed = waitsFor == aborted ? aborted : null;
     waitsFor = connection;
+    return doomed;
   }
 }

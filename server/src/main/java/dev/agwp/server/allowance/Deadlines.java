@@ -5,6 +5,8 @@ import dev.agwp.server.problem.ApiException;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.BiConsumer;
@@ -14,12 +16,19 @@ public final class Deadlines implements AutoCloseable {
   private static final long LOOKS_EVERY_MS = 100;
 
   private final long nanos;
+  private final Executor aborts;
   private final Set<Deadline> inWork = ConcurrentHashMap.newKeySet();
   private final ScheduledThreadPoolExecutor clock =
       new ScheduledThreadPoolExecutor(1, Background.threads("agwp-calls"), new ThreadPoolExecutor.DiscardPolicy());
 
   /** @param time a call may take from when it came */
   public Deadlines(Duration time) {
+    this(time, ForkJoinPool.commonPool());
+  }
+
+  /** @param aborts ends connections, which may take long */
+  Deadlines(Duration time, Executor aborts) {
+    this.aborts = aborts;
     nanos = time.toNanos();
     clock.setRemoveOnCancelPolicy(true);
     Background.every(LOOKS_EVERY_MS, clock, () -> inWork.forEach(Deadline::watch));
@@ -31,7 +40,7 @@ public final class Deadlines implements AutoCloseable {
    * @param answerInstead refuses the call from another thread, where this one cannot be made to; it is told where this one stands
    */
   public Deadline begin(long cameNanos, BiConsumer<ApiException, StackTraceElement> answerInstead) {
-    Deadline deadline = Deadline.ofThread(cameNanos + nanos, clock, answerInstead);
+    Deadline deadline = Deadline.ofThread(cameNanos + nanos, clock, aborts, answerInstead);
     inWork.add(deadline);
     return deadline;
   }

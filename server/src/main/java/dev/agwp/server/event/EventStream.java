@@ -4,6 +4,7 @@ import dev.agwp.server.http.message.Json;
 import dev.agwp.server.message.AuditEvent;
 import dev.agwp.server.message.WatchEventsResponse;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import org.glassfish.jersey.server.ChunkedOutput;
@@ -25,9 +26,12 @@ final class EventStream {
     this.reader = reader;
   }
 
-  ChunkedOutput<byte[]> beginWith(WatchEventsResponse first) {
-    goOn(first, null);
+  ChunkedOutput<byte[]> output() {
     return output;
+  }
+
+  void beginWith(WatchEventsResponse first) {
+    goOn(first, null);
   }
 
   /** A failure ends it: the reader connects again, and is told why then. */
@@ -39,7 +43,7 @@ final class EventStream {
       }
       write(page);
       waiters.next(reader, page.getLastSeq()).whenComplete(this::goOn);
-    } catch (IOException left) {
+    } catch (IOException | UncheckedIOException left) {
       LOG.debug("a reader of events has left: {}", left.getMessage());
     }
   }

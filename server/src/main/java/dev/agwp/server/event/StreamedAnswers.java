@@ -2,6 +2,8 @@ package dev.agwp.server.event;
 
 import dev.agwp.server.message.WatchEventsResponse;
 import jakarta.annotation.Priority;
+import jakarta.inject.Inject;
+import jakarta.inject.Provider;
 import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
@@ -11,12 +13,17 @@ import jakarta.ws.rs.container.PreMatching;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicReference;
+import org.glassfish.jersey.server.CloseableService;
 
 /** Makes a stream of the answer of watchEvents for who asks for one. The generated method can answer a message only; refusals stay JSON. */
 @PreMatching
 @Priority(Priorities.HEADER_DECORATOR)
 public final class StreamedAnswers implements ContainerRequestFilter, ContainerResponseFilter {
   private static final String PROPERTY = "agwp.eventStream";
+
+  @Inject
+  private Provider<CloseableService> afterwards;
 
   static boolean isAsked(ContainerRequestContext request) {
     return request.getProperty(PROPERTY) != null;
@@ -39,7 +46,11 @@ public final class StreamedAnswers implements ContainerRequestFilter, ContainerR
   @Override
   public void filter(ContainerRequestContext request, ContainerResponseContext response) {
     if (response.getEntity() instanceof WatchEventsResponse first && request.getProperty(PROPERTY) instanceof EventStream stream) {
-      response.setEntity(stream.beginWith(first), response.getEntityAnnotations(), MediaType.SERVER_SENT_EVENTS_TYPE);
+      // Jersey keeps what it is to close for as long as the stream lasts, and must not keep the page with it.
+      AtomicReference<WatchEventsResponse> page = new AtomicReference<>(first);
+      // Once it has suspended the answer: one that another thread closes just before stays suspended for good.
+      afterwards.get().add(() -> stream.beginWith(page.getAndSet(null)));
+      response.setEntity(stream.output(), response.getEntityAnnotations(), MediaType.SERVER_SENT_EVENTS_TYPE);
       // Else nginx holds events back until its buffer is full.
       response.getHeaders().putSingle("X-Accel-Buffering", "no");
       response.getHeaders().putSingle("Connection", "close");

@@ -60,7 +60,7 @@ public final class LeaseWaiters implements AutoCloseable {
       // What came free between its first try and now nobody has told it.
       wake(asked.repo());
     }
-    if (waiters.isClosing() && !waiter.answer().isDone()) {
+    if (waiters.isClosing()) {
       stop(waiter);
     }
     return waiter.answer();
@@ -137,6 +137,12 @@ public final class LeaseWaiters implements AutoCloseable {
   }
 
   private void tryNow(LeaseWaiter waiter) {
+    synchronized (waiter) {
+      grantOrGiveUp(waiter);
+    }
+  }
+
+  private void grantOrGiveUp(LeaseWaiter waiter) {
     if (waiter.callerIsGone()) {
       // Nobody would read the answer: what is leased now would be held by nobody until it expires.
       giveUp(waiter);
@@ -170,8 +176,13 @@ public final class LeaseWaiters implements AutoCloseable {
 
   /** Its wait is not over, but must go on at another server or at the next one here. */
   private void stop(LeaseWaiter waiter) {
-    dropTicket(waiter);
-    waiter.refuse(new ApiException(UNAVAILABLE, "this server is stopping and lets nobody wait; nothing was leased, send the request again"));
+    // Not during a try: the thread of its call comes here too.
+    synchronized (waiter) {
+      if (!waiter.answer().isDone()) {
+        dropTicket(waiter);
+        waiter.refuse(new ApiException(UNAVAILABLE, "this server is stopping and lets nobody wait; nothing was leased, send the request again"));
+      }
+    }
   }
 
   private void dropTicket(LeaseWaiter waiter) {

@@ -25,6 +25,7 @@ public final class OpenConnection {
       Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("agwp.openConnection");
   private static final Debt NONE = new Debt(What.NOTHING, 0);
   private static final Debt OVERDUE = new Debt(What.TOO_LATE, 0);
+  private static final int DISCARDING_READS_MAX = 16;
 
   /** What a client owes us; TOO_LATE when its connection is being closed because it did not come. */
   enum What { NOTHING, HEAD, BODY, END, TOO_LATE }
@@ -175,7 +176,7 @@ public final class OpenConnection {
 
   /**
    * Whether the client has closed its end while the request with this number is being answered. Grizzly does not look then, so this reads from
-   * the socket. Who has sent a request ahead loses a byte of it, is told {@code Connection: close}, and sends it again (RFC 9112, 9.3.2).
+   * the socket. Who has sent a request ahead loses it, is told {@code Connection: close}, and sends it again (RFC 9112, 9.3.2).
    */
   synchronized boolean hasLeftDuring(long request) {
     if (answersBegun >= request && !owes(What.TOO_LATE)) {
@@ -183,10 +184,15 @@ public final class OpenConnection {
       return false;
     }
     try {
-      int bytes = ((SocketChannel) ((NIOConnection) connection).getChannel()).read(ByteBuffer.allocate(1));
+      SocketChannel channel = (SocketChannel) ((NIOConnection) connection).getChannel();
+      int bytes = channel.read(ByteBuffer.allocate(1));
       lostBytes |= bytes > 0;
-      // Over TLS it is a part of a record: as a rule of the one with which a client ends, since none sends requests ahead.
-      return bytes < 0 || bytes > 0 && SSLUtils.getSSLEngine(connection) != null;
+      // The end may lie behind the rest; and closed with that unread the connection would be reset, in the middle of the answer.
+      for (int reads = 0; bytes > 0 && reads < DISCARDING_READS_MAX; reads++) {
+        bytes = channel.read(ByteBuffer.allocate(Limits.HEAD_BYTES_MAX));
+      }
+      // Over TLS they are a record: as a rule the one with which a client ends, since none sends requests ahead.
+      return bytes < 0 || lostBytes && SSLUtils.getSSLEngine(connection) != null;
     } catch (IOException reset) {
       return true;
     }

@@ -70,11 +70,12 @@ public final class StrictHttpCodec extends HttpServerFilter {
   @Override
   public NextAction handleRead(FilterChainContext context) throws IOException {
     OpenConnection client = OpenConnection.of(context.getConnection());
-    if (client.owes(What.TOO_LATE)) {
-      return context.getStopAction();
-    }
     if (client.owes(What.BODY) || client.owes(What.END)) {
       return super.handleRead(context);
+    }
+    // Asked last, since the clock may turn any debt into this.
+    if (client.owes(What.TOO_LATE)) {
+      return context.getStopAction();
     }
     RequestHead head = client.head();
     switch (head.look(context.getMessage())) {

@@ -64,15 +64,15 @@ public final class ClaimWaiters implements AutoCloseable {
 
   /** Tries the claim now, and again when one of its queues is signalled, until it gets jobs or the wait is over. */
   public CompletionStage<List<JobRow>> claimOrWait(Claiming wanted, int waitSeconds, BooleanSupplier callerGone, Claims claims) {
+    // Refused before it is registered: from then on another thread may take a job for it.
+    if (waiters.waiting() >= WAITERS_MAX) {
+      throw new ApiException(RESOURCE_EXHAUSTED, WAITERS_MAX + " claims wait already; try again or with wait_seconds 0");
+    }
     ClaimWaiter waiter = new ClaimWaiter(wanted, callerGone, claims);
     // Registered before the first try, so that a job which comes in between is not missed.
     waiters.add(waiter);
     if (wanted.requestId() != null) {
       shareWithRepeat(request(wanted), waiter);
-    }
-    if (waiters.waiting() > WAITERS_MAX) {
-      waiter.waitIsOver();
-      throw new ApiException(RESOURCE_EXHAUSTED, WAITERS_MAX + " claims wait already; try again or with wait_seconds 0");
     }
     if (waiter.tryNow() && waiter.wasSignalled()) {
       // It was for whoever waits longest, and that was this one.

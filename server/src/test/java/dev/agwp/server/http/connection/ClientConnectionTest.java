@@ -53,6 +53,8 @@ final class ClientConnectionTest {
         new SimpleMeterRegistry(), List.of(calls));
     client = new Socket("127.0.0.1", server.port());
     client.setSoTimeout(20_000);
+    // Else a request that is sent ahead would not leave before the answer has come.
+    client.setTcpNoDelay(true);
   }
 
   @AfterEach
@@ -83,6 +85,18 @@ final class ClientConnectionTest {
     assertThat(waiting.gone().getAsBoolean()).isFalse();
 
     assertThat(answer(waiting)).contains("Connection: close");
+    assertThat(client.getInputStream().read()).as("the end, and no reset").isEqualTo(-1);
+  }
+
+  @Test
+  void a_client_that_has_sent_a_request_ahead_and_left_is_seen_to_be_gone_at_the_first_look() throws IOException, InterruptedException {
+    Call waiting = call();
+    send("/nothing");
+
+    client.shutdownOutput();
+
+    assertThat(waiting.gone().getAsBoolean()).isTrue();
+    waiting.answer().complete("to nobody");
   }
 
   @Test
