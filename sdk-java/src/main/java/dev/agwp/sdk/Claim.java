@@ -104,9 +104,16 @@ final class Claim {
   /** Ends the heartbeats: what became of the report is known, or will not be. */
   synchronized void end() {
     state = State.ENDED;
-    next.cancel(false);
+    cancelHeartbeat();
     watch.end();
     heartbeats.forget(this);
+  }
+
+  /** There is none before the first, and none for a claim that came when the worker had closed. */
+  private void cancelHeartbeat() {
+    if (next != null) {
+      next.cancel(false);
+    }
   }
 
   private boolean isKept() {
@@ -191,10 +198,8 @@ final class Claim {
     if (!isKept()) {
       return;
     }
-    if (next != null) {
-      // It went with the heartbeat of another claim, before its own time came.
-      next.cancel(false);
-    }
+    // It may have gone with the heartbeat of another claim, before its own time came.
+    cancelHeartbeat();
     dueNanos = System.nanoTime() + nanos;
     try {
       next = heartbeats.sendIn(nanos, this);

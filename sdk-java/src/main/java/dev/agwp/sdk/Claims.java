@@ -121,6 +121,11 @@ final class Claims {
         release(held(job, false));
       }
     } catch (AgwpException unreachable) {
+      if (Thread.interrupted()) {
+        // The one interrupt of close() has come only now, and this very call may have been given a job.
+        takeBack(request);
+        return;
+      }
       LOG.debug("could not ask for the jobs of the last claim, their leases will run out: {}", unreachable.getMessage());
     }
   }

@@ -13,6 +13,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -120,7 +121,10 @@ public final class FileLease implements AutoCloseable {
       return this;
     }
 
-    /** Told once, in words why, when the lease is lost; called on a thread of the SDK, or by {@link FileLease#close}. Defaults to nobody. */
+    /**
+     * Told once, in words why, when the lease is lost; called on a thread of the SDK, or by {@link FileLease#close}. That neither waits for it nor
+     * interrupts it, so it may run when the lease has just been closed. Defaults to nobody.
+     */
     public Builder onLost(Consumer<String> listener) {
       onLost = listener;
       return this;
@@ -132,7 +136,8 @@ public final class FileLease implements AutoCloseable {
      * @throws AgwpException with the reason {@code lease_held} when something still stands in the way after the wait; with
      *     {@code stale_fencing_token} when the lease went to another before its answer had come
      * @throws NoAnswerException when no answer came, at most 10 seconds after the wait; a lease that was given all the same expires by itself.
-     *     Also when answers take so long that nothing is left of a lease
+     *     Also when answers take so long that nothing is left of a lease, and when the thread is interrupted: then it takes up to 2 seconds to
+     *     ask for a lease that was on its way, and gives that back
      */
     public FileLease acquire() {
       long beganNanos = System.nanoTime();
@@ -152,6 +157,9 @@ public final class FileLease implements AutoCloseable {
           boolean held = LEASE_HELD.equals(refused.reason()) || STALE.equals(refused.reason());
           boolean away = waits && isAway(refused);
           if (!held && !away || System.nanoTime() - untilNanos >= 0 || away && !client.transport.pause(untilNanos - System.nanoTime())) {
+            if (Thread.currentThread().isInterrupted()) {
+              thoughInterrupted(() -> takeBack(requestId));
+            }
             throw refused;
           }
           waits = true;
@@ -162,9 +170,7 @@ public final class FileLease implements AutoCloseable {
     }
 
     private FileLease acquire(int waitSeconds, String requestId, long beganNanos, long giveUpNanos) {
-      AcquireLeaseRequest request = new AcquireLeaseRequest()
-          .repo(repo).holder(holder).paths(paths).ttlSeconds(ttlSeconds).waitSeconds(waitSeconds).requestId(requestId);
-      Lease given = client.within(most(Duration.ofSeconds(waitSeconds).plus(ANSWER_MAX), giveUpNanos)).acquireLease(request);
+      Lease given = client.within(most(Duration.ofSeconds(waitSeconds).plus(ANSWER_MAX), giveUpNanos)).acquireLease(request(waitSeconds, requestId));
       FileLease lease = new FileLease(this, given, beganNanos);
       // Its answer may have come late, after a wait, or again: since when it is held only a renewal tells, whose answer may be late too.
       for (int renewed = 0; lease.ageNanos() > lease.ttlNanos() / 2 && renewed < LATE_RENEWALS_MAX; renewed++) {
@@ -173,6 +179,19 @@ public final class FileLease implements AutoCloseable {
         lease.countsFrom(sentNanos);
       }
       return lease;
+    }
+
+    private AcquireLeaseRequest request(int waitSeconds, String requestId) {
+      return new AcquireLeaseRequest().repo(repo).holder(holder).paths(paths).ttlSeconds(ttlSeconds).waitSeconds(waitSeconds).requestId(requestId);
+    }
+
+    /** The call that was broken off may have been given the lease, which the server names when asked again. Empty when that is given back. */
+    private Optional<AgwpException> takeBack(String requestId) {
+      try {
+        return new FileLease(this, client.once(FIRST_RELEASE_MAX).acquireLease(request(0, requestId)), System.nanoTime()).release();
+      } catch (AgwpException noneOrUnknown) {
+        return Optional.of(noneOrUnknown);
+      }
     }
 
     private static Duration most(Duration asked, long giveUpNanos) {
@@ -219,17 +238,24 @@ public final class FileLease implements AutoCloseable {
   /** Answers why the lease was lost, where only this has found that out. */
   private Optional<String> giveBack() {
     synchronized (closing) {
-      renewals.shutdownNow();
       watch.end();
-      // What interrupted the work is not meant for giving back what it held.
-      boolean wasInterrupted = Thread.interrupted();
-      try {
-        boolean hadRunOut = leftNanos() <= 0;
-        return moves(State.HELD, State.CLOSED) ? release().flatMap(refused -> notReleased(refused, hadRunOut)) : Optional.empty();
-      } finally {
-        if (wasInterrupted) {
-          Thread.currentThread().interrupt();
-        }
+      boolean hadRunOut = leftNanos() <= 0;
+      if (!moves(State.HELD, State.CLOSED)) {
+        return Optional.empty();
+      }
+      renewals.shutdownNow();
+      return thoughInterrupted(this::release).flatMap(refused -> notReleased(refused, hadRunOut));
+    }
+  }
+
+  /** What interrupted the work is not meant for giving back what it held. */
+  private static <T> T thoughInterrupted(Supplier<T> givingBack) {
+    boolean wasInterrupted = Thread.interrupted();
+    try {
+      return givingBack.get();
+    } finally {
+      if (wasInterrupted) {
+        Thread.currentThread().interrupt();
       }
     }
   }
@@ -315,6 +341,9 @@ public final class FileLease implements AutoCloseable {
   private void lose(String why) {
     // A renewal that was under way when the lease was closed finds it released: that is no loss.
     if (moves(State.HELD, State.LOST)) {
+      // Here and not by close(), which would interrupt the listener. This may be their thread.
+      renewals.shutdownNow();
+      Thread.interrupted();
       onLost.accept(why);
     }
   }

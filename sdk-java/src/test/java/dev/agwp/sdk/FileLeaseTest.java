@@ -330,6 +330,23 @@ final class FileLeaseTest {
   }
 
   @Test
+  void who_is_told_of_a_loss_is_not_interrupted_when_the_lease_is_closed_meanwhile() {
+    CompletableFuture<Void> closed = new CompletableFuture<>();
+    CompletableFuture<Boolean> wasInterrupted = new CompletableFuture<>();
+    FileLease lease = lease("alice", 6).onLost(why -> {
+      closed.join();
+      wasInterrupted.complete(Thread.interrupted());
+    }).acquire();
+    client.releaseLease(lease.lease().getLeaseId(), new ReleaseLeaseRequest().holder("alice").fencingToken(lease.fencingToken()));
+    await().atMost(Duration.ofMinutes(1)).until(lease::isLost);
+
+    lease.close();
+
+    closed.complete(null);
+    assertThat(wasInterrupted.join()).isFalse();
+  }
+
+  @Test
   void a_lease_is_given_back_in_5_seconds_or_not_at_all() {
     ServerProcess server = anOwnServer();
     FileLease lease = lease("alice", 3600).acquire();

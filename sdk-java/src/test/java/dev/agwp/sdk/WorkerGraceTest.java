@@ -7,6 +7,7 @@ import dev.agwp.sdk.testing.FaultProxy.Fault;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
 /** A worker that is closed twice, by itself, or by somebody who cannot wait. */
@@ -39,6 +40,34 @@ final class WorkerGraceTest extends WorkerOnServer {
 
       assertThat(seen(CLAIM)).hasSize(2);
     }
+  }
+
+  @Test
+  void a_job_that_it_is_given_as_it_asks_for_those_of_its_last_claim_is_handed_back_though_the_grace_time_ends_just_then() {
+    List<String> jobIds = enqueue(2);
+    CountDownLatch given = new CountDownLatch(1);
+    // The report asks for a next job and is refused, when the worker claims no more.
+    proxy.faults(request -> {
+      if (request.line().contains("/complete")) {
+        producer.cancelJob(jobIds.get(0));
+        new Thread(worker::close).start();
+        await().until(() -> !running.isAlive());
+      }
+      return Fault.PASS;
+    });
+    proxy.beforeAnswers(request -> {
+      if (CLAIM.test(request) && seen(CLAIM).size() == 2) {
+        given.countDown();
+        awaitLatch(finish);
+      }
+    });
+    run(builder(60).grace(Duration.ofHours(1)).handler(job -> Outcome.passed(null)));
+    awaitLatch(given);
+
+    worker.close(Duration.ZERO);
+
+    finish.countDown();
+    assertThat(heard).contains("released " + jobIds.get(1));
   }
 
   @Test

@@ -8,8 +8,10 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -52,6 +54,8 @@ final class AgLease implements Callable<Integer> {
   private static final Duration FOR_EVER = Duration.ofSeconds(Integer.MAX_VALUE);
   /** For the command to end by itself, and for a busy machine to find and kill it. */
   private static final Duration GRACE = Duration.ofMillis(ProcessTree.TERM_MS).plusSeconds(3);
+  /** More than it takes to ask for a lease and give it back. No interrupt ends the look-up of a host. */
+  private static final long TAKE_BACK_SECONDS_MAX = 8;
 
   @Mixin
   private ServerOptions server;
@@ -116,19 +120,16 @@ final class AgLease implements Callable<Integer> {
     require(ttlSeconds >= 1 && ttlSeconds <= TTL_MAX, "--ttl must be 1.." + TTL_MAX + ", got " + ttlSeconds);
     require(waitSeconds == null || waitSeconds >= 0, "--wait must be 0 or more, got " + waitSeconds);
     require(waitSeconds == null || !nonblock, "give --wait or --nonblock, not both");
-    try (AgwpClient client = server.client(); FileLease lease = acquire(client)) {
-      // Beside the end of this process by itself, where there is nothing left to do: SIGTERM and SIGINT.
-      Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-        stopCommand();
-        lease.close();
-      }, "ag-lease-stop"));
+    try (AgwpClient client = server.client(); FileLease lease = acquireUnlessStopped(client)) {
       return run(lease);
     } catch (AccessRefusedException stranger) {
       command.commandLine().getErr().println("The server refused this caller (" + stranger.code() + "): " + stranger.getMessage()
           + ". Give it a token that may work, with --token-file or " + ServerOptions.TOKEN_VARIABLE + ".");
       return UNAVAILABLE;
     } catch (AgwpException refused) {
-      command.commandLine().getErr().println("Could not lease: " + refused.getMessage() + hint(refused));
+      if (!isStopping()) {
+        command.commandLine().getErr().println("Could not lease: " + refused.getMessage() + hint(refused));
+      }
       return status(refused);
     }
   }
@@ -141,6 +142,27 @@ final class AgLease implements Callable<Integer> {
 
   private static String hint(AgwpException refused) {
     return "not_found".equals(refused.code()) ? ". --server is the server's address without a path; servers before 1.5.0 have no leases." : "";
+  }
+
+  private FileLease acquireUnlessStopped(AgwpClient client) {
+    CompletableFuture<Optional<FileLease>> acquired = new CompletableFuture<>();
+    Thread acquirer = Thread.currentThread();
+    // Beside the end of this process by itself, where there is nothing left to do: SIGTERM and SIGINT, also while a lease is on its way.
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+      stopCommand();
+      if (!acquired.isDone()) {
+        // Should it have its lease by now, it starts no command and so waits for nothing.
+        acquirer.interrupt();
+      }
+      acquired.completeOnTimeout(Optional.empty(), TAKE_BACK_SECONDS_MAX, TimeUnit.SECONDS).join().ifPresent(FileLease::close);
+    }, "ag-lease-stop"));
+    try {
+      FileLease lease = acquire(client);
+      acquired.complete(Optional.of(lease));
+      return lease;
+    } finally {
+      acquired.complete(Optional.empty());
+    }
   }
 
   private FileLease acquire(AgwpClient client) {
@@ -182,6 +204,10 @@ final class AgLease implements Callable<Integer> {
       process = ProcessTree.start(commandLine, builder -> describe(lease, builder));
     }
     return process;
+  }
+
+  private synchronized boolean isStopping() {
+    return stopping;
   }
 
   private synchronized void stopCommand() {

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import picocli.CommandLine;
@@ -119,16 +120,22 @@ final class AgWorker implements Callable<Integer> {
     ProgressLines progress = new ProgressLines(command.commandLine().getOut(), json);
     try (AgwpClient client = server.client(); Worker worker = worker(client, progress)) {
       AtomicBoolean ended = new AtomicBoolean();
+      CompletableFuture<Integer> ownStatus = new CompletableFuture<>();
       Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-        if (ended.compareAndSet(false, true)) {
-          worker.close();
-          // A signal that was obeyed is no failure: without this the JVM would exit with 128 + signal. Nor is it a job that passed.
+        boolean stopsIt = ended.compareAndSet(false, true);
+        // Also where it is closing by itself: its commands must not outlive it.
+        worker.close();
+        // A signal that was obeyed is no failure: without this the JVM would exit with 128 + signal. Nor is it a job that passed.
+        if (stopsIt) {
           Runtime.getRuntime().halt(once ? status(progress.lastReported()) : 0);
+        } else if (ownStatus.isDone()) {
+          Runtime.getRuntime().halt(ownStatus.join());
         }
       }, "ag-worker-stop"));
       progress.ready(server.uri(), queues, label());
       try {
-        return run(worker);
+        ownStatus.complete(run(worker));
+        return ownStatus.join();
       } finally {
         // After a failure too, or the hook would take it for a signal and end with 0.
         if (!ended.compareAndSet(false, true)) {

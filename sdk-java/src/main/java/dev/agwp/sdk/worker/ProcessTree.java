@@ -97,7 +97,8 @@ final class ProcessTree implements AutoCloseable {
     lookFor(found);
     // The group as one, since no search is as fast as a fork. And each once: many take a second signal for an order to leave out their cleaning up.
     boolean isAsked = groupSignalled("TERM");
-    if (!isAsked && found.stream().noneMatch(ProcessHandle::isAlive)) {
+    // Who has ended since the look may have started another before.
+    if (!isAsked && found.stream().noneMatch(ProcessHandle::isAlive) && !lookFor(found)) {
       return;
     }
     found.stream().filter(each -> !isAsked || ALL_ARE_SEEN && !isLed(each, STAT_GROUP)).forEach(ProcessHandle::destroy);

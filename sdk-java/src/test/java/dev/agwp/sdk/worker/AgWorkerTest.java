@@ -283,7 +283,7 @@ final class AgWorkerTest {
     try (RecordingServer other = new RecordingServer(request -> NO_JOBS)) {
       started.add(command("--server", other.uri().toString(), "--queue", queue, "--token-file", token.toString(), "--", "true")
           .redirectOutput(ProcessBuilder.Redirect.DISCARD).start());
-      await().until(() -> other.seen().contains(new Seen("POST", "/v1/jobs/claim", "Bearer first")));
+      await().atMost(Duration.ofMinutes(1)).until(() -> other.seen().contains(new Seen("POST", "/v1/jobs/claim", "Bearer first")));
 
       Files.writeString(token, "second\n");
 

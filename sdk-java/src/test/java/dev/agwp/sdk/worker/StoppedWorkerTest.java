@@ -7,10 +7,12 @@ import dev.agwp.sdk.AgwpClient;
 import dev.agwp.sdk.JobState;
 import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.model.Job;
+import dev.agwp.sdk.model.Lease;
 import dev.agwp.sdk.testing.FaultProxy;
 import dev.agwp.sdk.testing.FaultProxy.Fault;
 import dev.agwp.sdk.testing.SharedServer;
 import dev.agwp.testing.Command;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -18,7 +20,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -110,6 +114,62 @@ final class StoppedWorkerTest {
   }
 
   @Test
+  @EnabledOnOs(OS.LINUX)
+  void what_a_leftover_of_the_command_starts_as_its_last_act_is_killed_too() throws IOException {
+    Command.run(folder, List.of("mkfifo", "begun", "go", "gone")).orThrow();
+    // Between the search for leftovers and their end the worker runs kill.
+    Path kill = Files.writeString(folder.resolve("kill"), "#!/bin/sh\n[ -e pid ] || { echo > go; read x < gone; }; exit 1\n");
+    assertThat(kill.toFile().setExecutable(true)).isTrue();
+    Files.writeString(folder.resolve("leftover"), "echo > begun; read x < go; sleep 600 & echo $! > pid");
+    // Its parent is not of the tree, and sees its end at once, as the first process of most systems does.
+    String parent = "env -u AGWP_PROCESS_TREE setsid sh -c 'AGWP_PROCESS_TREE=$1 sh leftover; echo > gone' - \"$AGWP_PROCESS_TREE\"";
+
+    start(SharedServer.uri(), List.of("--", "sh", "-c", parent + " > /dev/null 2>&1 & read x < begun"));
+
+    assertEndsWith(0);
+    await().until(() -> ProcessTreeTest.isGone(Files.readString(folder.resolve("pid")).strip()));
+  }
+
+  @Test
+  void stopped_while_it_ends_for_a_refusal_it_hands_its_job_back_and_tells_of_the_refusal() throws IOException {
+    try (FaultProxy proxy = new FaultProxy(SharedServer.uri())) {
+      proxy.faults(request -> {
+        if (!request.line().contains("/claim") || proxy.count("/claim") == 1) {
+          return Fault.PASS;
+        }
+        await().atMost(WITHIN).until(() -> Files.exists(folder.resolve("begun")));
+        return Fault.ANSWER_400;
+      });
+
+      // Asked to end, the command stops the worker, and outlasts that.
+      startForMany(proxy.uri(), List.of("--concurrency", "2", "--", "sh", "-c", "trap 'kill $PPID' TERM; touch begun; sleep 60 & wait; sleep 60"));
+
+      assertEndsWith(4);
+      assertThat(client.getJob(jobId).getState()).isEqualTo(JobState.QUEUED);
+    }
+  }
+
+  @Test
+  void ag_lease_that_is_stopped_while_its_lease_is_on_the_way_gives_that_back() throws IOException {
+    try (FaultProxy proxy = new FaultProxy(SharedServer.uri())) {
+      CompletableFuture<Process> leasing = new CompletableFuture<>();
+      proxy.beforeAnswers(request -> {
+        if (proxy.seen().size() == 1) {
+          leasing.join().destroy();
+          leasing.join().onExit().join();
+        }
+      });
+
+      run(program("AgLease"), List.of("--server", proxy.uri().toString(), "--repo", queue, "--path", "a", "--", "touch", "begun"));
+      leasing.complete(worker);
+
+      assertEndsWith(143);
+      assertThat(client.listLeases(queue, null, null).getLeases()).singleElement().returns("released", Lease::getState);
+      assertThat(folder.resolve("begun")).doesNotExist();
+    }
+  }
+
+  @Test
   void a_token_may_come_through_a_pipe_that_is_written_once() throws IOException {
     Command.run(folder, List.of("mkfifo", "token")).orThrow();
     start(SharedServer.uri(), List.of("--token-file", "token", "--", "true"));
@@ -120,10 +180,21 @@ final class StoppedWorkerTest {
   }
 
   private void start(URI server, List<String> more) throws IOException {
-    List<String> line = new ArrayList<>(program("AgWorker"));
-    line.addAll(List.of("--server", server.toString(), "--queue", queue, "--once"));
-    line.addAll(more);
-    worker = new ProcessBuilder(line).directory(folder.toFile()).redirectOutput(folder.resolve("said").toFile()).start();
+    startForMany(server, joined(List.of("--once"), more));
+  }
+
+  private void startForMany(URI server, List<String> more) throws IOException {
+    run(program("AgWorker"), joined(List.of("--server", server.toString(), "--queue", queue), more));
+  }
+
+  private void run(List<String> program, List<String> args) throws IOException {
+    ProcessBuilder builder = new ProcessBuilder(joined(program, args)).directory(folder.toFile()).redirectOutput(folder.resolve("said").toFile());
+    builder.environment().put("PATH", folder + File.pathSeparator + System.getenv("PATH"));
+    worker = builder.start();
+  }
+
+  private static List<String> joined(List<String> first, List<String> more) {
+    return Stream.concat(first.stream(), more.stream()).toList();
   }
 
   private static List<String> program(String name) {
