@@ -126,6 +126,8 @@ type Worker struct {
 
 // session is what the goroutines of one run share: contexts that outlast the closing of the worker.
 type session struct {
+	// asked alone does not outlast it: it is that of Run, whose end closes the worker.
+	asked    context.Context
 	handling context.Context
 	stop     context.CancelCauseFunc
 	// reporting carries heartbeats and reports.
@@ -210,16 +212,12 @@ func (w *Worker) Run(ctx context.Context) error {
 	}
 	defer close(w.ended)
 	defer context.AfterFunc(ctx, w.stopClaiming)()
-	if ctx.Err() != nil {
-		// That function runs on another goroutine, and might come after the first claim.
-		w.stopClaiming()
-	}
 
 	kept := context.WithoutCancel(ctx)
 	handling, stop := context.WithCancelCause(kept)
 	reporting, stopReporting := context.WithCancel(kept)
 	defer stopReporting()
-	run := &session{handling, stop, reporting, newHeartbeats(w.client, w.reports.lease)}
+	run := &session{ctx, handling, stop, reporting, newHeartbeats(w.client, w.reports.lease)}
 
 	err := w.claimUntilClosed(run)
 	w.stopClaiming()
@@ -235,10 +233,15 @@ func (w *Worker) Close() {
 	}
 }
 
+// isClosing asks the context of Run too: what follows its end runs on another goroutine, and may come after a claim.
+func (w *Worker) isClosing(run *session) bool {
+	return w.claiming.Err() != nil || run.asked.Err() != nil
+}
+
 func (w *Worker) claimUntilClosed(run *session) error {
 	for {
 		free := w.takeSlots()
-		if w.claiming.Err() != nil {
+		if w.isClosing(run) {
 			return nil
 		}
 		sent := time.Now()
@@ -388,7 +391,7 @@ func (w *Worker) work(run *session, got received) *received {
 	defer c.end()
 	// The heartbeats end when Run returns, and nothing would tell a handler that goes on.
 	defer context.AfterFunc(run.reporting, func() { c.lose("its handler did not stop when the worker closed") })()
-	if w.claiming.Err() != nil {
+	if w.isClosing(run) {
 		// The answer and the closing crossed.
 		w.release(run, c)
 		return nil
@@ -411,7 +414,7 @@ func (w *Worker) work(run *session, got received) *received {
 // report takes the next job with the answer, unless the worker closes.
 func (w *Worker) report(run *session, c *claim, outcome Outcome) *received {
 	var next *ClaimNext
-	if w.claiming.Err() == nil {
+	if !w.isClosing(run) {
 		next = &ClaimNext{Queues: w.queues, LeaseSeconds: Ptr(int32(w.options.leaseSeconds)), RequestId: Ptr(newRequestID())}
 	}
 	sent := time.Now()

@@ -546,3 +546,37 @@ func Test_a_worker_whose_context_has_ended_claims_nothing(t *testing.T) {
 
 	equal(t, "attempts", theJob(t, client, job.JobId).Attempts, 0)
 }
+
+// lateContext ends as any does, but what is to follow its end waits for the test, as a goroutine may on a busy machine.
+type lateContext struct {
+	context.Context
+	following chan func()
+}
+
+// Value hides the context within, which would see to that itself.
+func (lateContext) Value(any) any { return nil }
+
+func (c lateContext) AfterFunc(follow func()) func() bool {
+	c.following <- follow
+	return func() bool { return false }
+}
+
+func Test_a_handler_that_cancels_the_context_of_run_claims_no_next_job(t *testing.T) {
+	client, queue := aClient(t, server(t)), aQueue()
+	aJob(t, client, queue)
+	second := aJob(t, client, queue)
+	ctx, cancel := context.WithCancel(context.Background())
+	defer cancel()
+	late := lateContext{ctx, make(chan func(), 1)}
+	handler := func(context.Context, *agwp.ClaimedJob) (agwp.Outcome, error) {
+		cancel()
+		return agwp.Passed("fine"), nil
+	}
+	var follow sync.Once
+	listener := agwp.Listener{Reported: func(agwp.Job, agwp.Outcome) { follow.Do(<-late.following) }}
+
+	err := must(agwp.NewWorker(client, "w1", []string{queue}, handler, agwp.WithListener(listener)))(t).Run(late)
+
+	equal(t, "the end of Run", err, nil)
+	equal(t, "attempts of the next job", theJob(t, client, second.JobId).Attempts, 0)
+}

@@ -9,7 +9,7 @@ import contextvars
 import threading
 import time
 from types import TracebackType
-from typing import Awaitable, Callable, Optional, Sequence, Type, Union
+from typing import Awaitable, Callable, Coroutine, Optional, Sequence, Type, TypeVar, Union
 
 from agwp._claim import ClaimedJob, claim_of
 from agwp._client import Client
@@ -17,6 +17,9 @@ from agwp._outcome import Outcome
 from agwp._worker import HandBack, Worker, WorkerListener, end_grace
 
 _HAND_BACK_SECONDS = 5.0
+_LOOP_LOOK_SECONDS = 0.5
+
+_T = TypeVar("_T")
 
 
 class AsyncWorker:
@@ -104,8 +107,7 @@ class AsyncWorker:
         loop = self._loop
         assert loop is not None
         try:
-            # Not the future's cancel(): that would let this thread go on, and hand the claim back, while the handler still cleans up.
-            ended = asyncio.run_coroutine_threadsafe(self._watch(job, loop), loop).result()
+            ended = _on_the_loop(self._watch(job, loop), loop)
         except concurrent.futures.CancelledError:
             # All tasks were cancelled, as when asyncio.run() ends. That is no fault of the job.
             self.stop()
@@ -144,6 +146,22 @@ class AsyncWorker:
         except SystemExit as ended:
             # As argparse raises it. Out of a task it would end the loop, and all other jobs with it.
             return ended
+
+
+def _on_the_loop(work: Coroutine[None, None, _T], loop: asyncio.AbstractEventLoop) -> _T:
+    """What comes after the last tasks of a loop were cancelled is cancelled too: nobody would run it."""
+    try:
+        future = asyncio.run_coroutine_threadsafe(work, loop)
+    except RuntimeError:  # The loop is closed.
+        work.close()
+        raise concurrent.futures.CancelledError() from None
+    while not loop.is_closed():
+        with contextlib.suppress(concurrent.futures.TimeoutError):
+            return future.result(_LOOP_LOOK_SECONDS)
+    # Not sooner: this thread would go on, and hand the claim back, while the handler still cleans up.
+    if not future.done():
+        raise concurrent.futures.CancelledError()
+    return future.result()
 
 
 def _on_a_thread(work: Callable[[], None]) -> "asyncio.Future[None]":

@@ -167,8 +167,15 @@ class _Https(_Http, HTTPSConnection):
 class _HttpPool(urllib3.HTTPConnectionPool):
     ConnectionCls = _Http  # pyright: ignore[reportAssignmentType]
 
+    def _put_conn(self, conn: Any) -> None:
+        # From here on it is another call's, and the end of this one must not shut it.
+        call: Optional[Call] = getattr(_thread, "call", None)
+        if call is not None:
+            call.uses(None)
+        super()._put_conn(conn)
 
-class _HttpsPool(urllib3.HTTPSConnectionPool):
+
+class _HttpsPool(_HttpPool, urllib3.HTTPSConnectionPool):
     ConnectionCls = _Https  # pyright: ignore[reportAssignmentType]
 
 

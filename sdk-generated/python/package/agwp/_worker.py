@@ -164,6 +164,8 @@ class Worker:
 
     def stop(self) -> None:
         """Claims no more, so that :meth:`run` returns. Does not wait: a signal handler may call it."""
+        # At once: the report of a handler that has called this is to ask for no next job.
+        self._closing = True
         try:
             threading.Thread(target=self._stop, name="agwp-stop", daemon=True).start()
         except RuntimeError:  # The system gives no thread.
@@ -338,7 +340,8 @@ class Worker:
     def _work(self, claim: Claim) -> Optional[Claim]:
         """The claim that the report of this one was given; None for none."""
         self._tell("claimed", claim.job)
-        outcome = self._outcome(claim)
+        # One that a report was given may not have been among those that end_grace has told.
+        outcome = None if self._draining else self._outcome(claim)
         if outcome is None or self._draining:
             self._release(claim)
         elif not claim.begin_end():

@@ -102,7 +102,8 @@ impl Worker {
     }
 
     /// Claims and works until `stop` is ready, then closes: claims no more, gives its handlers the grace, cancels them and hands their claims back.
-    /// When this future is dropped the same happens without a grace, and with nobody waiting for it.
+    /// When this future is dropped the same happens without a grace, and with nobody waiting for it, if the runtime goes on or is dropped.
+    /// `stop` counts from when this future is next polled, which an `on_event` that blocks puts off: until then a report may claim a next job.
     ///
     /// The handler says how the attempt ended. Its error, or its panic, fails the attempt, to be tried again after the server's backoff.
     ///
@@ -127,7 +128,7 @@ impl Worker {
         let mut stop = pin!(stop.into_future().map(drop).fuse());
         loop {
             tokio::select! {
-                // All events are told before the end, and none of them keeps the worker from closing.
+                // All events are told before the end, and `stop` is asked before each.
                 biased;
                 () = &mut stop => Phase::Closing.begin(&closer.0),
                 Some(event) = told.recv() => on_event(event),
@@ -153,7 +154,12 @@ where
             // Handlers that block follow each other without a gap, and tokio would look at signals and timers only after dozens of them.
             tokio::task::yield_now().await;
             // Called within the task: what it does before its future is the handler's too.
-            handler(job).await.map_err(|error| with_causes(&error.into()))
+            let ended = handler(job).await.map_err(|error| with_causes(&error.into()));
+            if ended.is_err() {
+                // A runtime that is shutting down has cancelled what the handler awaited, which is no fault of the job. It cancels this too.
+                tokio::task::yield_now().await;
+            }
+            ended
         };
         runtime.spawn(work.instrument(span))
     })

@@ -315,13 +315,18 @@ export class Worker {
   }
 
   #start(claim: Claim): void {
-    const work = this.#work(claim).then((next) => {
-      this.#works.delete(claim);
-      if (next === undefined) {
-        this.#wake();
-      } else {
+    const work = this.#work(claim).then(async (next) => {
+      // No await between this look and the start: close() waits for the works that there are when it is called.
+      if (next !== undefined && !this.#closing.signal.aborted) {
+        this.#works.delete(claim);
         this.#start(next);
+        return;
       }
+      if (next !== undefined) {
+        await this.#release(next);
+      }
+      this.#works.delete(claim);
+      this.#wake();
     });
     this.#works.set(claim, work);
   }
@@ -420,19 +425,13 @@ export class Worker {
 
   /** When nobody heard the answer to a report the job is asked for under the same id, which claims one if the report did not. */
   async #given(requestId: string, answer: Job | undefined, sentMs: number): Promise<Claim | undefined> {
-    let given: Claim | undefined;
     if (answer === undefined) {
       // Refused claims are what the next one of run() will hear too.
-      [given] = await this.#claims(this.#request(requestId, 0, 1), sentMs).catch(() => []);
-    } else if (answer.nextJob !== undefined) {
-      // A server that gives a next job is of 1.3.0 or later, so it checks tokens: requireFencing has nothing to ask.
-      given = this.#held(answer.nextJob, this.#isLate(sentMs, 0));
+      const [given] = await this.#claims(this.#request(requestId, 0, 1), sentMs).catch(() => []);
+      return given;
     }
-    if (given !== undefined && this.#closing.signal.aborted) {
-      await this.#release(given);
-      return undefined;
-    }
-    return given;
+    // A server that gives a next job is of 1.3.0 or later, so it checks tokens: requireFencing has nothing to ask.
+    return answer.nextJob === undefined ? undefined : this.#held(answer.nextJob, this.#isLate(sentMs, 0));
   }
 
   async #outcome(claim: Claim): Promise<Outcome> {

@@ -76,6 +76,25 @@ test('a_claimed_job_is_printed_with_its_id_and_token', async (t) => {
   assert.equal((await inState(jobId, 'succeeded')).summary, `ClaimedJob { id: '${jobId}', fencingToken: 1 }`);
 });
 
+test('closed_at_any_moment_after_a_report_it_leaves_the_next_job_done_or_handed_back', async (t) => {
+  for (let microtasks = 0; microtasks < 8; microtasks++) {
+    const queue = aQueue();
+    const jobIds = [await aJob(queue), await aJob(queue)];
+    let reported = () => {};
+    const first = new Promise<void>((resolve) => (reported = resolve));
+    const handler = async (job: ClaimedJob) => Outcome.passed((await aClient().getJob(job.id)).state);
+    const { worker } = aWorker(t, aClient(), { queues: [queue], graceSeconds: 30, handler, listener: { reported } });
+    await first;
+    for (let i = 0; i < microtasks; i++) {
+      await Promise.resolve();
+    }
+
+    await worker.close();
+
+    assert.match((await aClient().getJob(jobIds[1]!)).state, /^(queued|succeeded)$/, `after ${microtasks} microtasks`);
+  }
+});
+
 test('a_handler_that_closes_its_worker_at_once_has_its_outcome_reported', async (t) => {
   const queue = aQueue();
   const jobId = await aJob(queue);

@@ -275,3 +275,31 @@ async fn work_that_outlasts_the_close_finds_its_claim_lost() {
     assert!(matches!(ended, Err(Error::NotDrained)));
     assert_eq!(clone.unwrap().cancellation(), Some(Cancellation::ClaimLost));
 }
+
+#[tokio::test]
+async fn a_handler_that_fails_since_its_runtime_has_cancelled_what_it_awaited_does_not_fail_its_job() {
+    let job = a_job().await;
+    let (worker, _) = a_worker(&client(), &job);
+    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).build().unwrap();
+    let handle = runtime.handle().clone();
+    let runtime = Mutex::new(Some(runtime));
+    let handler = move |_| {
+        let awaited = tokio::spawn(pending::<Outcome>());
+        runtime.lock().unwrap().take().unwrap().shutdown_background();
+        while !awaited.is_finished() {
+            std::thread::yield_now();
+        }
+        awaited
+    };
+    let mut run = pin!(worker.build().unwrap().run(handler));
+
+    within(poll_fn(|task| {
+        let _there = handle.enter();
+        run.as_mut().poll(task)
+    }))
+    .await
+    .unwrap();
+
+    let job = client().get_job(&job.job_id).await.unwrap();
+    assert_eq!((job.state, job.last_error), (JobState::Queued, None));
+}

@@ -4,6 +4,7 @@ import java.util.Collections
 import java.util.WeakHashMap
 import java.util.concurrent.CompletableFuture
 import java.util.concurrent.CountDownLatch
+import java.util.concurrent.RejectedExecutionException
 import java.util.concurrent.atomic.AtomicBoolean
 import java.util.concurrent.atomic.AtomicReference
 import kotlin.coroutines.AbstractCoroutineContextElement
@@ -12,6 +13,7 @@ import kotlin.time.Duration
 import kotlin.time.Duration.Companion.seconds
 import kotlinx.coroutines.CoroutineName
 import kotlinx.coroutines.CoroutineScope
+import kotlinx.coroutines.Deferred
 import kotlinx.coroutines.ExperimentalCoroutinesApi
 import kotlinx.coroutines.Job
 import kotlinx.coroutines.async
@@ -119,7 +121,9 @@ class Worker(
     work.invokeOnCompletion { ended.complete(Unit) }
     try {
       ended.get()
-      if (work.isCancelled && !(scope.isActive && begun.get())) {
+      // At once: the report of a handler that has asked for it is to claim no next job.
+      if (stopAsked.isCompleted) runtime.close(grace.inJava())
+      if (work.isCancelled && (!scope.isActive || !begun.get() || scope.hasRefusedToResume(work))) {
         // No failure of the job: the worker was cancelled, or its dispatcher closed. It is about to hand the claim back.
         rejected = scope.isActive
         runtime.close(java.time.Duration.ZERO)
@@ -134,6 +138,11 @@ class Worker(
     val outcome = work.getCompleted()
     return outcome.inJava().also { outcomes[it] = outcome }
   }
+
+  /** Asked once more, since it may have been another dispatcher, one that the handler has chosen. */
+  @OptIn(ExperimentalCoroutinesApi::class)
+  private fun CoroutineScope.hasRefusedToResume(work: Deferred<*>) =
+    work.getCompletionExceptionOrNull()?.cause is RejectedExecutionException && launch {}.isCancelled
 
   // What no handler returned is a failure that the runtime made.
   private fun dev.agwp.sdk.Outcome.inKotlin(): Outcome =

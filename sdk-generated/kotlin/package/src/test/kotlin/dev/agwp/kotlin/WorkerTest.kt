@@ -124,8 +124,9 @@ class WorkerTest {
   }
 
   @Test
-  fun a_handler_that_shuts_its_worker_down_has_its_outcome_reported() = inTime {
+  fun a_handler_that_shuts_its_worker_down_has_its_outcome_reported_and_claims_no_next_job() = inTime {
     val jobId = aJob()
+    val next = aJob()
     lateinit var worker: Worker
     worker = aWorker {
       worker.shutdown()
@@ -135,6 +136,7 @@ class WorkerTest {
     worker.run()
 
     assertEquals("succeeded", client.getJob(jobId).state)
+    assertEquals(0L, client.getJob(next).attempts)
   }
 
   @Test
@@ -198,6 +200,37 @@ class WorkerTest {
     running.join()
 
     assertEquals(listOf("queued", null), client.getJob(jobId).run { listOf(state, lastError) })
+  }
+
+  @Test
+  fun so_does_one_whose_dispatcher_is_closed_while_a_handler_is_suspended() = inTime {
+    val jobId = aJob()
+    val dispatcher = Executors.newSingleThreadExecutor().asCoroutineDispatcher()
+    val finish = CompletableDeferred<Outcome>()
+    val worker = aWorker {
+      begun.complete(Unit)
+      finish.await()
+    }
+    val running = launch(dispatcher) { worker.run() }
+    begun.await()
+    // Once this has had its turn, the handler is suspended.
+    withContext(dispatcher) {}
+    dispatcher.close()
+
+    finish.complete(Outcome.Passed())
+    running.join()
+
+    assertEquals(listOf("queued", null), client.getJob(jobId).run { listOf(state, lastError) })
+  }
+
+  @Test
+  fun a_closed_dispatcher_that_the_handler_has_chosen_fails_its_attempt_and_not_the_worker() = inTime {
+    aJob()
+    val closed = Executors.newSingleThreadExecutor().asCoroutineDispatcher().apply { close() }
+
+    val outcome = aWorker { withContext(closed) { Outcome.Passed() } }.runOne()
+
+    assertEquals("handler_failed", (outcome as Outcome.Retry).reason)
   }
 
   private suspend fun aJob() = client.enqueueJob(queue).jobId

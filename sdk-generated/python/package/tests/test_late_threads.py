@@ -1,0 +1,103 @@
+"""A worker that ends while one of its threads comes late, as any may on a busy machine."""
+
+from __future__ import annotations
+
+import asyncio
+import unittest
+from typing import List
+from unittest.mock import patch
+
+import agwp
+import urllib3
+from agwp._connection import Alarms, Breaker, call_within, make_endable
+from agwp._worker import end_grace
+from support import SERVER, Heard, a_job, a_queue, eventually
+
+PASSED = agwp.Outcome.passed()
+
+
+@unittest.skipUnless(SERVER, "AGWP_SERVER names no server")
+class LateThreadsTest(unittest.TestCase):
+    def setUp(self) -> None:
+        self.client = agwp.Client(SERVER)
+        self.addCleanup(self.client.close)
+        self.queue = a_queue()
+        self.heard = Heard()
+
+    def test_a_handler_that_stops_its_worker_claims_no_next_job(self) -> None:
+        jobs = [a_job(self.client, self.queue) for _ in range(2)]
+
+        def handler(job: agwp.ClaimedJob) -> agwp.Outcome:
+            # The thread that stop() starts has not come to run.
+            with patch.object(worker, "_stop"):
+                worker.stop()
+            return PASSED
+
+        with patch.object(self.heard, "reported", lambda job, outcome: worker.stop()):
+            with agwp.Worker(self.client, "w1", [self.queue], handler, listener=self.heard) as worker:
+                worker.run()
+
+        self.assertEqual([1, 0], [self.client.get_job(job_id).attempts for job_id in jobs])
+
+    def test_a_next_job_that_comes_after_the_grace_time_is_handed_back_and_not_run(self) -> None:
+        jobs = [a_job(self.client, self.queue) for _ in range(2)]
+        handled: List[str] = []
+
+        def handler(job: agwp.ClaimedJob) -> agwp.Outcome:
+            handled.append(job.id)
+            return PASSED
+
+        with patch.object(self.heard, "reported", lambda job, outcome: end_grace(worker)):
+            with patch.object(self.heard, "released", lambda job: worker.stop()):
+                with agwp.Worker(self.client, "w1", [self.queue], handler, listener=self.heard) as worker:
+                    worker.run()
+
+        self.assertEqual(jobs[:1], handled)
+        self.assertEqual("queued", self.client.get_job(jobs[1]).state)
+
+    def test_a_job_that_comes_when_the_loop_is_closed_is_handed_back(self) -> None:
+        self.a_loop_that_has_stopped().close()
+
+        self.assert_handed_back(a_job(self.client, self.queue))
+
+    def test_a_job_that_comes_when_the_loop_runs_no_more_is_handed_back_once_that_is_closed(self) -> None:
+        loop = self.a_loop_that_has_stopped()
+        with patch.object(loop, "call_soon_threadsafe") as handed_over:
+            job_id = a_job(self.client, self.queue)
+            eventually(lambda: handed_over.called)
+
+        loop.close()
+
+        self.assert_handed_back(job_id)
+
+    def a_loop_that_has_stopped(self) -> asyncio.AbstractEventLoop:
+        async def handler(job: agwp.ClaimedJob) -> agwp.Outcome:
+            return PASSED
+
+        worker = agwp.AsyncWorker(self.client, "w1", [self.queue], handler, listener=self.heard)
+        self.addCleanup(worker.stop)
+        loop = asyncio.new_event_loop()
+        loop.set_exception_handler(lambda loop, of_pending_tasks: None)
+        # Kept, and run up to its first wait.
+        self.running = loop.create_task(worker.run())
+        loop.run_until_complete(asyncio.sleep(0))
+        return loop
+
+    def assert_handed_back(self, job_id: str) -> None:
+        self.heard.await_word("released")
+        job = self.client.get_job(job_id)
+        self.assertEqual(("queued", None), (job.state, job.last_error))
+
+    def test_a_call_that_is_broken_off_after_its_answer_leaves_its_connection_to_the_next(self) -> None:
+        breaker = Breaker()
+        with urllib3.PoolManager() as pools:
+            make_endable(pools)
+            with call_within(15, Alarms(), breaker):
+                pools.request("GET", f"{SERVER}/healthz")
+
+                breaker.break_off()
+
+            # The pool closes one that was shut.
+            connection = pools.connection_from_url(SERVER)._get_conn()
+            self.assertIsNotNone(connection.sock)
+            connection.close()
