@@ -136,8 +136,8 @@ public final class FileLease implements AutoCloseable {
      * @throws AgwpException with the reason {@code lease_held} when something still stands in the way after the wait; with
      *     {@code stale_fencing_token} when the lease went to another before its answer had come
      * @throws NoAnswerException when no answer came, at most 10 seconds after the wait; a lease that was given all the same expires by itself.
-     *     Also when answers take so long that nothing is left of a lease, and when the thread is interrupted: then it takes up to 2 seconds to
-     *     ask for a lease that was on its way, and gives that back
+     *     Also when answers take so long that nothing is left of a lease, and when the thread is interrupted: then it asks for a lease that was
+     *     on its way, for 2 seconds at most, and gives that back as {@link FileLease#close} does
      */
     public FileLease acquire() {
       long beganNanos = System.nanoTime();
@@ -145,6 +145,7 @@ public final class FileLease implements AutoCloseable {
       // One for all its calls: whose answer is lost may have been given the lease.
       String requestId = UUID.randomUUID().toString();
       boolean waits = false;
+      boolean sendsNothing = Thread.currentThread().isInterrupted();
       while (true) {
         long leftSeconds = TimeUnit.NANOSECONDS.toSeconds(untilNanos - System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(999));
         // First without a wait: only who was answered knows that there is a server to wait for.
@@ -157,8 +158,9 @@ public final class FileLease implements AutoCloseable {
           boolean held = LEASE_HELD.equals(refused.reason()) || STALE.equals(refused.reason());
           boolean away = waits && isAway(refused);
           if (!held && !away || System.nanoTime() - untilNanos >= 0 || away && !client.transport.pause(untilNanos - System.nanoTime())) {
-            if (Thread.currentThread().isInterrupted()) {
-              thoughInterrupted(() -> takeBack(requestId));
+            if (Thread.currentThread().isInterrupted() && !sendsNothing) {
+              thoughInterrupted(() -> takeBack(requestId))
+                  .ifPresent(why -> LOG.debug("no lease was given back, any expires by itself: {}", why.getMessage()));
             }
             throw refused;
           }
@@ -188,7 +190,9 @@ public final class FileLease implements AutoCloseable {
     /** The call that was broken off may have been given the lease, which the server names when asked again. Empty when that is given back. */
     private Optional<AgwpException> takeBack(String requestId) {
       try {
-        return new FileLease(this, client.once(FIRST_RELEASE_MAX).acquireLease(request(0, requestId)), System.nanoTime()).release();
+        // For one second: where there was none this call may be given one, when nobody waits for its answer any more.
+        Lease given = client.once(FIRST_RELEASE_MAX).acquireLease(request(0, requestId).ttlSeconds(1));
+        return new FileLease(this, given, System.nanoTime()).release();
       } catch (AgwpException noneOrUnknown) {
         return Optional.of(noneOrUnknown);
       }

@@ -150,18 +150,23 @@ final class AgLease implements Callable<Integer> {
     // Beside the end of this process by itself, where there is nothing left to do: SIGTERM and SIGINT, also while a lease is on its way.
     Runtime.getRuntime().addShutdownHook(new Thread(() -> {
       stopCommand();
-      if (!acquired.isDone()) {
-        // Should it have its lease by now, it starts no command and so waits for nothing.
-        acquirer.interrupt();
+      synchronized (acquired) {
+        if (!acquired.isDone()) {
+          // Should it have its lease by now, it starts no command and so waits for nothing.
+          acquirer.interrupt();
+        }
       }
       acquired.completeOnTimeout(Optional.empty(), TAKE_BACK_SECONDS_MAX, TimeUnit.SECONDS).join().ifPresent(FileLease::close);
     }, "ag-lease-stop"));
+    FileLease lease = null;
     try {
-      FileLease lease = acquire(client);
-      acquired.complete(Optional.of(lease));
+      lease = acquire(client);
       return lease;
     } finally {
-      acquired.complete(Optional.empty());
+      // So that no interrupt comes later, and breaks off the release.
+      synchronized (acquired) {
+        acquired.complete(Optional.ofNullable(lease));
+      }
     }
   }
 

@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import picocli.CommandLine;
@@ -101,6 +100,11 @@ final class AgWorker implements Callable<Integer> {
   @Spec
   private CommandSpec command;
 
+  private final AtomicBoolean ended = new AtomicBoolean();
+  /** Null until its work has ended without a fault. */
+  private volatile Integer ownStatus;
+  private volatile boolean closed;
+
   public static void main(String[] args) {
     // What the command prints is its own; ours are progress lines, and warnings on standard error.
     System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "error");
@@ -119,23 +123,11 @@ final class AgWorker implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     ProgressLines progress = new ProgressLines(command.commandLine().getOut(), json);
     try (AgwpClient client = server.client(); Worker worker = worker(client, progress)) {
-      AtomicBoolean ended = new AtomicBoolean();
-      CompletableFuture<Integer> ownStatus = new CompletableFuture<>();
-      Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-        boolean stopsIt = ended.compareAndSet(false, true);
-        // Also where it is closing by itself: its commands must not outlive it.
-        worker.close();
-        // A signal that was obeyed is no failure: without this the JVM would exit with 128 + signal. Nor is it a job that passed.
-        if (stopsIt) {
-          Runtime.getRuntime().halt(once ? status(progress.lastReported()) : 0);
-        } else if (ownStatus.isDone()) {
-          Runtime.getRuntime().halt(ownStatus.join());
-        }
-      }, "ag-worker-stop"));
+      Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(worker, progress), "ag-worker-stop"));
       progress.ready(server.uri(), queues, label());
       try {
-        ownStatus.complete(run(worker));
-        return ownStatus.join();
+        ownStatus = run(worker);
+        return ownStatus;
       } finally {
         // After a failure too, or the hook would take it for a signal and end with 0.
         if (!ended.compareAndSet(false, true)) {
@@ -143,6 +135,24 @@ final class AgWorker implements Callable<Integer> {
           new CountDownLatch(1).await();
         }
       }
+    } finally {
+      closed = true;
+    }
+  }
+
+  /** At a signal. And at the end of this process by itself, where other hooks must not be cut short. */
+  private void stop(Worker worker, ProgressLines progress) {
+    if (closed) {
+      return;
+    }
+    boolean endsIt = ended.compareAndSet(false, true);
+    // Also where it is closing by itself: its commands must not outlive it.
+    worker.close();
+    // A signal that was obeyed is no failure: without this the JVM would exit with 128 + signal. Nor is it a job that passed.
+    if (endsIt) {
+      Runtime.getRuntime().halt(once ? status(progress.lastReported()) : 0);
+    } else if (ownStatus != null) {
+      Runtime.getRuntime().halt(ownStatus);
     }
   }
 

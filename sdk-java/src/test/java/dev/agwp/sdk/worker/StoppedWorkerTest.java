@@ -166,6 +166,7 @@ final class StoppedWorkerTest {
       assertEndsWith(143);
       assertThat(client.listLeases(queue, null, null).getLeases()).singleElement().returns("released", Lease::getState);
       assertThat(folder.resolve("begun")).doesNotExist();
+      assertThat(proxy.seen().get(1).body()).as("what may be given a lease that nobody hears of").containsPattern("\"ttl_seconds\":1\\b");
     }
   }
 

@@ -11,7 +11,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -86,13 +85,17 @@ public final class Deadline {
     passed = true;
     interruptedNanos = nowNanos;
     thread.interrupt();
-    if (waitsFor != null) {
-      try {
-        aborted = waitsFor;
-        aborted.abort(aborts);
-      } catch (SQLException closed) {
-        LOG.debug("a connection that is waited for too long cannot be ended: {}", closed.getMessage());
+    aborted = waitsFor;
+    abort(aborted, aborts);
+  }
+
+  private static void abort(Connection connection, Executor by) {
+    try {
+      if (connection != null) {
+        connection.abort(by);
       }
+    } catch (SQLException closed) {
+      LOG.debug("a connection that is waited for too long cannot be ended: {}", closed.getMessage());
     }
   }
 
@@ -149,20 +152,8 @@ public final class Deadline {
   public static void waitFor(Connection connection) {
     Deadline deadline = OF_THREAD.get();
     if (deadline != null) {
-      deadline.waits(connection);
-    }
-  }
-
-  /**
-   * This thread is about to give its connection back.
-   *
-   * @param discard is given one that is being ended, which another thread may do only when the next call has it
-   */
-  public static void stopWaiting(Consumer<Connection> discard) {
-    Deadline deadline = OF_THREAD.get();
-    Connection doomed = deadline == null ? null : deadline.waits(null);
-    if (doomed != null) {
-      discard.accept(doomed);
+      // Ended by this thread too: the other may come to it only when the pool has given it to the next call.
+      abort(deadline.waits(connection), Runnable::run);
     }
   }
 

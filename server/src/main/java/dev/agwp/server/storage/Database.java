@@ -348,7 +348,7 @@ public final class Database implements AutoCloseable {
         rollBack(session, failed);
         throw failed;
       } finally {
-        Deadline.stopWaiting(pool::evictConnection);
+        Deadline.waitFor(null);
       }
     }
   }
