@@ -78,25 +78,17 @@ final class ClientConnectionTest {
   }
 
   @Test
-  void a_request_sent_ahead_of_which_a_look_has_taken_is_not_read_and_the_answer_before_it_says_so() throws IOException, InterruptedException {
+  void a_request_sent_ahead_does_not_hide_that_its_client_has_ended_and_the_answer_before_it_is_the_last() throws IOException, InterruptedException {
     Call waiting = call();
-    send("/nothing");
-
+    // More bytes than there will be looks.
+    send("/" + "x".repeat(2_000));
     assertThat(waiting.gone().getAsBoolean()).isFalse();
-
-    assertThat(answer(waiting)).contains("Connection: close");
-    assertThat(client.getInputStream().read()).as("the end, and no reset").isEqualTo(-1);
-  }
-
-  @Test
-  void a_client_that_has_sent_a_request_ahead_and_left_is_seen_to_be_gone_at_the_first_look() throws IOException, InterruptedException {
-    Call waiting = call();
-    send("/nothing");
 
     client.shutdownOutput();
 
-    assertThat(waiting.gone().getAsBoolean()).isTrue();
-    waiting.answer().complete("to nobody");
+    await().until(waiting.gone()::getAsBoolean);
+    assertThat(answer(waiting)).contains("Connection: close");
+    assertThat(client.getInputStream().read()).as("the end, and no reset").isEqualTo(-1);
   }
 
   @Test
