@@ -27,6 +27,16 @@ async fn end_of_attempt(events: &mut UnboundedReceiver<Event>) -> Event {
     within(events.recv()).await.unwrap()
 }
 
+/// Handlers run where the worker is polled first.
+async fn with_handlers_on<T>(runtime: &tokio::runtime::Handle, run: impl Future<Output = T>) -> T {
+    let mut run = pin!(run);
+    within(poll_fn(|task| {
+        let _there = runtime.enter();
+        run.as_mut().poll(task)
+    }))
+    .await
+}
+
 /// The runtime of a test has one thread, so the handler blocks all of it.
 #[tokio::test]
 async fn a_handler_that_blocks_its_runtime_for_longer_than_the_lease_keeps_the_claim() {
@@ -134,15 +144,8 @@ async fn so_does_one_whose_handlers_lose_their_runtime() {
         });
         pending::<Handled>()
     };
-    let mut run = pin!(worker.build().unwrap().run(handler));
 
-    // Handlers run where the worker is polled first.
-    within(poll_fn(|task| {
-        let _there = handle.enter();
-        run.as_mut().poll(task)
-    }))
-    .await
-    .unwrap();
+    with_handlers_on(&handle, worker.build().unwrap().run(handler)).await.unwrap();
 
     assert_eq!(told.try_recv(), Ok(Some(Cancellation::WorkerClosed)));
     assert_eq!(client().get_job(&job.job_id).await.unwrap().state, JobState::Queued);
@@ -291,14 +294,8 @@ async fn a_handler_that_fails_since_its_runtime_has_cancelled_what_it_awaited_do
         }
         awaited
     };
-    let mut run = pin!(worker.build().unwrap().run(handler));
 
-    within(poll_fn(|task| {
-        let _there = handle.enter();
-        run.as_mut().poll(task)
-    }))
-    .await
-    .unwrap();
+    with_handlers_on(&handle, worker.build().unwrap().run(handler)).await.unwrap();
 
     let job = client().get_job(&job.job_id).await.unwrap();
     assert_eq!((job.state, job.last_error), (JobState::Queued, None));
