@@ -19,6 +19,8 @@ const (
 	jobsPerClaimMax     = 100
 	unavailablePauseMax = 5 * time.Second
 	releaseWithin       = 30 * time.Second
+	// For reports that are broken off to tell the listener so.
+	tellWithin = time.Second
 	// A worker that does not let the server wait must not keep it busy.
 	emptyClaimsApartMin = 100 * time.Millisecond
 
@@ -205,7 +207,8 @@ func inRange(name string, value, least, most int) error {
 //
 // It closes in the same way and returns an error when the server refuses the claims themselves, for example for a queue name that is none
 // ([Error]) or because it refuses the token ([AccessRefusedError]), or when fencing is required and the server does not check it
-// ([UnfencedServerError]); and it returns an error when handlers did not stop within 30 seconds after they were cancelled. A worker runs once.
+// ([UnfencedServerError]); and it returns an error when handlers did not stop within 30 seconds after they were cancelled. An outcome that still
+// has no answer then is told to the listener as Unknown. A worker runs once.
 func (w *Worker) Run(ctx context.Context) error {
 	if !w.started.CompareAndSwap(false, true) {
 		return errors.New("agwp: a worker runs once; make another")
@@ -221,7 +224,7 @@ func (w *Worker) Run(ctx context.Context) error {
 
 	err := w.claimUntilClosed(run)
 	w.stopClaiming()
-	return errors.Join(err, w.drain(run))
+	return errors.Join(err, w.drain(run, stopReporting))
 }
 
 // Close is as the end of Run's context, and waits until Run has returned. A handler or a listener would wait for itself: it says
@@ -513,7 +516,7 @@ func (w *Worker) tellLost(c *claim, why string) {
 }
 
 // drain waits for running handlers for the grace time, then cancels them and waits until their claims are handed back.
-func (w *Worker) drain(run *session) error {
+func (w *Worker) drain(run *session, stopReporting func()) error {
 	finished := make(chan struct{})
 	go func() {
 		w.running.Wait()
@@ -531,7 +534,11 @@ func (w *Worker) drain(run *session) error {
 	case <-finished:
 		return nil
 	case <-time.After(releaseWithin):
-		return fmt.Errorf("agwp: handlers or their last calls did not end within %v after they were cancelled; their leases will run out",
-			releaseWithin)
 	}
+	stopReporting()
+	select {
+	case <-finished:
+	case <-time.After(tellWithin):
+	}
+	return fmt.Errorf("agwp: handlers or their last calls did not end within %v after they were cancelled; their leases will run out", releaseWithin)
 }

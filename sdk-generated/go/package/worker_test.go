@@ -580,3 +580,20 @@ func Test_a_handler_that_cancels_the_context_of_run_claims_no_next_job(t *testin
 	equal(t, "the end of Run", err, nil)
 	equal(t, "attempts of the next job", theJob(t, client, second.JobId).Attempts, 0)
 }
+
+func Test_an_outcome_that_the_close_leaves_unanswered_is_told_as_unknown_before_it_ends(t *testing.T) {
+	t.Parallel()
+	p, queue := aProxy(t, func(got call, _ int) fault {
+		if got.operation() == "claim" {
+			return pass
+		}
+		return loseRequest
+	}), aQueue()
+	job := aJob(t, aClient(t, server(t)), queue)
+	w := aWorker(t, p.address, queue, passes)
+	await(t, "it is reported", func() bool { return len(p.of("complete")) > 0 })
+
+	w.Close()
+
+	equal(t, "it is told", w.heard("unknown", job.JobId), true)
+}

@@ -13,7 +13,7 @@ import uuid
 from contextvars import Context, ContextVar, copy_context
 from importlib import import_module
 from types import TracebackType
-from typing import Any, Callable, List, NoReturn, Optional, Sequence, Set, Type
+from typing import Any, Callable, Dict, List, NoReturn, Optional, Sequence, Set, Type
 
 from agwp._claim import Claim, ClaimedJob
 from agwp._client import BreakableCalls, Client
@@ -138,6 +138,7 @@ class Worker:
         self._claimer: Optional[threading.Thread] = None
         self._runs_in: Optional[int] = None
         self._running: Set[Claim] = set()
+        self._unanswered: Dict[Claim, Outcome] = {}
         self._closing = False
         self._was_answered = False
         self._draining = False
@@ -175,7 +176,8 @@ class Worker:
         """Claims no more; waits for running handlers for the grace time, then tells them to stop and hands their claims back.
 
         A handler that does not return within 30 seconds after that keeps its claim until the lease runs out: handing it back would let
-        another worker begin beside it. Called by a handler or a listener of this worker it does not wait, which would be for itself.
+        another worker begin beside it. An outcome that still has no answer then is told to the listener as ``unknown``.
+        Called by a handler or a listener of this worker it does not wait, which would be for itself.
         In a process that was forked while it ran it does nothing, and neither does :meth:`stop`.
         """
         if self._is_inherited():
@@ -197,13 +199,22 @@ class Worker:
             self._changed.wait_for(lambda: not self._running, _RELEASE_WITHIN_SECONDS)
         if claimer is not None:
             claimer.join(max(0.0, give_up - time.monotonic()))
-        self._reports.given_up.set()
+        copy_context().run(self._give_up_reports)
 
     def __enter__(self) -> "Worker":
         return self
 
     def __exit__(self, kind: Optional[Type[BaseException]], error: Optional[BaseException], trace: Optional[TracebackType]) -> None:
         self.close()
+
+    def _give_up_reports(self) -> None:
+        """Tells the listener of those that have no answer yet, since the program may end before they have."""
+        _working_for.set(self)
+        with self._changed:
+            unanswered, self._unanswered = self._unanswered, {}
+        self._reports.given_up.set()
+        for claim, outcome in unanswered.items():
+            self._tell("unknown", claim.job, outcome)
 
     def _is_inherited(self) -> bool:
         """Its threads are the parent's alone, and the socket of its claim is the parent's too."""
@@ -355,12 +366,16 @@ class Worker:
         if not self._closing:
             claim_next = ClaimNext(queues=self._queues, lease_seconds=self._lease, request_id=str(uuid.uuid4()))
         sent = time.monotonic()
+        with self._changed:
+            self._unanswered[claim] = outcome
         report = self._reports.report(claim, outcome, claim_next)
+        with self._changed:
+            was_given_up = self._unanswered.pop(claim, None) is None
         if report.result is Result.TAKEN:
             self._tell("reported", claim.job, report.outcome)
         elif report.result is Result.LOST:
             self._tell("lost", claim.job, "the server refused its outcome: the claim was lost before")
-        else:
+        elif not was_given_up:
             self._tell("unknown", claim.job, report.outcome)
         return None if claim_next is None else self._given(claim_next, report.answer, sent)
 

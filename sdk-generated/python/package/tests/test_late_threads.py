@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import threading
 import unittest
 from typing import List
 from unittest.mock import patch
@@ -11,7 +12,7 @@ import agwp
 import urllib3
 from agwp._connection import Alarms, Breaker, call_within, make_endable
 from agwp._worker import end_grace
-from support import SERVER, Heard, a_job, a_queue, eventually
+from support import SERVER, Heard, Proxy, a_job, a_queue, eventually
 
 PASSED = agwp.Outcome.passed()
 
@@ -38,6 +39,25 @@ class LateThreadsTest(unittest.TestCase):
                 worker.run()
 
         self.assertEqual([1, 0], [self.client.get_job(job_id).attempts for job_id in jobs])
+
+    def test_an_outcome_that_the_close_leaves_unanswered_is_told_as_unknown_before_it_ends_and_once(self) -> None:
+        a_job(self.client, self.queue)
+        threads: List[threading.Thread] = []
+
+        def handler(job: agwp.ClaimedJob) -> agwp.Outcome:
+            threads.append(threading.current_thread())
+            proxy.down = True
+            worker.stop()
+            return PASSED
+
+        with Proxy() as proxy, agwp.Client(proxy.url) as client, patch("agwp._worker._RELEASE_WITHIN_SECONDS", 0.0):
+            with agwp.Worker(client, "w1", [self.queue], handler, grace=0, listener=self.heard) as worker:
+                worker.run()
+                eventually(lambda: proxy.calls("/complete"))
+
+            self.assertEqual(["claimed", "unknown"], self.heard.words())
+            eventually(lambda: not threads[0].is_alive(), 60)
+            self.assertEqual(["claimed", "unknown"], self.heard.words())
 
     def test_a_next_job_that_comes_after_the_grace_time_is_handed_back_and_not_run(self) -> None:
         jobs = [a_job(self.client, self.queue) for _ in range(2)]

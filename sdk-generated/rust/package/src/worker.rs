@@ -111,7 +111,7 @@ impl Worker {
     ///
     /// It closes by itself when the server refuses the claims ([`Error::Refused`]) or the token ([`Error::AccessRefused`]), and with
     /// [`Error::UnfencedServer`] when fencing is required and the server does not check it. A server that cannot be reached is waited for.
-    /// [`Error::NotDrained`] says that handlers did not stop.
+    /// [`Error::NotDrained`] says that handlers did not stop, or that calls got no answer; such an outcome is told as [`Event::Unknown`].
     ///
     /// # Panics
     ///

@@ -28,6 +28,8 @@ const QUEUES_MAX = 32;
 const JOBS_PER_CLAIM_MAX = 100;
 const UNAVAILABLE_PAUSE_MS_MAX = 5_000;
 const RELEASE_WITHIN_MS = 30_000;
+/** For reports that are broken off to tell the listener so. */
+const TELL_WITHIN_MS = 1_000;
 const PERCENT_MAX = 100;
 const LABEL = /^[A-Za-z0-9._:/@-]{1,128}$/;
 const QUEUE = /^[A-Za-z0-9._:-]{1,128}$/;
@@ -266,6 +268,7 @@ export class Worker {
   /**
    * Claims no more; waits for running handlers for the grace time, then aborts their signals and hands their claims back. Resolves when
    * that is done. A handler that ignores its signal is waited for 30 seconds more; then `job.isLost` is true, and its lease is left to run out.
+   * An outcome that still has no answer then is told to the listener as `unknown`.
    * A handler may call it but not await it, which would be to wait for itself.
    */
   close(): Promise<void> {
@@ -292,6 +295,7 @@ export class Worker {
       claim.end();
     }
     this.#heartbeats.standIn.close();
+    await settlesWithin(TELL_WITHIN_MS, done);
   }
 
   async #claimWhileOpen(): Promise<void> {

@@ -64,6 +64,21 @@ struct Received {
     late: bool,
 }
 
+/// An outcome on its way. A worker that ends drops the task that reports it, and the listener is to hear of that.
+struct Unanswered<'a> {
+    session: &'a Session,
+    job: Arc<Job>,
+    outcome: Option<Outcome>,
+}
+
+impl Drop for Unanswered<'_> {
+    fn drop(&mut self) {
+        if let Some(outcome) = self.outcome.take() {
+            self.session.tell(Event::Unknown(Arc::clone(&self.job), outcome));
+        }
+    }
+}
+
 impl Session {
     pub(super) fn new(
         client: &Client,
@@ -233,12 +248,14 @@ impl Session {
     }
 
     /// Takes the next job with the answer, unless the worker closes.
-    async fn report(&self, claim: Kept, mut outcome: Outcome) -> Option<Received> {
+    async fn report(&self, claim: Kept, outcome: Outcome) -> Option<Received> {
         let next_id = self.is_claiming().then(request_id);
         let next = next_id.as_ref().map(|id| ClaimNext::new(&self.options.queues).lease_seconds(self.options.lease_seconds as i32).request_id(id));
         let sent = Instant::now();
-        let fate = self.reports.report(&claim, &mut outcome, next).await;
         let job = Arc::clone(&claim.job);
+        let mut unanswered = Unanswered { session: self, job: Arc::clone(&job), outcome: None };
+        let fate = self.reports.report(&claim, unanswered.outcome.insert(outcome), next).await;
+        let outcome = unanswered.outcome.take()?;
         drop(claim);
         self.tell(match fate {
             Fate::Answered(_) | Fate::Taken => Event::Reported(job, outcome),

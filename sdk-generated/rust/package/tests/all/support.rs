@@ -35,6 +35,7 @@ pub(crate) async fn within<T>(work: impl IntoFuture<Output = T>) -> T {
 /// What the network does to a request.
 #[derive(Clone, Copy)]
 pub(crate) enum Fault {
+    Pass,
     LoseAnswer,
     /// Neither passes it on nor answers, until the client gives up.
     Swallow,
@@ -80,6 +81,12 @@ impl Proxy {
         self.seen.0.lock().unwrap().clone()
     }
 
+    /// Blocks until so many have come in all.
+    pub(crate) fn await_requests(&self, count: usize) {
+        let waited = self.seen.1.wait_timeout_while(self.seen.0.lock().unwrap(), WITHIN, |seen| seen.len() < count).unwrap().1;
+        assert!(!waited.timed_out(), "fewer than {count} requests have come");
+    }
+
     /// Blocks until so many more heartbeats have come.
     pub(crate) fn await_heartbeats(&self, more: usize) {
         let heartbeats = |seen: &[Seen]| seen.iter().filter(|request| request.head.contains("/heartbeat ")).count();
@@ -103,7 +110,7 @@ impl Proxy {
             server.write_all(passed_on.as_bytes()).map(|()| server)
         };
         match fault {
-            None => io::copy(&mut server()?, &mut caller),
+            None | Some(Fault::Pass) => io::copy(&mut server()?, &mut caller),
             Some(Fault::LoseAnswer) => io::copy(&mut server()?, &mut io::sink()),
             Some(Fault::Swallow) => io::copy(&mut caller, &mut io::sink()),
             Some(Fault::Answer(head)) => write!(caller, "HTTP/1.1 {head}\r\nconnection: close\r\ncontent-length: 0\r\n\r\n").map(|()| 0),

@@ -10,7 +10,7 @@ use agwp::{BoxError, Cancellation, ClaimedJob, Client, Error, Event, Outcome, Wo
 use tokio::sync::mpsc::{UnboundedReceiver, unbounded_channel};
 use tokio::sync::{Notify, oneshot};
 
-use crate::support::Fault::Answer;
+use crate::support::Fault::{Answer, Pass, Swallow};
 use crate::support::{Proxy, a_job, client, within};
 
 type Handled = Result<Outcome, BoxError>;
@@ -277,6 +277,18 @@ async fn work_that_outlasts_the_close_finds_its_claim_lost() {
 
     assert!(matches!(ended, Err(Error::NotDrained)));
     assert_eq!(clone.unwrap().cancellation(), Some(Cancellation::ClaimLost));
+}
+
+#[tokio::test]
+async fn an_outcome_that_the_close_leaves_unanswered_is_told_as_unknown_before_it_ends() {
+    let (job, proxy) = (a_job().await, Proxy::with(&[Pass, Swallow, Swallow, Swallow]));
+    let (worker, mut events) = a_worker(&proxy.client(), &job);
+    let reported = tokio::task::spawn_blocking(move || proxy.await_requests(2));
+
+    let ended = worker.lease_seconds(600).build().unwrap().run_until(|_| async { Handled::Ok(Outcome::passed("fine")) }, reported).await;
+
+    assert!(matches!(ended, Err(Error::NotDrained)));
+    assert!(matches!(end_of_attempt(&mut events).await, Event::Unknown(_, outcome) if outcome == Outcome::passed("fine")));
 }
 
 #[tokio::test]
