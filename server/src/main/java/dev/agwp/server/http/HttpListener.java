@@ -19,9 +19,11 @@ import dev.agwp.server.http.message.MessageBodies;
 import dev.agwp.server.http.message.Negotiation;
 import dev.agwp.server.http.message.Problems;
 import dev.agwp.server.http.tls.TlsFiles;
+import dev.agwp.server.http.tls.WaitingHandshakes;
 import dev.agwp.spec.Contract;
 import dev.agwp.spec.Transcoder;
 import dev.agwp.spec.WireSchema;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -111,15 +113,11 @@ public final class HttpListener {
     OpenConnections connections = new OpenConnections(limits, problems, metrics);
     NetworkListener listener = listener("agwp", host, port, WORKERS + SPARE_WORKERS, front, limits);
     listener.registerAddOn((each, filters) -> guard(filters, each, connections, limits, problems));
-    Entrance entrance = new Entrance(connections, admission);
     if (tls == null) {
-      entrance.standBefore(listener.getTransport());
       listener.registerAddOn((each, filters) -> filters.add(filters.indexOfType(TransportFilter.class) + 1, new FirstBytes()));
-    } else {
-      listener.setSecure(true);
-      listener.setSSLEngineConfig(tls);
-      tls.measure(metrics);
     }
+    Entrance entrance = new Entrance(connections, admission, tls == null ? null : secure(listener, tls, limits, metrics));
+    entrance.standBefore(listener.getTransport());
     server.addListener(listener);
     ServerConfiguration configuration = server.getServerConfiguration();
     configuration.addHttpHandler(front, HttpHandlerRegistration.ROOT);
@@ -170,16 +168,22 @@ public final class HttpListener {
     return probes.getPort();
   }
 
+  private static WaitingHandshakes secure(NetworkListener listener, TlsFiles tls, Limits limits, MeterRegistry metrics) {
+    WaitingHandshakes waiting = new WaitingHandshakes();
+    listener.setSecure(true);
+    listener.setSSLEngineConfig(tls);
+    listener.registerAddOn((each, filters) -> filters.set(filters.indexOfType(SSLBaseFilter.class), new Handshakes(tls, limits, waiting)));
+    tls.measure(metrics);
+    Gauge.builder("agwp.tls.handshakes.waiting", waiting::count).description("Clients that wait for their handshake to begin").register(metrics);
+    return waiting;
+  }
+
   /** Puts our own filters where the bytes of clients come in. */
   private static void guard(
       FilterChainBuilder filters, NetworkListener listener, OpenConnections connections, Limits limits, Problems problems) {
     int codec = filters.indexOfType(HttpServerFilter.class);
     filters.set(codec, new StrictHttpCodec(listener.getKeepAlive(), limits, problems, connections));
     filters.add(codec + 1, new WholeRequests(limits, connections));
-    int handshakes = filters.indexOfType(SSLBaseFilter.class);
-    if (handshakes >= 0) {
-      filters.set(handshakes, new Handshakes(listener.getSslEngineConfig(), limits));
-    }
     filters.add(filters.indexOfType(TransportFilter.class) + 1, connections);
   }
 

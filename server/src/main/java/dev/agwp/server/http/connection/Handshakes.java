@@ -4,6 +4,7 @@ import dev.agwp.server.http.connection.OpenConnection.What;
 import dev.agwp.server.http.tls.ClientCertificate;
 import dev.agwp.server.http.tls.ClientRecords;
 import dev.agwp.server.http.tls.RecordMemory;
+import dev.agwp.server.http.tls.WaitingHandshakes;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLEngine;
@@ -14,7 +15,10 @@ import javax.net.ssl.SSLSession;
 import org.glassfish.grizzly.Buffer;
 import org.glassfish.grizzly.Connection;
 import org.glassfish.grizzly.Grizzly;
+import org.glassfish.grizzly.IOEvent;
+import org.glassfish.grizzly.ProcessorExecutor;
 import org.glassfish.grizzly.attributes.Attribute;
+import org.glassfish.grizzly.filterchain.FilterChain;
 import org.glassfish.grizzly.filterchain.FilterChainContext;
 import org.glassfish.grizzly.filterchain.NextAction;
 import org.glassfish.grizzly.memory.Buffers;
@@ -23,28 +27,50 @@ import org.glassfish.grizzly.ssl.SSLConnectionContext;
 import org.glassfish.grizzly.ssl.SSLEngineConfigurator;
 import org.glassfish.grizzly.ssl.SSLUtils;
 
-/** TLS for a listener: gives the handshake the time of a head, and learns from it who the client is. There is no second one. */
+/** TLS for a listener: gives the handshake its turn and the time of a head, and learns from it who the client is. There is no second one. */
 public final class Handshakes extends SSLBaseFilter {
   private static final Attribute<ClientRecords> RECORDS = Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("agwp.records");
 
   private final Limits limits;
   private final RecordMemory memory;
+  private final WaitingHandshakes waiting;
 
-  public Handshakes(SSLEngineConfigurator engines, Limits limits) {
+  public Handshakes(SSLEngineConfigurator engines, Limits limits, WaitingHandshakes waiting) {
     super(engines);
     this.limits = limits;
+    this.waiting = waiting;
     memory = new RecordMemory(limits.heldBytesMax() / 2);
   }
 
   /** Grizzly is given a record at a time, so that it is known which of them have data. */
   @Override
   public NextAction handleRead(FilterChainContext context) throws IOException {
-    Buffer data = records(context.getConnection()).data(context.getMessage(), record -> {
+    if (!RECORDS.isSet(context.getConnection())) {
+      awaitTurn(context.getConnection(), context.getFilterChain());
+    }
+    Buffer data = RECORDS.get(context.getConnection()).data(context.getMessage(), record -> {
       context.setMessage(record);
       return super.handleRead(context).type() == context.getInvokeAction().type() ? context.getMessage() : null;
     });
     context.setMessage(data);
     return data.hasRemaining() ? context.getInvokeAction() : context.getStopAction();
+  }
+
+  /** The time that it waits is not its client's fault. */
+  private void awaitTurn(Connection<?> connection, FilterChain filters) {
+    RECORDS.set(connection, new ClientRecords(connection, memory));
+    OpenConnection.of(connection).owes(What.HEAD, limits.idle());
+    waiting.add(connection, () -> begin(connection, filters));
+  }
+
+  /** As a read of no bytes, so that Grizzly deals with a failure as in any other. */
+  private void begin(Connection<?> connection, FilterChain filters) {
+    OpenConnection.of(connection).owes(What.HEAD, limits.head());
+    RECORDS.get(connection).haveTheirTurn();
+    FilterChainContext read = filters.obtainFilterChainContext(connection, 0, filters.size(), filters.indexOf(this));
+    read.setMessage(Buffers.EMPTY_BUFFER);
+    read.getInternalContext().setIoEvent(IOEvent.READ);
+    ProcessorExecutor.execute(read.getInternalContext());
   }
 
   /** Grizzly keeps the 25 KB of a connection's last record until it copies what cannot be sent at once. So it is given an empty buffer to copy. */
@@ -58,21 +84,6 @@ public final class Handshakes extends SSLBaseFilter {
     }
   }
 
-  private ClientRecords records(Connection<?> connection) {
-    if (RECORDS.get(connection) == null) {
-      RECORDS.set(connection, new ClientRecords(connection, memory));
-    }
-    return RECORDS.get(connection);
-  }
-
-  @Override
-  @SuppressWarnings("rawtypes")
-  protected void notifyHandshakeStart(Connection connection) {
-    if (!records(connection).isEstablished()) {
-      OpenConnection.of(connection).owes(What.HEAD, limits.head());
-    }
-  }
-
   /**
    * For what comes after the handshake: new keys of TLS 1.3, or an end, are answered with one record. A renegotiation takes more, for which Grizzly
    * would wait without a limit, on a thread that reads for all; and so do thousands of key updates in one record.
@@ -82,7 +93,7 @@ public final class Handshakes extends SSLBaseFilter {
     // As Grizzly does to write: records must be sent in the order in which they were made.
     synchronized (context.getConnection()) {
       if (tls.getSslEngine().getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
-        context.write(records(context.getConnection()).compact(SSLUtils.handshakeWrap(context.getConnection(), tls, null)));
+        context.write(RECORDS.get(context.getConnection()).compact(SSLUtils.handshakeWrap(context.getConnection(), tls, null)));
       }
     }
     if (SSLUtils.isHandshaking(tls.getSslEngine())) {
@@ -93,13 +104,13 @@ public final class Handshakes extends SSLBaseFilter {
 
   @Override
   protected void notifyHandshakeComplete(Connection<?> connection, SSLEngine engine) {
-    if (records(connection).isEstablished()) {
+    if (RECORDS.get(connection).isEstablished()) {
       return;
     }
     OpenConnection client = OpenConnection.of(connection);
     client.pays();
     X509Certificate certificate = certificate(engine.getSession());
-    records(connection).establish(certificate != null);
+    RECORDS.get(connection).establish(certificate != null);
     if (certificate == null) {
       return;
     }

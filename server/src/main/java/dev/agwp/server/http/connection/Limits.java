@@ -8,10 +8,10 @@ import java.time.Duration;
  * @param connectionsMax connections that may be open at once, beside the spare ones; one more takes the place of a spare one whose
  *     request has not all come, or is closed as it comes
  * @param connectionsPerAddressMax of those from one address; one more is closed as it comes
- * @param head from the first byte of a request to the end of its headers, and for a TLS handshake; then the connection is closed
+ * @param head from the first byte of a request to the end of its headers, and for a TLS handshake from its turn; then the connection is closed
  * @param body from the end of the headers to the end of the body; then the request is refused and the connection closed
  * @param answer until all of an answer is taken by a client that does not read as fast as it is told; then the connection is closed
- * @param idle between two requests; then the connection is closed. Whole seconds
+ * @param idle between two requests, and until a handshake has its turn; then the connection is closed. Whole seconds
  * @param heldBytesMax bytes of unfinished bodies, of what bodies hold while they are worked on, of large answers, and of answers that have
  *     stalled, each of all clients together; of answers that are not yet taken twice as many
  */

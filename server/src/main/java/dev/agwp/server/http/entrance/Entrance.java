@@ -1,6 +1,7 @@
 package dev.agwp.server.http.entrance;
 
 import dev.agwp.server.http.connection.OpenConnections;
+import dev.agwp.server.http.tls.WaitingHandshakes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.channels.ClosedSelectorException;
@@ -28,7 +29,8 @@ import org.glassfish.grizzly.nio.transport.TCPNIOTransport;
 /**
  * Lets probes and holders pass a rush: more connections or requests at once than are read in a moment (ADR-0060). One thread accepts and reads the
  * probes among them; other threads read the rest. In a rush it first takes all connections from the system, which costs little, and they stand in
- * line for their readers, but for those of holders.
+ * line for their readers, but for those of holders. With TLS nobody can be told apart; there a reader makes one handshake each time
+ * that it has read all else (ADR-0068).
  */
 public final class Entrance extends LastingSelectors implements AutoCloseable {
   /** So many are accepted, or let in by a reader, before its thread looks at its other connections again. More that wait are a rush. */
@@ -47,6 +49,8 @@ public final class Entrance extends LastingSelectors implements AutoCloseable {
 
   private final OpenConnections connections;
   private final Workers workers;
+  /** Null in plain HTTP. */
+  private final WaitingHandshakes handshakes;
   private final Precedence precedence;
   private final Map<SelectorRunner, Queue<Newcomer>> lines = new ConcurrentHashMap<>();
   private final Queue<Newcomer> silent = new ConcurrentLinkedQueue<>();
@@ -61,13 +65,14 @@ public final class Entrance extends LastingSelectors implements AutoCloseable {
   private boolean oneCame;
   private long lookedNanos = System.nanoTime();
 
-  public Entrance(OpenConnections connections, Workers workers) {
+  public Entrance(OpenConnections connections, Workers workers, WaitingHandshakes handshakes) {
     this.connections = connections;
     this.workers = workers;
+    this.handshakes = handshakes;
     this.precedence = new Precedence(workers::acceptorGoesFirst, System.nanoTime());
   }
 
-  /** Before it starts. It speaks plain HTTP, and has {@link FirstBytes} among its filters. */
+  /** Before it starts. In plain HTTP it has {@link FirstBytes} among its filters. */
   public void standBefore(TCPNIOTransport transport) {
     transport.setSelectorHandler(this);
     transport.setNIOChannelDistributor(new RoundRobinConnectionDistributor(transport, true));
@@ -108,7 +113,7 @@ public final class Entrance extends LastingSelectors implements AutoCloseable {
   }
 
   private void direct(Newcomer newcomer) {
-    Seen seen = FirstBytes.look(newcomer.connection, newcomer.channel);
+    Seen seen = handshakes == null ? FirstBytes.look(newcomer.connection, newcomer.channel) : Seen.OTHER;
     if (seen == Seen.PROBE) {
       if (descriptorsOf(acceptor) > KEPT_MAX) {
         FOR_ONE_ANSWER.set(newcomer.connection, true);
@@ -205,6 +210,9 @@ public final class Entrance extends LastingSelectors implements AutoCloseable {
       wakeIfAny(reader, line);
     }
     set(reader, !line.isEmpty());
+    if (handshakes != null) {
+      handshakes.beginOne(reader);
+    }
   }
 
   @Override

@@ -31,8 +31,9 @@ public final class ClientRecords {
 
   private final Connection<?> connection;
   private final RecordMemory memory;
-  /** The beginning of a record, as its bytes: Grizzly would keep 33 KB for each read of it, be that of one byte. */
+  /** What is not opened yet, as a rule the beginning of a record. As its bytes: Grizzly would keep 33 KB for each read of it, be that of one byte. */
   private byte[] begun = NONE;
+  private boolean waiting = true;
   private boolean established;
   private int withoutDataInARow;
   private int bytesBesideData;
@@ -53,11 +54,15 @@ public final class ClientRecords {
   }
 
   /**
-   * The data of the records that are whole with what was read; there may be none.
+   * The data of the records that are whole with what was read; there may be none. Until {@link #haveTheirTurn} they are only kept.
    *
    * @throws SSLException when that is no TLS, or too many records had no data
    */
   public Buffer data(Buffer read, Opener opener) throws IOException {
+    if (waiting) {
+      keep(read);
+      return Buffers.EMPTY_BUFFER;
+    }
     Buffer bytes = begun.length == 0 ? read : wrapped(joined(begun, read));
     // Copied together, since Grizzly gives each record 25 KB for its data.
     Buffer data = wrapped(new byte[bytes.remaining()]);
@@ -69,6 +74,19 @@ public final class ClientRecords {
     count(data.position() > 0);
     // In TLS 1.2 the end of one side is that of both: what could not be answered is not done.
     return is(SSLEngine::isOutboundDone) ? data.limit(0) : data.flip();
+  }
+
+  private void keep(Buffer read) throws SSLException {
+    begun = joined(begun, read);
+    if (begun.length > HANDSHAKE_BYTES_MAX) {
+      throw new SSLException("a handshake is too long");
+    }
+    count(false);
+  }
+
+  /** The handshake is no longer among the {@link WaitingHandshakes}. */
+  public void haveTheirTurn() {
+    waiting = false;
   }
 
   /** What is left of this buffer, in an array that is no larger. */

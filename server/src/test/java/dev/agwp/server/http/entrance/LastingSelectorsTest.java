@@ -20,9 +20,9 @@ final class LastingSelectorsTest {
     public void readersAreBehind(boolean are) {}
   };
 
-  /** With TLS, and without. */
+  /** Of the port for probes, and of that for calls. */
   static List<SelectorHandler> handlers() {
-    return List.of(new LastingSelectors(), new Entrance(null, NONE));
+    return List.of(new LastingSelectors(), new Entrance(null, NONE, null));
   }
 
   @ParameterizedTest

@@ -41,7 +41,7 @@ final class RushTest {
   private static final String OPEN = "agwp_connections_open ";
   private static final String ENQUEUE = "POST /v1/jobs HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nContent-Length: 13\r\n\r\n"
       + "{\"queue\":\"q\"}";
-  private static final String HEARTBEAT = "POST /v1/jobs/" + new UUID(0, 0) + "/heartbeat HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n"
+  static final String HEARTBEAT = "POST /v1/jobs/" + new UUID(0, 0) + "/heartbeat HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n"
       + "Content-Length: 14\r\n\r\n{\"worker\":\"w\"}";
 
   private final List<Socket> sockets = new ArrayList<>();
@@ -93,7 +93,7 @@ final class RushTest {
     assertThat(answered(earlier)).isLessThan(3 * MANY / 2);
   }
 
-  private static int answered(List<Socket> sockets) throws IOException {
+  static int answered(List<Socket> sockets) throws IOException {
     int count = 0;
     for (Socket each : sockets) {
       count += Integer.signum(each.getInputStream().available());
@@ -234,11 +234,11 @@ final class RushTest {
     return socket;
   }
 
-  private static void write(Socket socket, String bytes) throws IOException {
+  static void write(Socket socket, String bytes) throws IOException {
     socket.getOutputStream().write(bytes.getBytes(StandardCharsets.US_ASCII));
   }
 
-  private static String answer(Socket socket) throws IOException {
+  static String answer(Socket socket) throws IOException {
     return RawHttp.answer(new BufferedInputStream(socket.getInputStream()));
   }
 }

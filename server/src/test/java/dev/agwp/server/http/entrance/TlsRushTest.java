@@ -1,0 +1,158 @@
+package dev.agwp.server.http.entrance;
+
+import static dev.agwp.server.http.entrance.RushTest.answer;
+import static dev.agwp.server.http.entrance.RushTest.answered;
+import static dev.agwp.server.http.entrance.RushTest.write;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.agwp.server.http.connection.Limits;
+import dev.agwp.server.http.tls.TlsFiles;
+import dev.agwp.server.testing.Certificates;
+import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.server.testing.Timed;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import javax.net.SocketFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** More handshakes are asked for at once than a server makes in a second: all with one hello, which costs this test next to nothing. */
+@Timed
+final class TlsRushTest {
+  private static final int MANY = Math.min(4_000, 750 * Runtime.getRuntime().availableProcessors());
+  private static final int RECORD_OF_HANDSHAKE = 22;
+  private static final Duration LONG = Duration.ofMinutes(1);
+
+  @TempDir
+  private static Path files;
+  private static SSLContext client;
+  private static byte[] hello;
+
+  @AutoClose
+  private final TestDatabase database = TestDatabase.sqlite();
+  private final List<Socket> sockets = new ArrayList<>();
+  private URI server;
+
+  @BeforeAll
+  static void sign() throws IOException {
+    Certificates authority = new Certificates(files);
+    authority.sign("server", "RSA", "CN=server", "ip:127.0.0.1");
+    authority.writeChain("server", files.resolve("cert.pem"));
+    authority.writeKey("server", files.resolve("key.pem"));
+    client = authority.client(null);
+    SSLEngine engine = client.createSSLEngine();
+    engine.setUseClientMode(true);
+    ByteBuffer record = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
+    engine.wrap(ByteBuffer.allocate(0), record);
+    hello = Arrays.copyOf(record.array(), record.position());
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    for (Socket socket : sockets) {
+      socket.close();
+    }
+  }
+
+  @Test
+  void who_connects_behind_a_rush_of_handshakes_is_answered_before_most_of_them_are_made() throws IOException {
+    serve(LONG);
+    List<Socket> earlier = rush();
+
+    assertThat(get("/healthz")).startsWith("HTTP/1.1 200");
+
+    assertThat(answered(earlier)).isLessThan(MANY / 2);
+    assertThat(get("/metrics")).containsPattern("\nagwp_tls_handshakes_waiting [1-9]");
+  }
+
+  @Test
+  void a_heartbeat_on_a_connection_that_was_open_goes_before_the_handshakes_of_others() throws IOException {
+    serve(LONG);
+    Socket holder = connect(client.getSocketFactory());
+    write(holder, RushTest.HEARTBEAT);
+    assertThat(answer(holder)).startsWith("HTTP/1.1 404");
+    List<Socket> earlier = rush();
+
+    write(holder, RushTest.HEARTBEAT);
+
+    assertThat(answer(holder)).startsWith("HTTP/1.1 404");
+    assertThat(answered(earlier)).isLessThan(MANY / 2);
+  }
+
+  @Test
+  void clients_that_give_up_while_they_wait_cost_no_handshake() throws IOException {
+    serve(LONG);
+    List<Socket> impatient = rush();
+
+    for (Socket each : impatient) {
+      each.shutdownOutput();
+    }
+
+    assertThat(handshakesOf(impatient)).isLessThan(MANY / 2);
+    assertThat(get("/metrics")).contains("\nagwp_tls_handshakes_waiting 0.0");
+  }
+
+  @Test
+  void everybody_who_waits_gets_a_handshake_and_the_wait_is_no_part_of_its_time() throws IOException {
+    // So that no class is loaded within the short time.
+    serve(LONG);
+    get("/healthz");
+    serve(Duration.ofSeconds(1));
+
+    assertThat(handshakesOf(rush())).isEqualTo(MANY);
+  }
+
+  /** Waits until each has an answer, or is closed. */
+  private static int handshakesOf(List<Socket> clients) throws IOException {
+    int count = 0;
+    for (Socket each : clients) {
+      count += each.getInputStream().read() == RECORD_OF_HANDSHAKE ? 1 : 0;
+    }
+    return count;
+  }
+
+  private List<Socket> rush() throws IOException {
+    List<Socket> many = new ArrayList<>();
+    while (many.size() < MANY) {
+      many.add(connect(SocketFactory.getDefault()));
+    }
+    // Accepted after all of them.
+    assertThat(get("/metrics")).startsWith("HTTP/1.1 200");
+    for (Socket each : many) {
+      each.getOutputStream().write(hello);
+    }
+    return many;
+  }
+
+  private String get(String path) throws IOException {
+    Socket socket = connect(client.getSocketFactory());
+    write(socket, "GET " + path + " HTTP/1.0\r\n\r\n");
+    return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+  }
+
+  private Socket connect(SocketFactory kind) throws IOException {
+    Socket socket = kind.createSocket(server.getHost(), server.getPort());
+    sockets.add(socket);
+    socket.setTcpNoDelay(true);
+    socket.setSoTimeout((int) LONG.toMillis());
+    return socket;
+  }
+
+  private void serve(Duration forHandshake) {
+    server = database.serve(new Limits(2 * MANY, 2 * MANY, forHandshake, LONG, LONG, LONG, 64 * 1024 * 1024),
+        new TlsFiles.Options(files.resolve("cert.pem"), files.resolve("key.pem"), null, LONG)).base();
+  }
+}
