@@ -39,6 +39,7 @@ final class Overload implements Callable<Integer> {
   private static final int CALMING_SECONDS = 3;
   private static final int MIDDLE = 50;
   private static final int NEARLY_ALL = 99;
+  private static final String SHED_EARLY = "--shed-early";
 
   @ParentCommand
   private Bench bench;
@@ -49,6 +50,9 @@ final class Overload implements Callable<Integer> {
   @Option(names = "--warm-up-seconds", paramLabel = "N", defaultValue = "120",
       description = "How long the server is kept busy before (default: ${DEFAULT-VALUE}).")
   private int warmUpSeconds;
+
+  @Option(names = SHED_EARLY, description = "Start the server with that option.")
+  private boolean shedEarly;
 
   private final List<Step> steps = new ArrayList<>();
   private int failed;
@@ -64,7 +68,7 @@ final class Overload implements Callable<Integer> {
   public Integer call() throws IOException, SQLException, InterruptedException {
     Files.createDirectories(Folders.SCRATCH);
     try (Postgres postgres = Postgres.start();
-        Agwp server = new Agwp("agwp-overloaded", bench.server(), new OnPostgres(postgres));
+        Agwp server = new Agwp("agwp-overloaded", bench.server(), new OnPostgres(postgres), serverOptions());
         OpenCalls calls = new OpenCalls(server.uri())) {
       Machine machine = Machine.here(postgres, bench.commit());
       Offered load = new Offered(calls, held(server));
@@ -74,6 +78,10 @@ final class Overload implements Callable<Integer> {
       System.out.println(found);
       return failed + load.leasesLost() == 0 ? 0 : 1;
     }
+  }
+
+  private String[] serverOptions() {
+    return shedEarly ? new String[] {SHED_EARLY} : new String[0];
   }
 
   private static List<Claimed> held(Agwp server) throws IOException, SQLException {
@@ -100,7 +108,7 @@ final class Overload implements Callable<Integer> {
       capacity = after;
       System.out.println(line(steps.size() - 1));
     }
-    counted(load.atRate(MOST * capacity, SETTLING_SECONDS));
+    String beginning = beginning(load, capacity);
     long calmNanos = System.nanoTime();
     counted(load.atRate(TIMES.get(0) * capacity, LASTING_SECONDS));
     return String.format(Locale.ROOT, """
@@ -108,8 +116,22 @@ final class Overload implements Callable<Integer> {
         What it can serve is the enqueues and claims a second of 64 callers that wait for their answers, and complete what they claim.
         Of %d leases of %d s, %d were lost. %d calls failed otherwise than by a refusal of an enqueue or a claim with Retry-After.
         Back at half of what it can serve, the last refusal came after %.1f s.
-        """, apart ? "The load has one core, and server and PostgreSQL the rest." : "The load shares the cores with server and PostgreSQL.",
-        Offered.HOLDERS, Offered.LEASE_SECONDS, load.leasesLost(), failed, Math.max(0, load.lastRefusalNanos() - calmNanos) / 1e9);
+
+        %s""", apart ? "The load has one core, and server and PostgreSQL the rest." : "The load shares the cores with server and PostgreSQL.",
+        Offered.HOLDERS, Offered.LEASE_SECONDS, load.leasesLost(), failed, Math.max(0, load.lastRefusalNanos() - calmNanos) / 1e9, beginning);
+  }
+
+  /** What the steps leave out: each second from when the load leaps to the most. */
+  private String beginning(Offered load, double capacity) throws IOException {
+    StringBuilder table = new StringBuilder("When the load leaps to five times what it can serve, by the second in which calls were answered:\n\n"
+        + "| second | served | refused | served p50, ms | p99 | refused p50 | p99 | holders p99 |\n" + "| ---: ".repeat(8) + "|\n");
+    for (int second = 1; second <= SETTLING_SECONDS; second++) {
+      Tally tally = counted(load.atRate(MOST * capacity, 1));
+      table.append(String.format(Locale.ROOT, "| %d | %d | %d | %.0f | %.0f | %.0f | %.0f | %.0f |\n", second, tally.count(Kind.SERVED),
+          tally.count(Kind.REFUSED), tally.ms(Kind.SERVED, MIDDLE), tally.ms(Kind.SERVED, NEARLY_ALL), tally.ms(Kind.REFUSED, MIDDLE),
+          tally.ms(Kind.REFUSED, NEARLY_ALL), tally.ms(Kind.OF_HOLDER, NEARLY_ALL)));
+    }
+    return table.toString().replace("NaN", "-");
   }
 
   /** With too much, too: else the JVM would compile how to refuse while that is measured. */
@@ -130,8 +152,8 @@ final class Overload implements Callable<Integer> {
   }
 
   private String heading(Machine machine) {
-    return "`compat-tests/bench/run overload --seconds " + seconds + " --warm-up-seconds " + warmUpSeconds + "`\n\n" + machine.commit() + " on "
-        + machine.hardware() + ", " + machine.java() + ", " + machine.database() + "\n\n";
+    return "`compat-tests/bench/run overload --seconds " + seconds + " --warm-up-seconds " + warmUpSeconds + (shedEarly ? " " + SHED_EARLY : "")
+        + "`\n\n" + machine.commit() + " on " + machine.hardware() + ", " + machine.java() + ", " + machine.database() + "\n\n";
   }
 
   private String table() {

@@ -6,8 +6,6 @@ import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.Scope;
 import dev.agwp.server.cli.Wiring.RunningServer;
 import dev.agwp.server.http.AllowedOrigins;
-import dev.agwp.server.http.CallLimits;
-import dev.agwp.server.http.connection.Limits;
 import dev.agwp.server.http.tls.TlsFiles;
 import dev.agwp.server.retention.Retention;
 import dev.agwp.server.storage.CannotOpenDatabase;
@@ -52,8 +50,6 @@ public final class ServeCommand implements Callable<Integer> {
   private static final int PORT_MAX = 65_535;
   private static final int RATE_MAX = 100_000;
   private static final int COULD_NOT_START = 1;
-  private static final int CONNECTIONS_MAX_MAX = 1_000_000;
-  private static final Duration CALL_TIMEOUT_MAX = Duration.ofMinutes(5);
   private static final Duration TLS_FILES_LOOKED_AT_EVERY = Duration.ofSeconds(5);
   private static final Duration LOG_AWAITED_AT_THE_END = Duration.ofSeconds(3);
 
@@ -98,19 +94,8 @@ public final class ServeCommand implements Callable<Integer> {
       description = "What a caller with a certificate of --tls-client-ca may do: enqueue, work, read, operate (default: ${DEFAULT-VALUE}).")
   private Set<Scope> tlsClientScopes;
 
-  @Option(names = "--connections-max", paramLabel = "N", defaultValue = "" + Limits.CONNECTIONS_MAX_DEFAULT,
-      description = "How many connections may be open at once, 1..1000000; 256 more get one answer each, a refusal but for probes and holders "
-          + "(default: ${DEFAULT-VALUE}).")
-  private int connectionsMax;
-
-  @Option(names = "--connections-per-address-max", paramLabel = "N",
-      description = "How many of them may be from one address; one more is closed as it comes (default: as many as in all).")
-  private Integer connectionsPerAddressMax;
-
-  @Option(names = "--call-timeout", paramLabel = "DURATION", converter = DurationOption.class, defaultValue = "10s",
-      description = "Refuse a call with unavailable that could not be answered in so long, 1s..5m, apart from what it asks to wait with "
-          + "wait_seconds (default: ${DEFAULT-VALUE}).")
-  private Duration callTimeout;
+  @Mixin
+  private LoadOptions load;
 
   @Option(names = "--allow-anonymous",
       description = "Serve callers without a credential as the principal 'local', as before there were tokens, while they are given some "
@@ -240,8 +225,7 @@ public final class ServeCommand implements Callable<Integer> {
     RunningServer server;
     URI probes;
     try {
-      server = wiring.start(new ServerOptions(host, port, db.url(), requireFencing, access(), limits(),
-          CallLimits.ofTime(callTimeout), tls(), audit,
+      server = wiring.start(new ServerOptions(host, port, db.url(), requireFencing, access(), load.connections(), load.calls(), tls(), audit,
           new Retention(retainSucceeded, retainDead, retainCancelled, retainAttestations, retainLeases, retainIntegrations, retainAudit, archive,
               noArchive),
           webhooks, compress, telemetry.otlpEndpoint(command.commandLine()), origins()));
@@ -310,11 +294,7 @@ public final class ServeCommand implements Callable<Integer> {
     if ((tlsCert == null) != (tlsKey == null) || tlsClientCa != null && tlsCert == null) {
       throw new ParameterException(command.commandLine(), "--tls-cert and --tls-key go together, and --tls-client-ca needs both");
     }
-    if (callTimeout.compareTo(CALL_TIMEOUT_MAX) > 0) {
-      throw new ParameterException(command.commandLine(), "--call-timeout must be 1s..5m, got " + callTimeout.toSeconds() + "s");
-    }
-    checkConnections("--connections-max", connectionsMax);
-    checkConnections("--connections-per-address-max", connectionsPerAddressMax == null ? 1 : connectionsPerAddressMax);
+    load.check();
     checkRate("--rate-limit", rateLimit);
     checkRate("--bad-credentials-max", badCredentialsMax);
     if (!isLoopback() && !behindProxy && tlsCert == null) {
@@ -366,20 +346,10 @@ public final class ServeCommand implements Callable<Integer> {
     }
   }
 
-  private void checkConnections(String option, int connections) {
-    if (connections < 1 || connections > CONNECTIONS_MAX_MAX) {
-      throw new ParameterException(command.commandLine(), option + " must be 1.." + CONNECTIONS_MAX_MAX + ", got " + connections);
-    }
-  }
-
   private void checkRate(String option, int rate) {
     if (rate < 0 || rate > RATE_MAX) {
       throw new ParameterException(command.commandLine(), option + " must be 0.." + RATE_MAX + ", got " + rate);
     }
-  }
-
-  private Limits limits() {
-    return Limits.of(connectionsMax, connectionsPerAddressMax == null ? connectionsMax : connectionsPerAddressMax);
   }
 
   private TlsFiles.Options tls() {

@@ -60,7 +60,7 @@ final class Admission implements RequestExecutorProvider, Workers {
   }
 
   Admission(CallLimits limits, int othersAtWorkMax, MeterRegistry metrics) {
-    turns = new Turns<>(limits.waitingMax(), othersAtWorkMax, limits.time(), System.nanoTime());
+    turns = new Turns<>(limits.waitingMax(), othersAtWorkMax, limits.time(), limits.shedding(), System.nanoTime());
     Gauge.builder("agwp.requests.waiting", this::waiting)
         .description("Requests that wait for a thread to work on them")
         .register(metrics);

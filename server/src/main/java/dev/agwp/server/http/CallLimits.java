@@ -1,5 +1,6 @@
 package dev.agwp.server.http;
 
+import dev.agwp.server.http.entrance.Shedding;
 import java.time.Duration;
 
 /**
@@ -7,11 +8,16 @@ import java.time.Duration;
  *
  * @param time from the end of a request to its answer, apart from what a claim or an acquire asks to wait; then it is refused
  * @param waitingMax requests that wait for a thread to work on them, of holders and of others each; one more is refused as it comes
+ * @param shedding when fewer may wait than that
  */
-public record CallLimits(Duration time, int waitingMax) {
+public record CallLimits(Duration time, int waitingMax, Shedding shedding) {
   public static final CallLimits DEFAULT = ofTime(Duration.ofSeconds(10));
 
   public static CallLimits ofTime(Duration time) {
-    return new CallLimits(time, 4_096);
+    return new CallLimits(time, 4_096, Shedding.WHEN_IT_LASTS);
+  }
+
+  public CallLimits with(Shedding other) {
+    return new CallLimits(time, waitingMax, other);
   }
 }

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.http.connection.Limits;
+import dev.agwp.server.http.entrance.Shedding;
+import dev.agwp.server.testing.AgwpCommand;
+import dev.agwp.server.testing.AgwpCommand.Running;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.RawHttp;
 import dev.agwp.server.testing.TestDatabase;
@@ -18,6 +21,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -32,6 +36,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,7 +49,7 @@ final class OverloadTest {
   private static final String JOB = "{\"queue\": \"other\"}";
   private static final String HOLDER = "{\"worker\": \"w\"}";
   private static final Duration LONG = ofSeconds(60);
-  private static final CallLimits NO_ROOM = new CallLimits(LONG, 0);
+  private static final CallLimits NO_ROOM = new CallLimits(LONG, 0, Shedding.WHEN_IT_LASTS);
   /** What an enqueue costs the database. So it is that which limits the server, to one a second for each worker, and not this machine. */
   private static final long MICROS_PER_JOB = 1_000_000 / HttpListener.WORKERS;
   /** More than a server works on at once. */
@@ -71,7 +76,7 @@ final class OverloadTest {
   @Test
   void at_five_times_what_it_can_serve_no_lease_is_lost_and_the_rest_is_served_or_refused_at_once() throws InterruptedException {
     try (TestDatabase database = TestDatabase.postgresql()) {
-      Api api = database.serve(new CallLimits(ofSeconds(30), 6 * HttpListener.WORKERS));
+      Api api = database.serve(new CallLimits(ofSeconds(30), 6 * HttpListener.WORKERS, Shedding.WHEN_IT_LASTS));
       List<String> held = IntStream.range(0, 3).mapToObj(i -> api.aClaimedJob("w")).toList();
       database.change("create function slow() returns trigger language plpgsql as $$ begin perform pg_sleep(" + MICROS_PER_JOB / 1e6
           + "); return new; end $$");
@@ -102,6 +107,28 @@ final class OverloadTest {
       long stored = enqueues.stream().filter(call -> call.status() == 201).count();
       assertThat(database.number("select count(*) from job where queue = 'other'")).isEqualTo(stored);
       await("back to normal, though calls come in bursts").atMost(ofSeconds(10)).pollInterval(ofMillis(500)).until(() -> servesABurst(api));
+    }
+  }
+
+  @Test
+  void with_shed_early_calls_are_refused_in_the_first_seconds_and_no_holder_is(@TempDir Path folder) throws IOException, SQLException {
+    try (TestDatabase database = TestDatabase.postgresql();
+        Running server = new AgwpCommand(folder).start("serve", "--port", "0", "--db", database.url(), "--shed-early");
+        Connection holds = database.connect();
+        Statement statement = holds.createStatement()) {
+      Api api = Api.at(server.address());
+      String jobId = api.aClaimedJob("w");
+      statement.execute("begin; lock table job in access exclusive mode");
+      List<Asked> enqueues = IntStream.range(0, MANY).mapToObj(i -> Asked.of(api, "/v1/jobs", JOB)).toList();
+      List<Asked> heartbeats = IntStream.range(0, 20).mapToObj(i -> Asked.of(api, "/v1/jobs/" + jobId + "/heartbeat", HOLDER)).toList();
+
+      await().atMost(ofSeconds(4)).until(() -> enqueues.stream().filter(call -> call.answer().isDone()).count() >= MANY - HttpListener.WORKERS);
+
+      statement.execute("rollback");
+      assertThat(heartbeats).map(Asked::status).containsOnly(200);
+      List<Asked> refused = enqueues.stream().filter(call -> call.status() != 201).toList();
+      assertThat(refused).allSatisfy(call -> assertRefused(call.answer().join()));
+      assertThat(database.number("select count(*) from job where queue = 'other'")).isEqualTo(MANY - refused.size()).isPositive();
     }
   }
 

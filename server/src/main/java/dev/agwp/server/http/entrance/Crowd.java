@@ -22,6 +22,7 @@ final class Crowd {
   private static final double WEIGHT_OF_LAST_LOOK = 0.2;
 
   private final int waitingMax;
+  private final Shedding shedding;
   private final Capacity capacity;
   private long inTimeNanos;
   private long cameSinceInTime;
@@ -34,8 +35,9 @@ final class Crowd {
   private double camePerLook;
 
   /** @param waitingMax how many fit the queue */
-  Crowd(int waitingMax, long nowNanos) {
+  Crowd(int waitingMax, Shedding shedding, long nowNanos) {
     this.waitingMax = waitingMax;
+    this.shedding = shedding;
     capacity = new Capacity(nowNanos);
     caughtUpNanos = nowNanos - CALM_NANOS;
     inTimeNanos = nowNanos;
@@ -53,7 +55,7 @@ final class Crowd {
     if (waitedNanos <= LATE_NANOS) {
       inTimeNanos = nowNanos;
       cameSinceInTime = 0;
-    } else if (lasts(nowNanos) || nowNanos - inTimeNanos >= PATIENCE_NANOS && !atOnce && !ebbs()) {
+    } else if (shedding == Shedding.EARLY || lasts(nowNanos) || nowNanos - inTimeNanos >= PATIENCE_NANOS && !atOnce && !ebbs()) {
       lastsUntilNanos = nowNanos + CALM_NANOS;
     }
     // Else bursts that find no room would keep it lasting for ever, with the workers idle between them.

@@ -31,10 +31,10 @@ public final class Turns<R> {
    * @param othersAtWorkMax how many that are not of holders may be worked on at once
    * @param call how long a call may take, and so wait
    */
-  public Turns(int waitingMax, int othersAtWorkMax, Duration call, long nowNanos) {
+  public Turns(int waitingMax, int othersAtWorkMax, Duration call, Shedding shedding, long nowNanos) {
     this.waitingMax = waitingMax;
     callNanos = call.toNanos();
-    crowd = new Crowd(waitingMax, nowNanos);
+    crowd = new Crowd(waitingMax, shedding, nowNanos);
     rest = new Rest(othersAtWorkMax, nowNanos);
   }
 

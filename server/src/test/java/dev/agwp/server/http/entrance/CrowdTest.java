@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 final class CrowdTest {
   private static final int MANY = 4_000;
 
-  private final Crowd crowd = new Crowd(MANY, 0);
+  private final Crowd crowd = new Crowd(MANY, Shedding.WHEN_IT_LASTS, 0);
   private long now;
 
   @BeforeEach

@@ -8,6 +8,8 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** By a clock of its own, with workers of whom each takes 40 ms for a request: together 1,000 a second. */
 final class TurnsTest {
@@ -15,8 +17,8 @@ final class TurnsTest {
   private static final int WORKERS = 40;
   private static final int WORK_MS = 40;
 
-  private final Turns<String> turns = new Turns<>(WAITING_MAX, WORKERS, Duration.ofSeconds(10), 0);
   private final Queue<Long> endsMs = new ArrayDeque<>();
+  private Turns<String> turns = shedding(Shedding.WHEN_IT_LASTS);
   private long nowMs;
   private int refused;
   private long longestWaitMs;
@@ -60,7 +62,7 @@ final class TurnsTest {
 
   @Test
   void who_has_had_no_turn_when_its_call_is_over_is_taken_out() {
-    Turns<String> soon = new Turns<>(WAITING_MAX, WORKERS, Duration.ofSeconds(2), 0);
+    Turns<String> soon = new Turns<>(WAITING_MAX, WORKERS, Duration.ofSeconds(2), Shedding.WHEN_IT_LASTS, 0);
     soon.add(new Turn<>("claim", false, 0), 0);
     soon.add(new Turn<>("heartbeat", true, 0), 0);
     soon.add(new Turn<>("later", false, 1), 1);
@@ -101,6 +103,31 @@ final class TurnsTest {
     pass(20_000, 300, 500);
 
     assertThat(refused).isZero();
+  }
+
+  @Test
+  void with_early_shedding_nobody_waits_for_long_from_the_beginning_of_an_overload_and_all_is_served_that_can_be() {
+    turns = shedding(Shedding.EARLY);
+    turns.readersAreBehind(true, now());
+
+    pass(5_000, 5, 1);
+
+    assertThat(longestWaitMs).isLessThanOrEqualTo(600);
+    assertThat(refused + turns.waiting()).isBetween(20_000, 20_100);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"WHEN_IT_LASTS, 3000, 0", "EARLY, 500, 0", "EARLY, 3000, 2360"})
+  void early_shedding_costs_a_burst_what_cannot_begin_in_half_a_second(Shedding shedding, int burst, int refusedOfIt) {
+    turns = shedding(shedding);
+
+    pass(4_000, burst, 4_000);
+
+    assertThat(refused).isEqualTo(refusedOfIt);
+  }
+
+  private static Turns<String> shedding(Shedding shedding) {
+    return new Turns<>(WAITING_MAX, WORKERS, Duration.ofSeconds(10), shedding, 0);
   }
 
   /** Until it is known to last, and who waited from before is gone. */
