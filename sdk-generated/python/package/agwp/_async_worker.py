@@ -14,7 +14,7 @@ from typing import Awaitable, Callable, Coroutine, Optional, Sequence, Type, Typ
 from agwp._claim import ClaimedJob, claim_of
 from agwp._client import Client
 from agwp._outcome import Outcome
-from agwp._worker import HandBack, Worker, WorkerListener, end_grace
+from agwp._worker import HandBack, Worker, WorkerListener, end_grace, tell_unanswered
 
 _HAND_BACK_SECONDS = 5.0
 _LOOP_LOOK_SECONDS = 0.5
@@ -95,6 +95,7 @@ class AsyncWorker:
             while not closed.done() and time.monotonic() < until:
                 with contextlib.suppress(asyncio.CancelledError):
                     await asyncio.wait([closed], timeout=until - time.monotonic())
+            tell_unanswered(self._worker)
             raise
 
     async def __aenter__(self) -> "AsyncWorker":

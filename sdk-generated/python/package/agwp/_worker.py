@@ -38,6 +38,7 @@ _EMPTY_CLAIMS_APART_SECONDS_MIN = 0.1
 _CONCURRENCY_MAX = 1_000
 _UNAVAILABLE_PAUSE_SECONDS_MAX = 5.0
 _RELEASE_WITHIN_SECONDS = 30.0
+_TELL_WITHIN_SECONDS = 1.0
 _NO_THREAD_PAUSE_SECONDS = 1.0
 # Waits without an end cannot be interrupted by a signal on every platform.
 _SIGNAL_SECONDS = 0.5
@@ -63,7 +64,10 @@ class WorkerListener:
         """The claim was lost, so the handler was stopped and nothing is reported; ``why`` in words."""
 
     def unknown(self, job: Job, outcome: Outcome) -> None:
-        """No answer to the outcome, so whether the server has it is not known; the lease will tell."""
+        """No answer to the outcome, so whether the server has it is not known; the lease will tell.
+
+        Where a close has told this and the answer comes after all, :meth:`reported` or :meth:`lost` follows.
+        """
 
     def unavailable(self, problem: AgwpError) -> None:
         """The server cannot be reached for a claim; the worker tries again."""
@@ -199,7 +203,8 @@ class Worker:
             self._changed.wait_for(lambda: not self._running, _RELEASE_WITHIN_SECONDS)
         if claimer is not None:
             claimer.join(max(0.0, give_up - time.monotonic()))
-        copy_context().run(self._give_up_reports)
+        self._tell_unanswered()
+        self._reports.given_up.set()
 
     def __enter__(self) -> "Worker":
         return self
@@ -207,14 +212,25 @@ class Worker:
     def __exit__(self, kind: Optional[Type[BaseException]], error: Optional[BaseException], trace: Optional[TracebackType]) -> None:
         self.close()
 
-    def _give_up_reports(self) -> None:
-        """Tells the listener of those that have no answer yet, since the program may end before they have."""
-        _working_for.set(self)
+    def _tell_unanswered(self) -> None:
+        """Of the reports that have no answer yet, since the program may end before they have."""
         with self._changed:
             unanswered, self._unanswered = self._unanswered, {}
-        self._reports.given_up.set()
-        for claim, outcome in unanswered.items():
-            self._tell("unknown", claim.job, outcome)
+        if not unanswered:
+            return
+
+        def tell() -> None:
+            _working_for.set(self)
+            for claim, outcome in unanswered.items():
+                self._tell("unknown", claim.job, outcome)
+
+        # Who closes may hold a lock that the listener takes.
+        teller = threading.Thread(target=tell, name="agwp-unknown", daemon=False)
+        try:
+            teller.start()
+            teller.join(_TELL_WITHIN_SECONDS)
+        except RuntimeError:  # The system gives no thread.
+            copy_context().run(tell)
 
     def _is_inherited(self) -> bool:
         """Its threads are the parent's alone, and the socket of its claim is the parent's too."""
@@ -370,12 +386,12 @@ class Worker:
             self._unanswered[claim] = outcome
         report = self._reports.report(claim, outcome, claim_next)
         with self._changed:
-            was_given_up = self._unanswered.pop(claim, None) is None
+            was_told = self._unanswered.pop(claim, None) is None
         if report.result is Result.TAKEN:
             self._tell("reported", claim.job, report.outcome)
         elif report.result is Result.LOST:
             self._tell("lost", claim.job, "the server refused its outcome: the claim was lost before")
-        elif not was_given_up:
+        elif not was_told:
             self._tell("unknown", claim.job, report.outcome)
         return None if claim_next is None else self._given(claim_next, report.answer, sent)
 
@@ -445,6 +461,11 @@ def end_grace(worker: Worker) -> None:
     worker._draining = True  # pyright: ignore[reportPrivateUsage]  # Hidden from users, not from its own module.
     for claim in worker._held():  # pyright: ignore[reportPrivateUsage]
         claim.stop_handler()
+
+
+def tell_unanswered(worker: Worker) -> None:
+    """For who cannot wait for the end of its close."""
+    worker._tell_unanswered()  # pyright: ignore[reportPrivateUsage]
 
 
 def _end_child(raised: BaseException) -> NoReturn:
