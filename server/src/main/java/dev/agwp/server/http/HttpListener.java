@@ -2,16 +2,17 @@ package dev.agwp.server.http;
 
 import dev.agwp.server.allowance.AnswerMemory;
 import dev.agwp.server.allowance.Deadlines;
+import dev.agwp.server.allowance.SmallPools;
 import dev.agwp.server.http.connection.Handshakes;
 import dev.agwp.server.http.connection.Limits;
 import dev.agwp.server.http.connection.OpenConnections;
-import dev.agwp.server.http.connection.SmallPools;
 import dev.agwp.server.http.connection.StrictHttpCodec;
 import dev.agwp.server.http.connection.UpgradesIgnored;
 import dev.agwp.server.http.connection.WholeRequests;
 import dev.agwp.server.http.entrance.Entrance;
 import dev.agwp.server.http.entrance.FirstBytes;
 import dev.agwp.server.http.entrance.LastingSelectors;
+import dev.agwp.server.http.entrance.TlsEntrance;
 import dev.agwp.server.http.message.Answer;
 import dev.agwp.server.http.message.BodyMemory;
 import dev.agwp.server.http.message.FieldRules;
@@ -113,11 +114,13 @@ public final class HttpListener {
     OpenConnections connections = new OpenConnections(limits, problems, metrics);
     NetworkListener listener = listener("agwp", host, port, WORKERS + SPARE_WORKERS, front, limits);
     listener.registerAddOn((each, filters) -> guard(filters, each, connections, limits, problems));
+    Entrance entrance = new Entrance(connections, admission);
     if (tls == null) {
+      entrance.standBefore(listener.getTransport());
       listener.registerAddOn((each, filters) -> filters.add(filters.indexOfType(TransportFilter.class) + 1, new FirstBytes()));
+    } else {
+      secure(listener, tls, connections, limits, metrics);
     }
-    Entrance entrance = new Entrance(connections, admission, tls == null ? null : secure(listener, tls, limits, metrics));
-    entrance.standBefore(listener.getTransport());
     server.addListener(listener);
     ServerConfiguration configuration = server.getServerConfiguration();
     configuration.addHttpHandler(front, HttpHandlerRegistration.ROOT);
@@ -168,14 +171,14 @@ public final class HttpListener {
     return probes.getPort();
   }
 
-  private static WaitingHandshakes secure(NetworkListener listener, TlsFiles tls, Limits limits, MeterRegistry metrics) {
+  private static void secure(NetworkListener listener, TlsFiles tls, OpenConnections connections, Limits limits, MeterRegistry metrics) {
     WaitingHandshakes waiting = new WaitingHandshakes();
+    listener.getTransport().setSelectorHandler(new TlsEntrance(connections, waiting, limits));
     listener.setSecure(true);
     listener.setSSLEngineConfig(tls);
     listener.registerAddOn((each, filters) -> filters.set(filters.indexOfType(SSLBaseFilter.class), new Handshakes(tls, limits, waiting)));
     tls.measure(metrics);
     Gauge.builder("agwp.tls.handshakes.waiting", waiting::count).description("Clients that wait for their handshake to begin").register(metrics);
-    return waiting;
   }
 
   /** Puts our own filters where the bytes of clients come in. */

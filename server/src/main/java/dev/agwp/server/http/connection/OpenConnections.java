@@ -131,6 +131,10 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
     return client.lastRead().isLarge() && heldBytes.get() > limits.heldBytesMax() + beyondBodies;
   }
 
+  public int count() {
+    return open.size();
+  }
+
   /** How many may be open before one is closed for the next. */
   public int places() {
     return limits.connectionsMax() + Limits.SPARE_CONNECTIONS;

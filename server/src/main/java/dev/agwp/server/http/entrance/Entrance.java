@@ -1,7 +1,6 @@
 package dev.agwp.server.http.entrance;
 
 import dev.agwp.server.http.connection.OpenConnections;
-import dev.agwp.server.http.tls.WaitingHandshakes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.channels.ClosedSelectorException;
@@ -29,8 +28,7 @@ import org.glassfish.grizzly.nio.transport.TCPNIOTransport;
 /**
  * Lets probes and holders pass a rush: more connections or requests at once than are read in a moment (ADR-0060). One thread accepts and reads the
  * probes among them; other threads read the rest. In a rush it first takes all connections from the system, which costs little, and they stand in
- * line for their readers, but for those of holders. With TLS nobody can be told apart; there a reader makes one handshake each time
- * that it has read all else (ADR-0068).
+ * line for their readers, but for those of holders.
  */
 public final class Entrance extends LastingSelectors implements AutoCloseable {
   /** So many are accepted, or let in by a reader, before its thread looks at its other connections again. More that wait are a rush. */
@@ -49,8 +47,6 @@ public final class Entrance extends LastingSelectors implements AutoCloseable {
 
   private final OpenConnections connections;
   private final Workers workers;
-  /** Null in plain HTTP. */
-  private final WaitingHandshakes handshakes;
   private final Precedence precedence;
   private final Map<SelectorRunner, Queue<Newcomer>> lines = new ConcurrentHashMap<>();
   private final Queue<Newcomer> silent = new ConcurrentLinkedQueue<>();
@@ -65,14 +61,13 @@ public final class Entrance extends LastingSelectors implements AutoCloseable {
   private boolean oneCame;
   private long lookedNanos = System.nanoTime();
 
-  public Entrance(OpenConnections connections, Workers workers, WaitingHandshakes handshakes) {
+  public Entrance(OpenConnections connections, Workers workers) {
     this.connections = connections;
     this.workers = workers;
-    this.handshakes = handshakes;
     this.precedence = new Precedence(workers::acceptorGoesFirst, System.nanoTime());
   }
 
-  /** Before it starts. In plain HTTP it has {@link FirstBytes} among its filters. */
+  /** Before it starts. It speaks plain HTTP, and has {@link FirstBytes} among its filters. */
   public void standBefore(TCPNIOTransport transport) {
     transport.setSelectorHandler(this);
     transport.setNIOChannelDistributor(new RoundRobinConnectionDistributor(transport, true));
@@ -113,7 +108,7 @@ public final class Entrance extends LastingSelectors implements AutoCloseable {
   }
 
   private void direct(Newcomer newcomer) {
-    Seen seen = handshakes == null ? FirstBytes.look(newcomer.connection, newcomer.channel) : Seen.OTHER;
+    Seen seen = FirstBytes.look(newcomer.connection, newcomer.channel);
     if (seen == Seen.PROBE) {
       if (descriptorsOf(acceptor) > KEPT_MAX) {
         FOR_ONE_ANSWER.set(newcomer.connection, true);
@@ -160,7 +155,7 @@ public final class Entrance extends LastingSelectors implements AutoCloseable {
   private void acceptMore() {
     for (int i = 0; oneCame && i < AT_A_TIME && !isFull(); i++) {
       oneCame = false;
-      acceptOne();
+      acceptOne(port);
     }
     boolean more = oneCame && !isFull();
     set(acceptor, more);
@@ -193,7 +188,7 @@ public final class Entrance extends LastingSelectors implements AutoCloseable {
     }
   }
 
-  private void acceptOne() {
+  static void acceptOne(TCPNIOServerConnection port) {
     try {
       port.onAccept();
     } catch (IOException cannot) {
@@ -210,9 +205,6 @@ public final class Entrance extends LastingSelectors implements AutoCloseable {
       wakeIfAny(reader, line);
     }
     set(reader, !line.isEmpty());
-    if (handshakes != null) {
-      handshakes.beginOne(reader);
-    }
   }
 
   @Override

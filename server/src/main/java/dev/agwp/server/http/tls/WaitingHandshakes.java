@@ -4,7 +4,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.AtomicLong;
 import org.glassfish.grizzly.CloseListener;
 import org.glassfish.grizzly.CloseType;
 import org.glassfish.grizzly.Closeable;
@@ -13,36 +12,45 @@ import org.glassfish.grizzly.nio.NIOConnection;
 import org.glassfish.grizzly.nio.SelectorRunner;
 
 /**
- * The handshakes that clients have asked for, until the thread that reads them has time: each takes it milliseconds. The newest goes first, so that
- * a probe or a holder does not wait for thousands that came before it, and none is made for a client that has given up (ADR-0068).
+ * The handshakes that clients have asked for, until the thread that reads them has time: each takes it milliseconds. The oldest goes first, but now
+ * and then the newest, so that a probe or a holder does not wait for thousands. None is made for a client that has given up (ADR-0068).
  */
 public final class WaitingHandshakes {
-  /** For each reader, by the order in which they came. */
-  private final Map<SelectorRunner, NavigableMap<Long, Runnable>> lines = new ConcurrentHashMap<>();
-  private final AtomicLong came = new AtomicLong();
+  /** So nobody waits more than a third longer than in plain order, though each who is served comes again at once. */
+  private static final int NEWEST_EVERY = 4;
 
-  /** @param begin is run by the reader of that connection, unless it is closed before */
-  public void add(Connection<?> connection, Runnable begin) {
-    NavigableMap<Long, Runnable> line = lineOf(((NIOConnection) connection).getSelectorRunner());
-    long place = came.incrementAndGet();
-    line.put(place, begin);
-    connection.addCloseListener((CloseListener<Closeable, CloseType>) (closed, how) -> line.remove(place));
+  private final Map<SelectorRunner, Line> lines = new ConcurrentHashMap<>();
+
+  /** Of one reader, which alone counts; a connection is closed by any thread. */
+  private static final class Line {
+    private final NavigableMap<Long, Runnable> waiting = new ConcurrentSkipListMap<>();
+    private long came;
+    private long turns;
   }
 
-  /** To be called by a reader each time before it looks at its connections. */
+  /** By the reader of that connection, which also runs {@code begin}, unless it is closed before. */
+  public void add(Connection<?> connection, Runnable begin) {
+    Line line = lineOf(((NIOConnection) connection).getSelectorRunner());
+    long place = line.came++;
+    line.waiting.put(place, begin);
+    connection.addCloseListener((CloseListener<Closeable, CloseType>) (closed, how) -> line.waiting.remove(place));
+  }
+
+  /** By a reader, each time before it looks at its connections. */
   public void beginOne(SelectorRunner reader) {
-    Map.Entry<Long, Runnable> newest = lineOf(reader).pollLastEntry();
-    if (newest != null) {
-      newest.getValue().run();
+    Line line = lineOf(reader);
+    Map.Entry<Long, Runnable> next = ++line.turns % NEWEST_EVERY == 0 ? line.waiting.pollLastEntry() : line.waiting.pollFirstEntry();
+    if (next != null) {
+      next.getValue().run();
       reader.getSelector().wakeup();
     }
   }
 
   public int count() {
-    return lines.values().stream().mapToInt(Map::size).sum();
+    return lines.values().stream().mapToInt(line -> line.waiting.size()).sum();
   }
 
-  private NavigableMap<Long, Runnable> lineOf(SelectorRunner reader) {
-    return lines.computeIfAbsent(reader, any -> new ConcurrentSkipListMap<>());
+  private Line lineOf(SelectorRunner reader) {
+    return lines.computeIfAbsent(reader, any -> new Line());
   }
 }

@@ -20,9 +20,9 @@ final class LastingSelectorsTest {
     public void readersAreBehind(boolean are) {}
   };
 
-  /** Of the port for probes, and of that for calls. */
+  /** Of the port for probes, with TLS, and without. */
   static List<SelectorHandler> handlers() {
-    return List.of(new LastingSelectors(), new Entrance(null, NONE, null));
+    return List.of(new LastingSelectors(), new TlsEntrance(null, null, null), new Entrance(null, NONE));
   }
 
   @ParameterizedTest

@@ -23,18 +23,22 @@ import java.util.List;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** More handshakes are asked for at once than a server makes in a second: all with one hello, which costs this test next to nothing. */
 @Timed
+@Isolated("its handshakes take all processors")
 final class TlsRushTest {
-  private static final int MANY = Math.min(4_000, 750 * Runtime.getRuntime().availableProcessors());
+  private static final int MANY = Math.min(4_000, 600 * Runtime.getRuntime().availableProcessors());
   private static final int RECORD_OF_HANDSHAKE = 22;
   private static final Duration LONG = Duration.ofMinutes(1);
+  private static final long MIB = 1024 * 1024;
 
   @TempDir
   private static Path files;
@@ -72,10 +76,40 @@ final class TlsRushTest {
     serve(LONG);
     List<Socket> earlier = rush();
 
-    assertThat(get("/healthz")).startsWith("HTTP/1.1 200");
+    assertThat(waiting(connect(client.getSocketFactory()))).isPositive();
 
     assertThat(answered(earlier)).isLessThan(MANY / 2);
-    assertThat(get("/metrics")).containsPattern("\nagwp_tls_handshakes_waiting [1-9]");
+  }
+
+  @Test
+  void who_has_come_early_does_not_wait_for_all_who_came_later() throws IOException {
+    serve(LONG);
+    List<Socket> all = rush();
+
+    assertThat(handshakesOf(all.subList(0, MANY / 5))).isEqualTo(MANY / 5);
+
+    assertThat(answered(all.subList(MANY / 5, MANY))).isLessThan(MANY / 2);
+  }
+
+  @Test
+  void a_rush_that_is_larger_than_the_limit_of_connections_waits_with_the_system_and_is_served() throws IOException {
+    serve(new Limits(10 * MANY, 4 * MANY / 5, LONG, LONG, LONG, LONG, 256 * MIB));
+
+    for (Socket each : rush()) {
+      assertThat(each.getInputStream().read()).isEqualTo(RECORD_OF_HANDSHAKE);
+      each.close();
+    }
+  }
+
+  @Test
+  void a_server_with_little_memory_leaves_most_of_a_rush_with_the_system() throws IOException {
+    serve(new Limits(10 * MANY, 10 * MANY, LONG, LONG, LONG, LONG, MIB));
+    SSLSocket open = (SSLSocket) connect(client.getSocketFactory());
+    open.startHandshake();
+
+    handshakesOf(rush().subList(0, MANY / 10));
+
+    assertThat(waiting(open)).isLessThan(MANY / 3.0);
   }
 
   @Test
@@ -84,7 +118,12 @@ final class TlsRushTest {
     Socket holder = connect(client.getSocketFactory());
     write(holder, RushTest.HEARTBEAT);
     assertThat(answer(holder)).startsWith("HTTP/1.1 404");
-    List<Socket> earlier = rush();
+    List<Socket> earlier = many(new byte[0]);
+    // Accepted after all of them.
+    assertThat(waiting(connect(client.getSocketFactory()))).isZero();
+    for (Socket each : earlier) {
+      each.getOutputStream().write(hello);
+    }
 
     write(holder, RushTest.HEARTBEAT);
 
@@ -102,14 +141,13 @@ final class TlsRushTest {
     }
 
     assertThat(handshakesOf(impatient)).isLessThan(MANY / 2);
-    assertThat(get("/metrics")).contains("\nagwp_tls_handshakes_waiting 0.0");
+    assertThat(waiting(connect(client.getSocketFactory()))).isZero();
   }
 
   @Test
   void everybody_who_waits_gets_a_handshake_and_the_wait_is_no_part_of_its_time() throws IOException {
     // So that no class is loaded within the short time.
     serve(LONG);
-    get("/healthz");
     serve(Duration.ofSeconds(1));
 
     assertThat(handshakesOf(rush())).isEqualTo(MANY);
@@ -125,22 +163,24 @@ final class TlsRushTest {
   }
 
   private List<Socket> rush() throws IOException {
+    return many(hello);
+  }
+
+  private List<Socket> many(byte[] sent) throws IOException {
     List<Socket> many = new ArrayList<>();
     while (many.size() < MANY) {
-      many.add(connect(SocketFactory.getDefault()));
-    }
-    // Accepted after all of them.
-    assertThat(get("/metrics")).startsWith("HTTP/1.1 200");
-    for (Socket each : many) {
-      each.getOutputStream().write(hello);
+      Socket socket = connect(SocketFactory.getDefault());
+      socket.getOutputStream().write(sent);
+      many.add(socket);
     }
     return many;
   }
 
-  private String get(String path) throws IOException {
-    Socket socket = connect(client.getSocketFactory());
-    write(socket, "GET " + path + " HTTP/1.0\r\n\r\n");
-    return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+  /** As the metrics tell on this connection. */
+  private static double waiting(Socket socket) throws IOException {
+    write(socket, "GET /metrics HTTP/1.0\r\n\r\n");
+    String metrics = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    return Double.parseDouble(metrics.replaceAll("(?s).*\nagwp_tls_handshakes_waiting (\\S+).*", "$1"));
   }
 
   private Socket connect(SocketFactory kind) throws IOException {
@@ -151,8 +191,12 @@ final class TlsRushTest {
     return socket;
   }
 
-  private void serve(Duration forHandshake) {
-    server = database.serve(new Limits(2 * MANY, 2 * MANY, forHandshake, LONG, LONG, LONG, 64 * 1024 * 1024),
-        new TlsFiles.Options(files.resolve("cert.pem"), files.resolve("key.pem"), null, LONG)).base();
+  private void serve(Duration forHandshake) throws IOException {
+    serve(new Limits(10 * MANY, 10 * MANY, forHandshake, LONG, LONG, LONG, 256 * MIB));
+  }
+
+  private void serve(Limits limits) throws IOException {
+    server = database.serve(limits, new TlsFiles.Options(files.resolve("cert.pem"), files.resolve("key.pem"), null, LONG)).base();
+    assertThat(waiting(connect(client.getSocketFactory()))).isZero();
   }
 }

@@ -1,4 +1,4 @@
-package dev.agwp.server.http.connection;
+package dev.agwp.server.allowance;
 
 import org.glassfish.grizzly.memory.HeapBuffer;
 import org.glassfish.grizzly.memory.HeapMemoryManager;
