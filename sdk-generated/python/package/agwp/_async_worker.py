@@ -14,7 +14,7 @@ from typing import Awaitable, Callable, Coroutine, Optional, Sequence, Type, Typ
 from agwp._claim import ClaimedJob, claim_of
 from agwp._client import Client
 from agwp._outcome import Outcome
-from agwp._worker import HandBack, Worker, WorkerListener, end_grace, tell_unanswered
+from agwp._worker import TELL_WITHIN_SECONDS, HandBack, Worker, WorkerListener, end_grace, tell_unanswered
 
 _HAND_BACK_SECONDS = 5.0
 _LOOP_LOOK_SECONDS = 0.5
@@ -90,12 +90,10 @@ class AsyncWorker:
             await asyncio.shield(closed)
         except asyncio.CancelledError:
             end_grace(self._worker)
-            # The program may end next. In a loop, since a scope of anyio cancels every wait.
-            until = time.monotonic() + _HAND_BACK_SECONDS
-            while not closed.done() and time.monotonic() < until:
-                with contextlib.suppress(asyncio.CancelledError):
-                    await asyncio.wait([closed], timeout=until - time.monotonic())
-            tell_unanswered(self._worker)
+            # The program may end next.
+            await _despite_cancels(closed, _HAND_BACK_SECONDS)
+            with contextlib.suppress(RuntimeError):  # The system gives no thread.
+                await _despite_cancels(_on_a_thread(lambda: tell_unanswered(self._worker)), TELL_WITHIN_SECONDS)
             raise
 
     async def __aenter__(self) -> "AsyncWorker":
@@ -163,6 +161,14 @@ def _on_the_loop(work: Coroutine[None, None, _T], loop: asyncio.AbstractEventLoo
     if not future.done():
         raise concurrent.futures.CancelledError()
     return future.result()
+
+
+async def _despite_cancels(awaited: asyncio.Future[None], seconds: float) -> None:
+    """In a loop, since a scope of anyio cancels every wait."""
+    until = time.monotonic() + seconds
+    while not awaited.done() and time.monotonic() < until:
+        with contextlib.suppress(asyncio.CancelledError):
+            await asyncio.wait([awaited], timeout=until - time.monotonic())
 
 
 def _on_a_thread(work: Callable[[], None]) -> "asyncio.Future[None]":

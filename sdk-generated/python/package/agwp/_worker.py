@@ -38,7 +38,7 @@ _EMPTY_CLAIMS_APART_SECONDS_MIN = 0.1
 _CONCURRENCY_MAX = 1_000
 _UNAVAILABLE_PAUSE_SECONDS_MAX = 5.0
 _RELEASE_WITHIN_SECONDS = 30.0
-_TELL_WITHIN_SECONDS = 1.0
+TELL_WITHIN_SECONDS = 1.0
 _NO_THREAD_PAUSE_SECONDS = 1.0
 # Waits without an end cannot be interrupted by a signal on every platform.
 _SIGNAL_SECONDS = 0.5
@@ -225,10 +225,10 @@ class Worker:
                 self._tell("unknown", claim.job, outcome)
 
         # Who closes may hold a lock that the listener takes.
-        teller = threading.Thread(target=tell, name="agwp-unknown", daemon=False)
+        teller = threading.Thread(target=tell, name="agwp-unknown", daemon=True)
         try:
             teller.start()
-            teller.join(_TELL_WITHIN_SECONDS)
+            teller.join(TELL_WITHIN_SECONDS)
         except RuntimeError:  # The system gives no thread.
             copy_context().run(tell)
 

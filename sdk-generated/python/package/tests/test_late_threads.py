@@ -59,9 +59,9 @@ class LateThreadsTest(unittest.TestCase):
             eventually(lambda: not threads[0].is_alive(), 60)
             self.assertEqual(["claimed", "unknown"], self.heard.words())
 
-    def test_a_close_that_is_cancelled_tells_of_it_too_and_not_on_the_thread_that_closes(self) -> None:
+    def test_a_close_that_is_cancelled_tells_of_it_too_while_the_loop_goes_on(self) -> None:
         a_job(self.client, self.queue)
-        told_on: List[threading.Thread] = []
+        told: List[agwp.Outcome] = []
         answer = threading.Event()
 
         async def handler(job: agwp.ClaimedJob) -> agwp.Outcome:
@@ -69,20 +69,25 @@ class LateThreadsTest(unittest.TestCase):
             return PASSED
 
         async def close_impatiently() -> None:
+            loop = asyncio.get_running_loop()
+
+            def by_way_of_the_loop(job: agwp.Job, outcome: agwp.Outcome) -> None:
+                told.append(asyncio.run_coroutine_threadsafe(asyncio.sleep(0, outcome), loop).result(15))
+
             await worker.run()
             await asyncio.to_thread(eventually, lambda: proxy.calls("/complete"))
-            with self.assertRaises(asyncio.TimeoutError), patch("agwp._async_worker._HAND_BACK_SECONDS", 0.0):
+            with self.assertRaises(asyncio.TimeoutError), patch.object(self.heard, "unknown", by_way_of_the_loop):
                 await asyncio.wait_for(worker.close(), 0.01)
+            self.assertEqual([PASSED], told)
 
         with Proxy() as proxy, agwp.Client(proxy.url) as client:
             proxy.delay_call("/complete", answer)
             worker = agwp.AsyncWorker(client, "w1", [self.queue], handler, listener=self.heard)
-            with patch.object(self.heard, "unknown", lambda job, outcome: told_on.append(threading.current_thread())):
+            with patch("agwp._async_worker._HAND_BACK_SECONDS", 0.0):
                 asyncio.run(close_impatiently())
             answer.set()
 
             self.heard.await_word("reported")
-        self.assertEqual([False], [thread is threading.current_thread() for thread in told_on])
 
     def test_a_next_job_that_comes_after_the_grace_time_is_handed_back_and_not_run(self) -> None:
         jobs = [a_job(self.client, self.queue) for _ in range(2)]
