@@ -40,7 +40,7 @@ public final class Entrance extends LastingSelectors implements AutoCloseable {
   private static final long SILENT_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(200);
   /** So many are accepted when no place is left: each is closed, or closes another. */
   private static final int BEYOND_PLACES = 64;
-  private static final long FULL_FOR_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+  static final long FULL_FOR_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
   /** Connections that the acceptor keeps after their probe. With more it would be a reader like the others. */
   private static final int KEPT_MAX = 64;
   private static final Attribute<Boolean> FOR_ONE_ANSWER = Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("agwp.forOneAnswer");

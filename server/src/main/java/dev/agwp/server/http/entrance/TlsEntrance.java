@@ -1,10 +1,15 @@
 package dev.agwp.server.http.entrance;
 
+import com.sun.management.UnixOperatingSystemMXBean;
 import dev.agwp.server.http.connection.Limits;
 import dev.agwp.server.http.connection.OpenConnections;
 import dev.agwp.server.http.tls.WaitingHandshakes;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.channels.SelectableChannel;
+import java.nio.channels.SelectionKey;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import org.glassfish.grizzly.CompletionHandler;
 import org.glassfish.grizzly.nio.RegisterChannelResult;
 import org.glassfish.grizzly.nio.SelectorRunner;
@@ -20,10 +25,14 @@ public final class TlsEntrance extends LastingSelectors {
   private static final int PARTS_OF_ROOM = 8;
   /** One may wait for each so many of {@link Limits#heldBytesMax}. It takes a third of them. */
   private static final int BYTES_PER_WAITING = 32 * 1024;
+  /** So many may wait where there is no room, that no reader is idle. */
+  private static final int WAITING_MIN = 8 * Runtime.getRuntime().availableProcessors();
 
   private final OpenConnections connections;
   private final WaitingHandshakes handshakes;
-  private final Limits limits;
+  /** Half of the places: else some would be one too many only for having been accepted early. */
+  private final long openMax;
+  private final long waitingMax;
   private volatile SelectorRunner acceptor;
   private volatile TCPNIOServerConnection port;
   /** Of the acceptor alone: whether one has come since it last asked. */
@@ -32,7 +41,14 @@ public final class TlsEntrance extends LastingSelectors {
   public TlsEntrance(OpenConnections connections, WaitingHandshakes handshakes, Limits limits) {
     this.connections = connections;
     this.handshakes = handshakes;
-    this.limits = limits;
+    openMax = Math.min(descriptorsMax(), Math.min(limits.connectionsMax(), limits.connectionsPerAddressMax())) / 2;
+    waitingMax = limits.heldBytesMax() / BYTES_PER_WAITING;
+  }
+
+  private static long descriptorsMax() {
+    boolean isTold = ModuleLayer.boot().findModule("jdk.management").isPresent();
+    return isTold && ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+        ? unix.getMaxFileDescriptorCount() : Long.MAX_VALUE;
   }
 
   @Override
@@ -56,7 +72,7 @@ public final class TlsEntrance extends LastingSelectors {
     return super.preSelect(runner);
   }
 
-  /** Grizzly takes one each time that it has asked which are ready, so no faster than handshakes are made. */
+  /** Grizzly takes one each time that it has asked which are ready. */
   private void acceptAhead() {
     for (long left = Math.min(AT_A_TIME_MAX, room() / PARTS_OF_ROOM); left > 0 && oneCame; left--) {
       oneCame = false;
@@ -64,9 +80,17 @@ public final class TlsEntrance extends LastingSelectors {
     }
   }
 
-  /** Half of the places are left: else some would be one too many only for having been accepted early. */
+  @Override
+  public Set<SelectionKey> select(SelectorRunner runner) throws IOException {
+    Set<SelectionKey> ready = super.select(runner);
+    boolean isHeldBack = runner == acceptor && handshakes.count() >= WAITING_MIN && room() <= 0 && ready.remove(port.getSelectionKey());
+    if (isHeldBack && ready.isEmpty()) {
+      LockSupport.parkNanos(Entrance.FULL_FOR_NANOS);
+    }
+    return ready;
+  }
+
   private long room() {
-    long places = Math.min(limits.connectionsMax(), limits.connectionsPerAddressMax()) / 2 - connections.count();
-    return Math.min(places, limits.heldBytesMax() / BYTES_PER_WAITING - handshakes.count());
+    return Math.min(openMax - connections.count(), waitingMax - handshakes.count());
   }
 }

@@ -16,7 +16,7 @@ import org.glassfish.grizzly.nio.SelectorRunner;
  * and then the newest, so that a probe or a holder does not wait for thousands. None is made for a client that has given up (ADR-0068).
  */
 public final class WaitingHandshakes {
-  /** So nobody waits more than a third longer than in plain order, though each who is served comes again at once. */
+  /** So nobody is passed by more than a third of those before it, though each who is served comes again at once. */
   private static final int NEWEST_EVERY = 4;
 
   private final Map<SelectorRunner, Line> lines = new ConcurrentHashMap<>();

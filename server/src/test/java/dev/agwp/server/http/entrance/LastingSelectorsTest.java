@@ -2,6 +2,7 @@ package dev.agwp.server.http.entrance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agwp.server.http.connection.Limits;
 import java.io.IOException;
 import java.nio.channels.Selector;
 import java.util.List;
@@ -22,7 +23,7 @@ final class LastingSelectorsTest {
 
   /** Of the port for probes, with TLS, and without. */
   static List<SelectorHandler> handlers() {
-    return List.of(new LastingSelectors(), new TlsEntrance(null, null, null), new Entrance(null, NONE));
+    return List.of(new LastingSelectors(), new TlsEntrance(null, null, Limits.of(1, 1)), new Entrance(null, NONE));
   }
 
   @ParameterizedTest
