@@ -7,9 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agwp.server.http.connection.Limits;
 import dev.agwp.server.http.tls.TlsFiles;
+import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.Certificates;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Timed;
+import java.io.File;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -28,8 +30,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** More handshakes are asked for at once than a server makes in a second: all with one hello, which costs this test next to nothing. */
 @Timed
@@ -110,6 +116,37 @@ final class TlsRushTest {
     handshakesOf(rush().subList(0, MANY / 10));
 
     assertThat(waiting(open)).isLessThan(MANY / 3.0);
+  }
+
+  /** Connections go to three readers in turns, and all hellos to one: in one case at least nothing slows down that which accepts. */
+  @EnabledOnOs(OS.LINUX)
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void a_server_with_few_file_descriptors_does_not_give_them_all_to_those_who_wait(int reader) throws IOException {
+    int limit = 1_300;
+    AgwpCommand agwp = new AgwpCommand(files);
+    ProcessBuilder command = agwp.command("serve", "--port", "0", "--db", database.url(), "--tls-cert", "cert.pem", "--tls-key", "key.pem");
+    command.command(new ArrayList<>(command.command())).command().addAll(0, List.of("sh", "-c", "ulimit -n " + limit + "; exec \"$@\"", "sh"));
+    command.environment().put("JDK_JAVA_OPTIONS", "-XX:ActiveProcessorCount=2");
+
+    try (AgwpCommand.Running running = agwp.start(command)) {
+      server = running.address();
+      assertThat(waiting(connect(client.getSocketFactory()))).isZero();
+      List<Socket> asking = new ArrayList<>();
+      for (int i = 0; asking.size() < limit; i++) {
+        Socket socket = connect(SocketFactory.getDefault());
+        if (i % 3 == reader) {
+          socket.getOutputStream().write(hello);
+          asking.add(socket);
+        } else {
+          socket.close();
+        }
+      }
+
+      assertThat(handshakesOf(asking.subList(0, 200))).isEqualTo(200);
+
+      assertThat(new File("/proc/" + running.process().pid() + "/fd").list().length).isLessThan(limit - 10);
+    }
   }
 
   @Test
