@@ -12,8 +12,7 @@ final class ServerArchiveTest {
   @Test
   void the_archive_of_the_build_holds_what_a_job_needs_and_training_leaves_nothing(@TempDir Path temporary) {
     String output = Command.run(Path.of(".."), Command.java("-XX:SharedArchiveFile=server/target/agwp-server.jsa", "-Xlog:class+load",
-        "-Djava.io.tmpdir=" + temporary, "-Dorg.sqlite.tmpdir=" + System.getProperty("java.io.tmpdir"),
-        "-jar", "server/target/agwp-server.jar", "train")).orThrow();
+        "-Djava.io.tmpdir=" + temporary, "-jar", "server/target/agwp-server.jar", "train")).orThrow();
 
     assertThat(output.lines().filter(line -> line.contains(" dev.agwp.server.job.store.JobRow "))).first().asString().contains("shared objects file");
     assertThat(temporary).isEmptyDirectory();

@@ -61,6 +61,19 @@ final class HostTest {
   }
 
   @Test
+  void a_server_keeps_no_temporary_file_and_so_leaves_none_however_it_ends(@TempDir Path temporary) throws IOException {
+    AgwpCommand agwp = new AgwpCommand(folder);
+    ProcessBuilder command = agwp.command("serve", "--port", "0");
+    command.environment().put("JDK_JAVA_OPTIONS", "-Djava.io.tmpdir=" + temporary);
+
+    try (AgwpCommand.Running server = agwp.start(command)) {
+      Api.at(server.address()).aQueuedJob();
+
+      assertThat(temporary).isEmptyDirectory();
+    }
+  }
+
+  @Test
   void a_temporary_folder_from_which_sqlite_cannot_be_run_is_named_as_the_cause() {
     ProcessBuilder command = new AgwpCommand(folder).command("serve", "--port", "0");
     command.environment().put("JDK_JAVA_OPTIONS", "-Dorg.sqlite.tmpdir=" + folder.resolve("none"));

@@ -31,6 +31,7 @@ public final class StatementCache extends JDBC4Connection {
     return new SQLiteDataSource(config) {
       @Override
       public SQLiteConnection getConnection(String user, String password) throws SQLException {
+        NativeLibrary.load();
         return new StatementCache(url.trim(), config);
       }
     };
