@@ -57,6 +57,10 @@ survivors:
     - line: wake(jobId);
       change: JobWaiters::wake
       why: For a job that ended in the moment in which the call began to wait. The look of each second does the same, so it comes that much later.
+  job.RefusedAttestation:
+    - line: .find(keyId).revokedAt() != null
+      change: with true
+      why: With a good key a completion comes here only if its job was claimed again between two statements, a race that no test brings about at will.
   job.bookmark.Bookmarks:
     - line: return lookout.found().dueAtMin();
       change: with 0
@@ -136,6 +140,9 @@ survivors:
       change: with true
       why: False only where it was answered before, and then it no longer waits either.
   job.claim.ClaimWaiters:
+    - line: given.contains(request(
+      change: with true
+      why: Claims that were given nothing elsewhere then try too, which costs statements and changes no answer.
     - line: session.getMapper(JobMapper.class).listen()
       change: with 0
       why: Nobody reads that number.
@@ -285,9 +292,6 @@ survivors:
     - line: ENDED.contains(event.text(Field.OUTCOME))
       change: with true
       why: Who waits for a job is then told of each change, and finds that it has not ended.
-    - line: job.concurrencyKey() != null
-      change: with true
-      why: All queues are then claimed from as limited ones are, which is slower and gives the same jobs.
     - line: request.requestId() != null
       change: with true
       why: A request without an id is then looked up too, and never found.

@@ -82,8 +82,15 @@ survivors:
     - line: return gone;
       change: with 0
       why: It says how many jobs go in a second. The same ones go, and no test measures the pace.
+    - line: failure.log(databaseFailed);
+      change: removed call
+      why: No test reads what this look logs while the database is away.
+    - line: bytes += old
+      change: addition
+      why: Files then grow beyond 256 MiB. The test of that in PortionTest is @Thorough, and has no part here.
     - line: file.lines() < JOBS_A_FILE
       change: boundary
+      times: 2
       why: It says how much goes into one file. All is written either way.
     - line: file.lines() > 0
       change: boundary
@@ -122,7 +129,7 @@ survivors:
       why: It then begins a second later.
     - line: shelves.clear();
       change: removed call
-      times: 3
+      times: 2
       why: Shelves are then looked at again, and what is found is held to the policy and written to the archive as ever.
   retention.OldAttestations:
     - line: ms >>> TIME_BITS
@@ -133,8 +140,12 @@ survivors:
       change: removed call
       times: 3
       why: A turn that is not kept ends by itself, and two may then remove at once, which is slower and loses nothing. No test has a turn that long.
+    - line: bytes += old
+      change: addition
+      why: Files then grow beyond 256 MiB. The test of that in PortionTest is @Thorough, and has no part here.
     - line: records < RECORDS_A_FILE
       change: boundary
+      times: 2
       why: It says how much goes into one file. All is written either way.
     - line: records += old
       change: addition
@@ -183,9 +194,12 @@ survivors:
       change: subtraction
       times: 2
       why: It says when the next turn is, and no test waits for that.
-    - line: waitFor(TAKEN_FOR_MS);
+    - line: .noteArchived()
+      change: with 0
+      why: Nobody reads how many rows were changed.
+    - line: waitFor(ms);
       change: removed call
-      why: Who did not get the turn then asks again sooner.
+      why: Who fails again and again then tries each minute, and not ever more rarely. No test waits for two minutes.
   retention.WholeArchive:
     - line: file.lines() < JOBS_A_FILE
       change: boundary

@@ -108,6 +108,15 @@ final class CutLogTest {
   }
 
   @EveryDatabase
+  void a_file_of_the_archive_does_not_end_with_a_page_of_the_log(TestDatabase database) throws IOException {
+    try (Database opened = withEvents(database, () -> 0, MORE_THAN_A_PAGE)) {
+      CutRow none = opened.read(tx -> AuditMapper.of(tx).cut());
+
+      assertThat(ArchivedEvents.write(opened, none, LATER, LATER, null, () -> {}).seq()).isEqualTo(MORE_THAN_A_PAGE);
+    }
+  }
+
+  @EveryDatabase
   void a_log_that_is_cut_while_it_is_archived_is_not_said_to_be_tampered_with(TestDatabase database) {
     try (Database opened = withEvents(database, () -> 0, 2)) {
       CutRow none = opened.read(tx -> AuditMapper.of(tx).cut());

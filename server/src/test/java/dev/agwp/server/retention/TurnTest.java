@@ -105,6 +105,18 @@ final class TurnTest {
   }
 
   @EveryDatabase
+  void who_is_refused_the_turn_for_want_of_an_archive_does_not_ask_and_warn_each_second(TestDatabase database) {
+    try (Database opened = AgwpDatabase.open(database.url())) {
+      Turn.eachHour(opened, new Retention(null, null, null, null, null, null, null, folder)).tellOfArchive();
+      Turn without = Turn.eachMinute(opened, Retention.FOR_EVER);
+
+      assertThat(without.take()).isFalse();
+
+      assertThat(without.isTime()).isFalse();
+    }
+  }
+
+  @EveryDatabase
   void a_log_that_is_no_longer_cut_shows_in_the_metrics_and_to_the_doctor(TestDatabase database) throws GeneralSecurityException {
     Api before = database.serve();
     before.aClaimedJob("w");
