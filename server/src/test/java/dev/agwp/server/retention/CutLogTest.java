@@ -111,7 +111,6 @@ final class CutLogTest {
   void a_file_of_the_archive_does_not_end_with_a_page_of_the_log(TestDatabase database) throws IOException {
     try (Database opened = withEvents(database, () -> 0, MORE_THAN_A_PAGE)) {
       CutRow none = opened.read(tx -> AuditMapper.of(tx).cut());
-
       assertThat(ArchivedEvents.write(opened, none, LATER, LATER, null, () -> {}).seq()).isEqualTo(MORE_THAN_A_PAGE);
     }
   }

@@ -4,14 +4,16 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
-import java.nio.file.Path;
+import java.nio.file.InvalidPathException;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.SQLException;
 import java.util.Objects;
-import org.sqlite.SQLiteJDBCLoader;
+import java.util.UUID;
+import org.sqlite.SQLiteConfig;
 
 /**
  * SQLite itself, a megabyte that the driver unpacks among the temporary files at each start. It would leave it there for good where the JVM is
- * killed, or halts as a server's does. So it is given a folder of its own, which goes once the library is loaded.
+ * killed. So it is given a folder of its own, which goes once the library is loaded.
  */
 final class NativeLibrary {
   private static final String FOLDER_PROPERTY = "org.sqlite.tmpdir";
@@ -22,25 +24,26 @@ final class NativeLibrary {
 
   private NativeLibrary() {}
 
-  /** Before the first connection. @throws SQLException with the cause that the driver's would have */
+  /** Before the first connection. @throws SQLException when the driver cannot unpack or run it */
   static synchronized void load() throws SQLException {
     if (tried || !CAN_BE_REMOVED) {
       return;
     }
     tried = true;
     String temporary = System.getProperty(FOLDER_PROPERTY, System.getProperty("java.io.tmpdir"));
-    File folder;
+    File folder = new File(temporary.isEmpty() ? "." : temporary, "agwp-sqlite-" + UUID.randomUUID());
     try {
-      folder = Files.createTempDirectory(Path.of(temporary), "agwp-sqlite").toFile();
-    } catch (IOException unwritable) {
+      // Not createTempDirectory, which fails at a bad java.io.tmpdir whatever folder it is given.
+      Files.createDirectory(folder.toPath(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+      // Whatever the umask has left.
+      folder.setExecutable(true);
+    } catch (IOException | InvalidPathException unwritable) {
       // The driver may need none, as in our container. Else it says so.
       return;
     }
     System.setProperty(FOLDER_PROPERTY, folder.toString());
     try {
-      SQLiteJDBCLoader.initialize();
-    } catch (Exception failed) {
-      throw new SQLException(failed.getMessage(), failed);
+      new SQLiteConfig().createConnection("jdbc:sqlite::memory:").close();
     } finally {
       System.setProperty(FOLDER_PROPERTY, temporary);
       remove(folder);
