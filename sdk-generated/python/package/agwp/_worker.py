@@ -21,6 +21,7 @@ from agwp._connection import Breaker
 from agwp._errors import AgwpError, UnfencedServer, is_page_of_proxy, may_pass, retry_after
 from agwp._generated.messages import ClaimJobRequest, ClaimNext, Job
 from agwp._heartbeats import Heartbeats
+from agwp._last_words import tell_apart
 from agwp._outcome import Outcome, cut
 from agwp._reports import Reports, Result
 
@@ -38,7 +39,6 @@ _EMPTY_CLAIMS_APART_SECONDS_MIN = 0.1
 _CONCURRENCY_MAX = 1_000
 _UNAVAILABLE_PAUSE_SECONDS_MAX = 5.0
 _RELEASE_WITHIN_SECONDS = 30.0
-TELL_WITHIN_SECONDS = 1.0
 _NO_THREAD_PAUSE_SECONDS = 1.0
 # Waits without an end cannot be interrupted by a signal on every platform.
 _SIGNAL_SECONDS = 0.5
@@ -180,7 +180,8 @@ class Worker:
         """Claims no more; waits for running handlers for the grace time, then tells them to stop and hands their claims back.
 
         A handler that does not return within 30 seconds after that keeps its claim until the lease runs out: handing it back would let
-        another worker begin beside it. An outcome that still has no answer then is told to the listener as ``unknown``.
+        another worker begin beside it. An outcome that still has no answer then is told to the listener as ``unknown``; this waits a second
+        for the listener, and the end of the program 10 more.
         Called by a handler or a listener of this worker it does not wait, which would be for itself.
         In a process that was forked while it ran it does nothing, and neither does :meth:`stop`.
         """
@@ -221,16 +222,11 @@ class Worker:
 
         def tell() -> None:
             _working_for.set(self)
+            _log.warning("closed without an answer to the outcomes of: %s", ", ".join(claim.job.job_id for claim in unanswered))
             for claim, outcome in unanswered.items():
                 self._tell("unknown", claim.job, outcome)
 
-        # Who closes may hold a lock that the listener takes.
-        teller = threading.Thread(target=tell, name="agwp-unknown", daemon=True)
-        try:
-            teller.start()
-            teller.join(TELL_WITHIN_SECONDS)
-        except RuntimeError:  # The system gives no thread.
-            copy_context().run(tell)
+        tell_apart(tell)
 
     def _is_inherited(self) -> bool:
         """Its threads are the parent's alone, and the socket of its claim is the parent's too."""
