@@ -132,7 +132,7 @@ public final class TlsFiles extends SSLEngineConfigurator implements AutoCloseab
     } catch (IOException unusable) {
       if (!unusable.getMessage().equals(told)) {
         told = unusable.getMessage();
-        LOG.warn("the TLS files have changed and cannot be used, those of before still are: {}", told);
+        LOG.warn("the TLS files cannot be used as they are now, those of before still are: {}", told);
       }
     }
   }
