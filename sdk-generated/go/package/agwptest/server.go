@@ -109,6 +109,7 @@ func (s *Server) launch(options []string) error {
 	}
 	command.Args = append(append(command.Args, "serve", "--port", "0", "--db", "jdbc:sqlite:"+filepath.Join(s.folder, "agwp.db")), options...)
 	command.Stdout, command.Stderr, command.WaitDelay, command.SysProcAttr = &s.output, &s.output, stopMax, endsWithItsParent()
+	command.Env = append(os.Environ(), fmt.Sprintf("AGWP_STOP_WITH_PID=%d", os.Getpid()))
 	s.command = command
 	started := make(chan error)
 	go func() {

@@ -27,7 +27,7 @@ class TestServer:
 
     It is the jar that the environment variable ``AGWP_SERVER_JAR`` names, run by the Java of ``JAVA_HOME`` or the ``PATH``; else the program
     ``agwp-server`` on the ``PATH``. A start takes seconds, so let tests share one, each with queues of its own. Use it in a ``with`` statement,
-    which closes it; else it is closed when Python ends.
+    which closes it; else it is closed when Python ends. Where Python is killed a server of 1.8.0 or later stops by itself, and its folder stays.
 
     Args:
         options: more options of ``agwp-server serve`` but ``--port`` and ``--db``, for example ``"--require-fencing"``.
@@ -84,8 +84,15 @@ class _Process:
         self._folder = tempfile.mkdtemp(prefix="agwp-")
         try:
             command = [*_program(self._folder), "serve", "--port", "0", "--db", "jdbc:sqlite:" + os.path.join(self._folder, "agwp.db"), *options]
+            environment = {**os.environ, "AGWP_STOP_WITH_PID": str(self._parent)}
             self._popen = subprocess.Popen(
-                command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, encoding="utf-8", errors="replace"
+                command,
+                env=environment,
+                stdin=subprocess.DEVNULL,
+                stdout=subprocess.PIPE,
+                stderr=subprocess.STDOUT,
+                encoding="utf-8",
+                errors="replace",
             )
         except BaseException:
             shutil.rmtree(self._folder)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import shutil
+import socket
 import subprocess
 import sys
 import tempfile
@@ -12,6 +13,7 @@ from pathlib import Path
 from unittest import mock
 
 from agwp.testing import TestServer
+from support import eventually
 
 EXAMPLES = Path(__file__).resolve().parent.parent / "examples"
 JAR = os.environ.get("AGWP_SERVER_JAR", "")
@@ -21,7 +23,7 @@ JAR = os.environ.get("AGWP_SERVER_JAR", "")
 class TestServerTest(unittest.TestCase):
     def setUp(self) -> None:
         self.home = Path(tempfile.mkdtemp())
-        self.addCleanup(shutil.rmtree, self.home)
+        self.addCleanup(shutil.rmtree, self.home, ignore_errors=True)
         self.temporary = self.home / "tmp"
         self.temporary.mkdir()
         (self.home / "bin").mkdir()
@@ -62,6 +64,16 @@ class TestServerTest(unittest.TestCase):
             print(len(os.listdir(os.environ["TMPDIR"])))"""
         ran = subprocess.run([sys.executable, "-Ic", program], env={**os.environ, "TMPDIR": str(self.temporary)}, capture_output=True, timeout=200)
         self.assertEqual(b"1", ran.stdout.strip(), ran.stderr)
+
+    def test_the_server_does_not_outlive_tests_that_are_killed(self) -> None:
+        program = "import os; from agwp.testing import TestServer; print(TestServer().url, flush=True); os._exit(1)"
+        ran = subprocess.run([sys.executable, "-Ic", program], env={**os.environ, "TMPDIR": str(self.temporary)}, capture_output=True, timeout=200)
+
+        def is_refused() -> bool:
+            with socket.socket() as probe:
+                return probe.connect_ex(("127.0.0.1", int(ran.stdout.split(b":")[2]))) != 0
+
+        eventually(is_refused, 60)
 
     def test_without_a_jar_the_program_on_the_path_is_run_and_tells_why_it_does_not_start(self) -> None:
         self.a_java("agwp-server", f'-XX:TieredStopAtLevel=1 -jar "{JAR}"')

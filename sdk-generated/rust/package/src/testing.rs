@@ -20,7 +20,7 @@ const NO_SERVER: &str = "no server to test with: set AGWP_SERVER_JAR to the path
 const NO_JAVA: &str = "AGWP_SERVER_JAR needs Java 17 or later: set JAVA_HOME to its folder, or unset that and put java on the PATH";
 
 /// `agwp-server` on a free port of this machine, with an empty SQLite file. Both are gone when this is dropped, which one in a `static`
-/// never is.
+/// never is: then a server of 1.8.0 or later stops by itself after the tests, and its folder stays.
 #[derive(Debug)]
 pub struct TestServer {
     url: String,
@@ -104,6 +104,7 @@ impl Process {
             None => (Command::new("agwp-server"), NO_SERVER),
         };
         command.args(["serve", "--port", "0", "--db"]).arg(format!("jdbc:sqlite:{}", folder.join("agwp.db").display())).args(options);
+        command.env("AGWP_STOP_WITH_PID", std::process::id().to_string());
         let started = command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(File::create(log)?).spawn();
         started.map(Self).map_err(|why| if why.kind() == ErrorKind::NotFound { io::Error::new(why.kind(), if_missing) } else { why })
     }

@@ -9,6 +9,8 @@ import dev.agwp.server.testing.Signer;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
+import dev.agwp.testing.SmallDisk;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,11 +19,14 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Machines as operators have set them up. */
 final class HostTest {
+  private static final Duration SOON = Duration.ofMinutes(1);
+
   @TempDir
   private Path folder;
 
@@ -45,8 +50,7 @@ final class HostTest {
 
   @Test
   void checkpoints_have_the_same_names_in_a_locale_with_digits_of_its_own() throws IOException, NoSuchAlgorithmException {
-    byte[] key = KeyPairGenerator.getInstance("Ed25519").generateKeyPair().getPrivate().getEncoded();
-    Files.writeString(folder.resolve("key.pem"), Signer.pem("PRIVATE KEY", key));
+    writeKey();
     AgwpCommand agwp = new AgwpCommand(folder);
     ProcessBuilder command = agwp.command("serve", "--port", "0", "--audit-key", "key.pem", "--audit-checkpoints", "checkpoints");
     command.environment().put("JDK_JAVA_OPTIONS", "-Duser.language=ar -Duser.country=EG");
@@ -54,7 +58,7 @@ final class HostTest {
     try (AgwpCommand.Running server = agwp.start(command)) {
       Api.at(server.address()).aQueuedJob();
       server.process().destroy();
-      await().atMost(Duration.ofMinutes(1)).until(() -> !server.process().isAlive());
+      await().atMost(SOON).until(() -> !server.process().isAlive());
     }
 
     assertThat(folder.resolve("checkpoints").toFile().list()).containsExactly("0000000000000000001.checkpoint");
@@ -74,10 +78,77 @@ final class HostTest {
   }
 
   @Test
+  void a_checkpoint_that_finds_the_disk_full_leaves_no_draft() throws Exception {
+    writeKey();
+    try (SmallDisk disk = new SmallDisk(folder.resolve("disk"))) {
+      Path checkpoints = Files.createDirectory(disk.folderFromOutside().resolve("checkpoints"));
+      disk.fill();
+      try (AgwpCommand.Running server =
+          new AgwpCommand(folder).start("serve", "--port", "0", "--audit-key", "key.pem", "--audit-checkpoints", checkpoints.toString())) {
+        Api.at(server.address()).aQueuedJob();
+
+        await().atMost(SOON).until(() -> Files.readString(server.log()).contains("could not write a checkpoint"));
+
+        assertThat(checkpoints).isEmptyDirectory();
+      }
+    }
+  }
+
+  @Test
+  void what_an_agent_or_a_flight_recording_does_at_the_exit_is_not_cut_short() throws IOException {
+    Path written = folder.resolve("written");
+    ProcessBuilder command = new ProcessBuilder(Command.java("-cp", System.getProperty("java.class.path"), WithAgent.class.getName()));
+
+    try (AgwpCommand.Running server = new AgwpCommand(folder).start(command.directory(folder.toFile()))) {
+      server.process().destroy();
+
+      assertThat(server.process().onExit()).succeedsWithin(SOON).extracting(Process::exitValue).isEqualTo(0);
+    }
+    assertThat(written).exists();
+  }
+
+  /** A server with another hook, which takes longer than its own. */
+  static final class WithAgent {
+    private WithAgent() {}
+
+    public static void main(String[] args) {
+      Thread main = Thread.currentThread();
+      Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+        await().atMost(SOON).until(() -> Stream.of(main.getStackTrace()).anyMatch(frame -> frame.getMethodName().equals("exit"))
+            && Thread.getAllStackTraces().keySet().stream().noneMatch(thread -> thread.getName().equals("agwp-stop")));
+        new File("written").mkdir();
+      }));
+      Main.main(new String[] {"serve", "--port", "0"});
+    }
+  }
+
+  @Test
+  void a_server_stops_with_the_process_that_it_is_told_of_though_that_was_gone_before() throws IOException {
+    Process tests = new ProcessBuilder("cat").start();
+    AgwpCommand agwp = new AgwpCommand(folder);
+    ProcessBuilder command = agwp.command("serve", "--port", "0");
+    command.environment().put("AGWP_STOP_WITH_PID", String.valueOf(tests.pid()));
+
+    try (AgwpCommand.Running server = agwp.start(command)) {
+      Api.at(server.address()).aQueuedJob();
+      tests.destroyForcibly();
+
+      assertThat(server.process().onExit()).succeedsWithin(SOON).extracting(Process::exitValue).isEqualTo(0);
+    }
+    assertThat(agwp.run("serve", "--port", "0", "--stop-with-pid=" + tests.pid()).orThrow()).contains(tests.pid() + " of --stop-with-pid is gone");
+    assertThat(AgwpCommand.here("serve", "--stop-with-pid=0").err()).contains("must be the id of a process");
+  }
+
+  @Test
   void a_temporary_folder_from_which_sqlite_cannot_be_run_is_named_as_the_cause() {
     ProcessBuilder command = new AgwpCommand(folder).command("serve", "--port", "0");
     command.environment().put("JDK_JAVA_OPTIONS", "-Dorg.sqlite.tmpdir=" + folder.resolve("none"));
 
     assertThat(Command.run(command).output()).contains("Could not start", "is not noexec: -Dorg.sqlite.tmpdir=DIR");
+  }
+
+  private void writeKey() throws IOException, NoSuchAlgorithmException {
+    byte[] key = KeyPairGenerator.getInstance("Ed25519").generateKeyPair().getPrivate().getEncoded();
+    Files.writeString(folder.resolve("key.pem"), Signer.pem("PRIVATE KEY", key));
   }
 }

@@ -294,7 +294,7 @@ final class MainTest {
     assertThat(help.out()).contains("--host", "127.0.0.1", "--port", "8080", "--db", "jdbc:sqlite:agwp.db",
         "--require-fencing", "--tls-cert", "--tls-key", "--tls-client-ca", "--tls-client-scopes", "--connections-max", "10000",
         "--connections-per-address-max", "--allow-anonymous", "--jwt-issuer", "--insecure-behind-proxy", "--rate-limit", "--retain-succeeded",
-        "--allow-origin", "AGWP_ALLOW_ORIGIN", "--health-port", "--shed-early",
+        "--allow-origin", "AGWP_ALLOW_ORIGIN", "--health-port", "--shed-early", "--stop-with-pid", "AGWP_STOP_WITH_PID",
         "--bad-credentials-max", "--audit-other-key", "--log-level", "--log-format", "--otlp-endpoint", "/metrics", "Exit status");
     assertThat(here("--version").status()).isZero();
   }

@@ -32,7 +32,10 @@ record Serving(Process process, URI uri) {
       command.addAll(List.of("--port", "0"));
     }
     try {
-      Process process = new ProcessBuilder(command).redirectError(log).start();
+      ProcessBuilder server = new ProcessBuilder(command).redirectError(log);
+      // For when this process is killed. Not as an option, which servers before 1.8.0 would refuse.
+      server.environment().put("AGWP_STOP_WITH_PID", String.valueOf(ProcessHandle.current().pid()));
+      Process process = server.start();
       return addressOf(process).map(uri -> new Serving(process, uri));
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);

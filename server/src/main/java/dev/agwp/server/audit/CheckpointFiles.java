@@ -10,8 +10,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -113,15 +115,19 @@ public final class CheckpointFiles implements AutoCloseable {
         || System.nanoTime() - writtenNanos >= TimeUnit.MILLISECONDS.toNanos(AGE_MS_MAX);
   }
 
-  /** Whole or not at all: who copies the folder never gets half a note. */
+  /** Whole or not at all: who copies the folder never gets half a note, though replicas share it or the power fails. */
   private void write(HeadRow head) throws IOException {
     Path file = folder.resolve(name(head.seq()));
-    Path draft = folder.resolve(file.getFileName() + ".tmp");
+    Path draft = folder.resolve(file.getFileName() + "." + UUID.randomUUID() + ".tmp");
     if (Files.exists(file) && saysOtherwise(file, head)) {
       LOG.error("the audit log is not the one of the checkpoint {}, which is kept; is --db right? Then `agwp-server audit verify --since` it", file);
     } else {
-      Files.writeString(draft, key.sign(head.checkpoint()));
-      Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      try {
+        Files.writeString(draft, key.sign(head.checkpoint()), StandardOpenOption.CREATE_NEW, StandardOpenOption.DSYNC);
+        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      } finally {
+        Files.deleteIfExists(draft);
+      }
     }
     writtenSeq = head.seq();
     writtenNanos = System.nanoTime();

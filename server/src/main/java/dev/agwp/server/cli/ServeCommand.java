@@ -201,6 +201,11 @@ public final class ServeCommand implements Callable<Integer> {
           + "connections are closed, such as 10s (default: stop at once).")
   private Duration drain;
 
+  @Option(names = "--stop-with-pid", paramLabel = "PID", defaultValue = "${env:AGWP_STOP_WITH_PID}",
+      description = "Stop as at SIGTERM, within 5 s of the end of that process, such as the tests that started this server "
+          + "(default: AGWP_STOP_WITH_PID, else none).")
+  private Integer stopWithPid;
+
   @Mixin
   private TelemetryOptions telemetry;
 
@@ -242,17 +247,18 @@ public final class ServeCommand implements Callable<Integer> {
     }
     LogBuffer log = TelemetryOptions.bufferLog();
     CountDownLatch stopped = new CountDownLatch(1);
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+    ProcessEnd.stopsBy(() -> {
       drain(server, stopped);
       server.close();
       log.awaitWritten(LOG_AWAITED_AT_THE_END);
       stopped.countDown();
-      // A signal that was obeyed is no failure: without this the JVM would exit with 128 + signal.
-      Runtime.getRuntime().halt(0);
-    }, "agwp-stop"));
+    });
     command.commandLine().getOut().println("agwp-server " + Version.text() + " serves " + server.uri());
     if (probes != null) {
       command.commandLine().getOut().println("Probes are answered at " + probes);
+    }
+    if (stopWithPid != null) {
+      ProcessEnd.follows(stopWithPid);
     }
     stopped.await();
     return 0;
@@ -279,6 +285,9 @@ public final class ServeCommand implements Callable<Integer> {
   private void checkOptions() {
     checkPort("--port", port);
     checkPort("--health-port", healthPort == null ? 0 : healthPort);
+    if (stopWithPid != null && stopWithPid < 1) {
+      throw new ParameterException(command.commandLine(), "--stop-with-pid must be the id of a process, 1 or more, got " + stopWithPid);
+    }
     if (auditCheckpoints != null && auditKey == null) {
       throw new ParameterException(command.commandLine(), "--audit-checkpoints needs --audit-key: a checkpoint is worth its signature");
     }

@@ -1,0 +1,49 @@
+package dev.agwp.server.cli;
+
+import java.lang.reflect.Proxy;
+import java.util.List;
+import org.slf4j.LoggerFactory;
+
+/** How a server's process ends. A signal that was obeyed is no failure, though the JVM would exit with 128 and its number. */
+final class ProcessEnd {
+  private ProcessEnd() {}
+
+  /** From now on a signal has that run, and the process exit with 0. */
+  static void stopsBy(Runnable stop) {
+    boolean exitsWithZero = exitsWithZeroAtSignals();
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+      stop.run();
+      if (!exitsWithZero) {
+        // It cuts other hooks short, as the one that writes a flight recording.
+        Runtime.getRuntime().halt(0);
+      }
+    }, "agwp-stop"));
+  }
+
+  /** As at a signal, when that process has ended; at once where there is none. */
+  static void follows(long pid) {
+    Thread exit = new Thread(() -> {
+      LoggerFactory.getLogger(ProcessEnd.class).info("stopping, since the process {} of --stop-with-pid is gone", pid);
+      System.exit(0);
+    }, "agwp-exit");
+    ProcessHandle.of(pid).ifPresentOrElse(other -> other.onExit().thenRun(exit::start), exit::start);
+  }
+
+  /** By reflection: a runtime may lack the module jdk.unsupported. False there, and where a signal cannot be had, as on Windows. */
+  private static boolean exitsWithZeroAtSignals() {
+    try {
+      Class<?> signal = Class.forName("sun.misc.Signal");
+      Class<?> handler = Class.forName("sun.misc.SignalHandler");
+      Object exit = Proxy.newProxyInstance(ProcessEnd.class.getClassLoader(), new Class<?>[] {handler}, (self, handle, which) -> {
+        System.exit(0);
+        return null;
+      });
+      for (String name : List.of("TERM", "INT", "HUP")) {
+        signal.getMethod("handle", signal, handler).invoke(null, signal.getConstructor(String.class).newInstance(name), exit);
+      }
+      return true;
+    } catch (ReflectiveOperationException notHere) {
+      return false;
+    }
+  }
+}
