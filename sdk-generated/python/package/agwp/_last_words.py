@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import atexit
 import threading
+import time
 from contextvars import copy_context
 from typing import Callable
 
@@ -19,7 +20,9 @@ def tell_apart(tell: Callable[[], None]) -> None:
     except RuntimeError:  # The system gives no thread.
         copy_context().run(tell)
         return
-    atexit.register(teller.join, _AT_EXIT_SECONDS)
+    # From now, so that the waits of several workers do not add up.
+    until = time.monotonic() + _AT_EXIT_SECONDS
+    at_exit = atexit.register(lambda: teller.join(until - time.monotonic()))
     teller.join(TELL_WITHIN_SECONDS)
     if not teller.is_alive():
-        atexit.unregister(teller.join)
+        atexit.unregister(at_exit)

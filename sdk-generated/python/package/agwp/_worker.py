@@ -181,7 +181,7 @@ class Worker:
 
         A handler that does not return within 30 seconds after that keeps its claim until the lease runs out: handing it back would let
         another worker begin beside it. An outcome that still has no answer then is told to the listener as ``unknown``; this waits a second
-        for the listener, and the end of the program 10 more.
+        for the listener, and a hook of ``atexit`` until 10 have passed, which a close from such a hook or in a fork may not get.
         Called by a handler or a listener of this worker it does not wait, which would be for itself.
         In a process that was forked while it ran it does nothing, and neither does :meth:`stop`.
         """
@@ -222,7 +222,6 @@ class Worker:
 
         def tell() -> None:
             _working_for.set(self)
-            _log.warning("closed without an answer to the outcomes of: %s", ", ".join(claim.job.job_id for claim in unanswered))
             for claim, outcome in unanswered.items():
                 self._tell("unknown", claim.job, outcome)
 

@@ -100,7 +100,9 @@ class LateThreadsTest(unittest.TestCase):
                 time.sleep(0.5)
                 print("told", flush=True)
                 threading.Event().wait()
-            _last_words.tell_apart(listener)"""
+            _last_words.tell_apart(listener)
+            for _ in range(30):
+                _last_words.tell_apart(threading.Event().wait)"""
         self.assertEqual(b"told", subprocess.run([sys.executable, "-Ic", program], capture_output=True, timeout=60).stdout.strip())
 
     def test_a_next_job_that_comes_after_the_grace_time_is_handed_back_and_not_run(self) -> None:
