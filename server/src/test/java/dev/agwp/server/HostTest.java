@@ -123,7 +123,7 @@ final class HostTest {
   }
 
   @Test
-  void a_server_stops_with_the_process_that_it_is_told_of_though_that_was_gone_before() throws IOException {
+  void a_server_stops_with_the_process_that_it_is_told_of_and_runs_on_where_it_sees_none() throws IOException {
     Process tests = new ProcessBuilder("cat").start();
     AgwpCommand agwp = new AgwpCommand(folder);
     ProcessBuilder command = agwp.command("serve", "--port", "0");
@@ -135,7 +135,11 @@ final class HostTest {
 
       assertThat(server.process().onExit()).succeedsWithin(SOON).extracting(Process::exitValue).isEqualTo(0);
     }
-    assertThat(agwp.run("serve", "--port", "0", "--stop-with-pid=" + tests.pid()).orThrow()).contains(tests.pid() + " of --stop-with-pid is gone");
+    try (AgwpCommand.Running server = agwp.start(command)) {
+      Api.at(server.address()).aQueuedJob();
+
+      assertThat(server.log()).content().contains("no other process " + tests.pid() + " can be seen");
+    }
     assertThat(AgwpCommand.here("serve", "--stop-with-pid=0").err()).contains("must be the id of a process");
   }
 

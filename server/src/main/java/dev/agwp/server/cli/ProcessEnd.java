@@ -2,10 +2,14 @@ package dev.agwp.server.cli;
 
 import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** How a server's process ends. A signal that was obeyed is no failure, though the JVM would exit with 128 and its number. */
 final class ProcessEnd {
+  private static final Logger LOG = LoggerFactory.getLogger(ProcessEnd.class);
+
   private ProcessEnd() {}
 
   /** From now on a signal has that run, and the process exit with 0. */
@@ -20,13 +24,21 @@ final class ProcessEnd {
     }, "agwp-stop"));
   }
 
-  /** As at a signal, when that process has ended; at once where there is none. */
-  static void follows(long pid) {
-    Thread exit = new Thread(() -> {
-      LoggerFactory.getLogger(ProcessEnd.class).info("stopping, since the process {} of --stop-with-pid is gone", pid);
+  /** Empty where it cannot be seen, which does not say that it has ended: this process may be in a sandbox. */
+  static Optional<ProcessHandle> other(int pid) {
+    Optional<ProcessHandle> other = ProcessHandle.of(pid).filter(found -> !found.equals(ProcessHandle.current()));
+    if (other.isEmpty()) {
+      LOG.warn("no other process {} can be seen from here, so --stop-with-pid or AGWP_STOP_WITH_PID will not stop this server", pid);
+    }
+    return other;
+  }
+
+  /** As at a signal, when that process has ended. */
+  static void follows(ProcessHandle other) {
+    other.onExit().thenRun(new Thread(() -> {
+      LOG.info("stopping, since the process {} of --stop-with-pid is gone", other.pid());
       System.exit(0);
-    }, "agwp-exit");
-    ProcessHandle.of(pid).ifPresentOrElse(other -> other.onExit().thenRun(exit::start), exit::start);
+    }, "agwp-exit")::start);
   }
 
   /** By reflection: a runtime may lack the module jdk.unsupported. False there, and where a signal cannot be had, as on Windows. */

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -202,7 +203,7 @@ public final class ServeCommand implements Callable<Integer> {
   private Duration drain;
 
   @Option(names = "--stop-with-pid", paramLabel = "PID", defaultValue = "${env:AGWP_STOP_WITH_PID}",
-      description = "Stop as at SIGTERM, within 5 s of the end of that process, such as the tests that started this server "
+      description = "Stop as at SIGTERM, some seconds after that process is gone, such as the tests that started this server "
           + "(default: AGWP_STOP_WITH_PID, else none).")
   private Integer stopWithPid;
 
@@ -227,6 +228,7 @@ public final class ServeCommand implements Callable<Integer> {
         auditOtherKeys.stream().map(file -> TextFile.read(command, "--audit-other-key", file, CheckpointKey::ofPublic)).toList());
     useOneLog();
     telemetry.setUpLog();
+    Optional<ProcessHandle> followed = Optional.ofNullable(stopWithPid).flatMap(ProcessEnd::other);
     RunningServer server;
     URI probes;
     try {
@@ -257,9 +259,7 @@ public final class ServeCommand implements Callable<Integer> {
     if (probes != null) {
       command.commandLine().getOut().println("Probes are answered at " + probes);
     }
-    if (stopWithPid != null) {
-      ProcessEnd.follows(stopWithPid);
-    }
+    followed.ifPresent(ProcessEnd::follows);
     stopped.await();
     return 0;
   }
