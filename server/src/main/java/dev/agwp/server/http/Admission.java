@@ -87,7 +87,7 @@ final class Admission implements RequestExecutorProvider, Workers {
     boolean scrapeGoesFirst = whose == Seen.SCRAPE && scrapes.tryAcquire();
     Runnable ended = scrapeGoesFirst ? scrapes::release : NOTHING;
     boolean ofHolder = whose == Seen.HOLDER || scrapeGoesFirst;
-    if (!ofHolder && OpenConnection.of(request.getRequest().getConnection()).isSpare() || !hasRoom(ofHolder, now)) {
+    if (!ofHolder && OpenConnection.of(request.getRequest().getConnection()).isSpare() || !hasRoom(ofHolder)) {
       ended.run();
       refuse(request);
       // Answered by the thread that has read it, which takes less than to hand it over.
@@ -100,8 +100,8 @@ final class Admission implements RequestExecutorProvider, Workers {
     };
   }
 
-  private synchronized boolean hasRoom(boolean forHolder, long nowNanos) {
-    return turns.hasRoom(forHolder, nowNanos);
+  private synchronized boolean hasRoom(boolean forHolder) {
+    return turns.hasRoom(forHolder, System.nanoTime());
   }
 
   /** Lets it wait. */

@@ -59,7 +59,7 @@ final class Crowd {
       lastsUntilNanos = nowNanos + CALM_NANOS;
     }
     // Else bursts that find no room would keep it lasting for ever, with the workers idle between them.
-    if (capacity.hasSufficed(nowNanos)) {
+    if (capacity.hasSufficed(nowNanos) && lasts(nowNanos)) {
       lastsUntilNanos = nowNanos;
     }
   }

@@ -29,6 +29,14 @@ final class CrowdTest {
   }
 
   @Test
+  void a_request_that_came_just_before_a_look_at_idle_workers_and_asks_after_it_begins_no_crowd() {
+    crowd.workersAreBusy(false, now);
+    pass(2_000, 0);
+
+    assertThat(crowd.letsIn(now - 1, MANY)).isTrue();
+  }
+
+  @Test
   void requests_that_always_wait_but_never_long_are_no_crowd() {
     pass(60_000, 500);
 
