@@ -42,6 +42,12 @@ public final class Handshakes extends SSLBaseFilter {
     memory = new RecordMemory(limits.heldBytesMax() / 2);
   }
 
+  @Override
+  public NextAction handleAccept(FilterChainContext context) throws IOException {
+    waiting.expect(context.getConnection());
+    return super.handleAccept(context);
+  }
+
   /** Grizzly is given a record at a time, so that it is known which of them have data. */
   @Override
   public NextAction handleRead(FilterChainContext context) throws IOException {

@@ -11,6 +11,7 @@ import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.Certificates;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Timed;
+import dev.agwp.testing.Command;
 import java.io.File;
 import java.io.IOException;
 import java.net.Socket;
@@ -87,6 +88,22 @@ final class TlsRushTest {
     assertThat(answered(earlier)).isLessThan(MANY / 2);
   }
 
+  /** Their hellos come while the server is stopped. A selector tells in no order which connections are ready. */
+  @Test
+  void of_those_who_are_read_at_once_the_newest_are_those_who_connected_last() throws IOException {
+    try (AgwpCommand.Running running = new AgwpCommand(files).start(arguments())) {
+      server = running.address();
+      List<Socket> all = accepted();
+      Command.signal("STOP", running.process().toHandle());
+      greet(all);
+      Command.signal("CONT", running.process().toHandle());
+
+      assertThat(handshakesOf(all.subList(MANY - 12, MANY))).isEqualTo(12);
+
+      assertThat(answered(all)).isLessThan(MANY / 2);
+    }
+  }
+
   @Test
   void who_has_come_early_does_not_wait_for_all_who_came_later() throws IOException {
     serve(LONG);
@@ -125,7 +142,7 @@ final class TlsRushTest {
   void a_server_with_few_file_descriptors_does_not_give_them_all_to_those_who_wait(int reader) throws IOException {
     int limit = 1_300;
     AgwpCommand agwp = new AgwpCommand(files);
-    ProcessBuilder command = agwp.command("serve", "--port", "0", "--db", database.url(), "--tls-cert", "cert.pem", "--tls-key", "key.pem");
+    ProcessBuilder command = agwp.command(arguments());
     command.command(new ArrayList<>(command.command())).command().addAll(0, List.of("sh", "-c", "ulimit -n " + limit + "; exec \"$@\"", "sh"));
     command.environment().put("JDK_JAVA_OPTIONS", "-XX:ActiveProcessorCount=2");
 
@@ -155,12 +172,8 @@ final class TlsRushTest {
     Socket holder = connect(client.getSocketFactory());
     write(holder, RushTest.HEARTBEAT);
     assertThat(answer(holder)).startsWith("HTTP/1.1 404");
-    List<Socket> earlier = many(new byte[0]);
-    // Accepted after all of them.
-    assertThat(waiting(connect(client.getSocketFactory()))).isZero();
-    for (Socket each : earlier) {
-      each.getOutputStream().write(hello);
-    }
+    List<Socket> earlier = accepted();
+    greet(earlier);
 
     write(holder, RushTest.HEARTBEAT);
 
@@ -203,6 +216,20 @@ final class TlsRushTest {
     return many(hello);
   }
 
+  /** They have said nothing yet. */
+  private List<Socket> accepted() throws IOException {
+    List<Socket> silent = many(new byte[0]);
+    // Accepted after all of them.
+    assertThat(waiting(connect(client.getSocketFactory()))).isZero();
+    return silent;
+  }
+
+  private static void greet(List<Socket> clients) throws IOException {
+    for (Socket each : clients) {
+      each.getOutputStream().write(hello);
+    }
+  }
+
   private List<Socket> many(byte[] sent) throws IOException {
     List<Socket> many = new ArrayList<>();
     while (many.size() < MANY) {
@@ -226,6 +253,10 @@ final class TlsRushTest {
     socket.setTcpNoDelay(true);
     socket.setSoTimeout((int) LONG.toMillis());
     return socket;
+  }
+
+  private String[] arguments() {
+    return new String[] {"serve", "--port", "0", "--db", database.url(), "--tls-cert", "cert.pem", "--tls-key", "key.pem"};
   }
 
   private void serve(Duration forHandshake) throws IOException {
