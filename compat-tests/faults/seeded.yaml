@@ -228,7 +228,7 @@
   patches:
     - file: dev/agwp/server/job/HolderCalls.java
       from: |-
-        if (found != null && change.hasLeft(found, call)) {
+        if (found != null && change.hasLeft(found.status(), call)) {
       to: |-
         if (found != null && call instanceof Completion) {
 

@@ -57,7 +57,7 @@ survivors:
     - line: wake(jobId);
       change: JobWaiters::wake
       why: For a job that ended in the moment in which the call began to wait. The look of each second does the same, so it comes that much later.
-  job.RefusedAttestation:
+  job.refusal.RefusedAttestation:
     - line: .find(keyId).revokedAt() != null
       change: with true
       why: With a good key a completion comes here only if its job was claimed again between two statements, a race that no test brings about at will.

@@ -3,6 +3,7 @@ package dev.agwp.server.job;
 import static dev.agwp.server.problem.ErrorCode.FAILED_PRECONDITION;
 
 import dev.agwp.server.caller.Caller;
+import dev.agwp.server.job.refusal.LostClaim;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.write.JobEvents;
@@ -46,7 +47,7 @@ public final class CancelJob {
     } while (job.isQueued() || job.isClaimed());
     // Cancelled before: the repeat of a call whose answer was lost.
     if (!job.state().equals("cancelled")) {
-      throw new ApiException(FAILED_PRECONDITION, "job " + jobId + " has ended as " + job.state() + " already").because(LostClaim.ended(job));
+      throw new ApiException(FAILED_PRECONDITION, "job " + jobId + " has ended as " + job.state() + " already").because(LostClaim.ended(job.state()));
     }
     return job;
   }

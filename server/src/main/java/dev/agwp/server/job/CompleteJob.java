@@ -10,10 +10,12 @@ import dev.agwp.server.http.message.JsonObject;
 import dev.agwp.server.job.HolderCalls.Applied;
 import dev.agwp.server.job.HolderCalls.Change;
 import dev.agwp.server.job.HolderCalls.Result;
+import dev.agwp.server.job.refusal.RefusedAttestation;
 import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.Completion;
 import dev.agwp.server.job.store.HolderCall;
 import dev.agwp.server.job.store.JobRow;
+import dev.agwp.server.job.store.JobStatus;
 import dev.agwp.server.job.write.JobWrites;
 import dev.agwp.server.message.CompleteJobRequest;
 import dev.agwp.server.message.Job;
@@ -40,7 +42,7 @@ public final class CompleteJob {
     }
 
     @Override
-    public boolean hasLeft(JobRow job, Completion completion) {
+    public boolean hasLeft(JobStatus job, Completion completion) {
       return job.state().equals("succeeded")
           && completion.call().token().isOf(job)
           && completion.call().holder().name().equals(job.claimedBy())
@@ -49,8 +51,8 @@ public final class CompleteJob {
     }
 
     @Override
-    public ApiException objection(Transaction tx, JobRow job, Completion completion) {
-      return RefusedAttestation.objection(tx, completion, job.queue());
+    public ApiException objection(Transaction tx, String queue, Completion completion) {
+      return RefusedAttestation.objection(tx, completion, queue);
     }
 
     @Override

@@ -6,6 +6,9 @@ import dev.agwp.server.allowance.AnswerShare;
 import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.audit.AuditMapper;
 import dev.agwp.server.caller.Caller;
+import dev.agwp.server.job.refusal.Grounds;
+import dev.agwp.server.job.refusal.LostCalls;
+import dev.agwp.server.job.refusal.LostClaim;
 import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.Completion;
 import dev.agwp.server.job.store.FencingToken;
@@ -34,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * What heartbeat, complete, fail and release have in common: one transaction, a refusal that says why, and a count of the calls that
@@ -83,23 +87,8 @@ public final class HolderCalls {
   record Result(Applied applied, ApiException refusal) {}
 
   /** One of the statements of {@link JobMapper} for calls of holders, and what only its winners leave. */
-  interface Change<C> {
+  interface Change<C> extends Grounds<C> {
     List<JobRow> apply(Transaction tx, List<C> calls);
-
-    /** Whether this very call has left the job as it stands: its answer was lost, and it is asked again. */
-    default boolean hasLeft(JobRow job, C call) {
-      return false;
-    }
-
-    /** Why this call is refused whoever holds the job; null when nothing of it is why. */
-    default ApiException objection(Transaction tx, JobRow job, C call) {
-      return null;
-    }
-
-    /** Why this call changed nothing though its caller holds the job; null when nothing of it is why. */
-    default ApiException explain(Transaction tx, JobRow job, C call) {
-      return null;
-    }
   }
 
   /**
@@ -122,12 +111,18 @@ public final class HolderCalls {
     List<CoalescedCalls.Answer> together = mayMeetOwnClaim(visible) ? coalesced.applyUndivided(visible) : coalesced.apply(visible);
     Set<String> claimedNext = together.stream().filter(answer -> answer != null && answer.refusal() == null)
         .flatMap(answer -> answer.jobs().stream().skip(1)).map(JobRow::jobId).collect(Collectors.toCollection(HashSet::new));
+    List<C> unwritten = IntStream.range(0, visible.size()).filter(i -> together.get(i) == null).mapToObj(visible::get)
+        .filter(call -> !claimedNext.contains(call.call().jobId())).toList();
+    Map<String, ApiException> refusals = new LostCalls<>(unwritten, lost, change).refuse(database);
     Iterator<CoalescedCalls.Answer> answers = together.iterator();
     return calls.stream().map(call -> {
       if (hidden.contains(call.call().jobId())) {
         return new Result(null, unknown(call));
       }
       CoalescedCalls.Answer answer = answers.next();
+      if (refusals.containsKey(call.call().jobId())) {
+        return new Result(null, refusals.get(call.call().jobId()));
+      }
       try {
         if (answer == null && !call.call().token().isGiven() && claimedNext.contains(call.call().jobId())) {
           throw olderThanTheClaim(call, lost);
@@ -217,7 +212,7 @@ public final class HolderCalls {
         return claimedNext(tx, job, call.next());
       }
       JobRow found = JobMapper.of(tx).find(call.call().jobId());
-      if (found != null && change.hasLeft(found, call)) {
+      if (found != null && change.hasLeft(found.status(), call)) {
         call.call().answer().need(found.jobId(), found.bytes());
         return new Decided(new Applied(found, claimedBefore(tx, call.next()), true), List.of(), null);
       }
@@ -239,7 +234,7 @@ public final class HolderCalls {
   }
 
   private static <C extends OfHolder> ApiException explain(Transaction tx, C call, JobRow found, ErrorCode lost, Change<C> change) {
-    ApiException objection = found == null ? null : change.objection(tx, found, call);
+    ApiException objection = found == null ? null : change.objection(tx, found.queue(), call);
     if (objection != null) {
       return objection;
     }

@@ -4,6 +4,7 @@ import static dev.agwp.server.problem.ErrorCode.ALREADY_EXISTS;
 import static dev.agwp.server.problem.ErrorCode.FAILED_PRECONDITION;
 
 import dev.agwp.server.caller.Caller;
+import dev.agwp.server.job.refusal.LostClaim;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.write.JobEvents;
@@ -63,6 +64,6 @@ public final class RetryJob {
   private static ApiException notRetried(JobRow job) {
     ApiException refusal = new ApiException(FAILED_PRECONDITION,
         "job " + job.jobId() + " is " + job.state() + "; only a dead or cancelled job can be retried");
-    return job.isQueued() || job.isClaimed() ? refusal : refusal.because(LostClaim.ended(job));
+    return job.isQueued() || job.isClaimed() ? refusal : refusal.because(LostClaim.ended(job.state()));
   }
 }

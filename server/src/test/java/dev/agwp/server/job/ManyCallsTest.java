@@ -133,14 +133,14 @@ final class ManyCallsTest {
     return "{\"job_id\": \"" + jobId + "\", \"completion\": {" + TOKEN + (more.isEmpty() ? "" : ", " + more) + "}}";
   }
 
-  private static List<String> claimed(Api api, int jobs) {
+  static List<String> claimed(Api api, int jobs) {
     IntStream.range(0, jobs).forEach(i -> api.aQueuedJob());
     JsonNode claimed = api.claim("w", "\"max_jobs\": " + jobs);
     assertThat(claimed).hasSize(jobs);
     return claimed.findValuesAsText("job_id");
   }
 
-  private static JsonNode many(Api api, String operation, List<String> jobs, String call) {
+  static JsonNode many(Api api, String operation, List<String> jobs, String call) {
     String list = operation.equals("heartbeat") ? "heartbeats" : operation.equals("complete") ? "completions" : "failures";
     String member = list.substring(0, list.length() - 1);
     return api.post("/v1/jobs/" + operation, jobs.stream()

@@ -16,7 +16,7 @@ public record FencingToken(Long attempts, boolean required) {
     return attempts != null;
   }
 
-  public boolean isOf(JobRow job) {
+  public boolean isOf(JobStatus job) {
     return attempts != null && attempts == job.attempts();
   }
 }

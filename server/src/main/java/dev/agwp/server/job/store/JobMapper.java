@@ -113,6 +113,9 @@ public interface JobMapper {
 
   JobRow find(@Param("jobId") String jobId);
 
+  /** Of those that are there, in any order. None where PostgreSQL is read-only: a standby may not know of a claim yet. */
+  List<JobStatus> statuses(@Param("rows") List<HolderCall> calls);
+
   /** Those that are there, the newest first. */
   List<JobRow> findAll(@Param("ids") Long[] seqs);
 

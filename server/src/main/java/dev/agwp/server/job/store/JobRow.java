@@ -99,6 +99,10 @@ public record JobRow(
         .labels(labels == null ? null : List.of(labels.split(NewJob.BETWEEN_LABELS)));
   }
 
+  public JobStatus status() {
+    return new JobStatus(jobId, queue, state, claimedBy, attempts, outcome, attestationDigest);
+  }
+
   private JobError lastError() {
     return errorReason == null ? null
         : new JobError().reason(errorReason).message(errorMessage).at(Timestamps.ofMillis(errorAt));

@@ -36,8 +36,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Writes what callers ask for at the same moment in one transaction, each kind of call in one statement (ADR-0015).
  *
- * <p>This is the short way for those that succeed. A call that changed nothing is applied again, alone, by its caller, and learns there
- * why; so is every call of a transaction that failed, because one of them broke a constraint or met a lock.
+ * <p>This is the short way for those that succeed. A call that changed nothing is left to its caller, to be applied alone or told
+ * why not; so is every call of a transaction that failed, because one of them broke a constraint or met a lock.
  */
 public final class CoalescedCalls {
   private static final Logger LOG = LoggerFactory.getLogger(CoalescedCalls.class);

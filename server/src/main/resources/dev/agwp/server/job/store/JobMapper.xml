@@ -769,6 +769,20 @@
      where job_id = #{jobId}
   </select>
 
+  <sql id="is_up_to_date" databaseId="postgresql">current_setting('transaction_read_only') = 'off'</sql>
+  <sql id="is_up_to_date" databaseId="sqlite">true</sql>
+
+  <select id="statuses" resultType="dev.agwp.server.job.store.JobStatus">
+    with asked as materialized (
+      select (select seq from job where job_id = value->>'job_id') as asked_seq
+        from <include refid="dialect.rows"/>
+    )
+    select job_id, queue, state, claimed_by, attempts, outcome, attestation_digest
+      from asked cross join job
+     where seq = asked_seq
+       and <include refid="is_up_to_date"/>
+  </select>
+
   <select id="findAll" resultType="dev.agwp.server.job.store.JobRow">
     select <include refid="columns"/>
       from job

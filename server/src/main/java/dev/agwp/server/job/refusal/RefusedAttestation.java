@@ -1,4 +1,4 @@
-package dev.agwp.server.job;
+package dev.agwp.server.job.refusal;
 
 import static dev.agwp.server.problem.ErrorCode.FAILED_PRECONDITION;
 import static dev.agwp.server.problem.Reason.ATTESTATION_INVALID;
@@ -11,7 +11,6 @@ import dev.agwp.attestation.Statement;
 import dev.agwp.server.attestation.Evidence;
 import dev.agwp.server.attestation.KeyMapper;
 import dev.agwp.server.caller.Caller;
-import dev.agwp.server.job.HolderCalls.Change;
 import dev.agwp.server.job.store.Completion;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobQueueRow;
@@ -24,25 +23,25 @@ import java.util.List;
 import java.util.Set;
 
 /** Says what a queue that requires attestations has against a completion: what its evidence is or is about, or is not (ADR-0019). */
-final class RefusedAttestation {
+public final class RefusedAttestation {
   private static final String NONE = "none";
 
   private RefusedAttestation() {}
 
   /** What the queue has against the evidence, whoever holds the job; null for nothing. */
-  static ApiException objection(Transaction tx, Completion completion, String queue) {
+  public static ApiException objection(Transaction tx, Completion completion, String queue) {
     return completion.objection() == null || policy(tx, queue).equals(NONE) ? null : completion.objection();
   }
 
   /** The first completion that the caller's queue has something against, unless it has won before; null for none. */
-  static Completion first(Transaction tx, Caller caller, List<Completion> completions, Change<Completion> change) {
+  public static Completion first(Transaction tx, Caller caller, List<Completion> completions, Grounds<Completion> grounds) {
     List<String> jobIds = completions.stream().map(each -> each.call().jobId()).toList();
     Set<String> requiring = JobMapper.of(tx).queuesOf(jobIds.toArray(String[]::new)).stream()
         .filter(job -> caller.queues().allow(job.queue()) && !policy(tx, job.queue()).equals(NONE))
         .map(JobQueueRow::jobId).collect(toSet());
     return completions.stream()
         .filter(each -> requiring.contains(each.call().jobId()))
-        .filter(each -> !change.hasLeft(JobMapper.of(tx).find(each.call().jobId()), each))
+        .filter(each -> !grounds.hasLeft(JobMapper.of(tx).find(each.call().jobId()).status(), each))
         .findFirst().orElse(null);
   }
 
@@ -51,7 +50,7 @@ final class RefusedAttestation {
   }
 
   /** Null when the attestation is not why. @param job as it stands */
-  static ApiException explain(Transaction tx, Completion completion, JobRow job) {
+  public static ApiException explain(Transaction tx, Completion completion, JobRow job) {
     String policy = policy(tx, job.queue());
     if (policy.equals(NONE)) {
       return null;

@@ -1,4 +1,4 @@
-package dev.agwp.server.job;
+package dev.agwp.server.job.refusal;
 
 import static dev.agwp.server.problem.ErrorCode.FAILED_PRECONDITION;
 import static dev.agwp.server.problem.ErrorCode.NOT_FOUND;
@@ -13,6 +13,7 @@ import static dev.agwp.server.problem.Reason.UNKNOWN_JOB;
 import dev.agwp.server.archive.Removed;
 import dev.agwp.server.job.store.HolderCall;
 import dev.agwp.server.job.store.JobRow;
+import dev.agwp.server.job.store.JobStatus;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.problem.ErrorCode;
 import dev.agwp.server.problem.Reason;
@@ -20,7 +21,7 @@ import dev.agwp.server.queue.QueueMapper;
 import dev.agwp.server.storage.Transaction;
 
 /** Says why a call of a holder changed no row. */
-final class LostClaim {
+public final class LostClaim {
   private LostClaim() {}
 
   /**
@@ -29,25 +30,13 @@ final class LostClaim {
    * @param job as it stands; null when there is none
    * @param code what the contract says a lost claim is for this operation; an unknown job is always not_found
    */
-  static ApiException explain(Transaction tx, HolderCall call, JobRow job, ErrorCode code) {
+  public static ApiException explain(Transaction tx, HolderCall call, JobRow job, ErrorCode code) {
     if (job == null) {
       return unknown(tx, call.jobId());
     }
-    if (job.isQueued()) {
-      return lost(call, code, NOT_HOLDER, "it is queued again");
-    }
-    if (!job.isClaimed()) {
-      return lost(call, code, ended(job), "it has ended as " + job.state());
-    }
-    if (!call.holder().name().equals(job.claimedBy())) {
-      return lost(call, code, NOT_HOLDER, "somebody else does");
-    }
-    if (call.token().isOf(job)) {
-      return null;
-    }
-    if (call.token().isGiven()) {
-      // Never the current number: whoever has lost its claim must not be able to go on with another's.
-      return lost(call, code, STALE_FENCING_TOKEN, "its fencing_token is of another claim of the job than the current one");
+    ApiException lost = of(call, job.status(), code);
+    if (lost != null || call.token().isGiven()) {
+      return lost;
     }
     if (call.token().required()) {
       return tokenRequired("this server");
@@ -58,8 +47,26 @@ final class LostClaim {
     return null;
   }
 
+  /** Null when the caller holds the job, and names no other claim of it. */
+  static ApiException of(HolderCall call, JobStatus job, ErrorCode code) {
+    if (job.state().equals("queued")) {
+      return lost(call, code, NOT_HOLDER, "it is queued again");
+    }
+    if (!job.state().equals("claimed")) {
+      return lost(call, code, ended(job.state()), "it has ended as " + job.state());
+    }
+    if (!call.holder().name().equals(job.claimedBy())) {
+      return lost(call, code, NOT_HOLDER, "somebody else does");
+    }
+    if (call.token().isGiven() && !call.token().isOf(job)) {
+      // Never the current number: whoever has lost its claim must not be able to go on with another's.
+      return lost(call, code, STALE_FENCING_TOKEN, "its fencing_token is of another claim of the job than the current one");
+    }
+    return null;
+  }
+
   /** Nothing is why any more: the job was somebody else's when the call came, and is the caller's now. */
-  static ApiException justClaimedAgain(HolderCall call, ErrorCode code) {
+  public static ApiException justClaimedAgain(HolderCall call, ErrorCode code) {
     return lost(call, code, NOT_HOLDER, "it was just claimed again");
   }
 
@@ -74,14 +81,14 @@ final class LostClaim {
   }
 
   /** Of a job that there is none of, or that is hidden from the caller. */
-  static ApiException unknown(Transaction tx, String jobId) {
+  public static ApiException unknown(Transaction tx, String jobId) {
     return Removed.JOB.isAsOld(tx, jobId)
         ? new ApiException(NOT_FOUND, "job " + jobId + " is no longer kept: jobs as old as it are removed some time after they end").because(REMOVED)
         : new ApiException(NOT_FOUND, "no job has the id " + jobId).because(UNKNOWN_JOB);
   }
 
   /** Which of the two ends a job that is neither queued nor claimed has come to. */
-  static Reason ended(JobRow job) {
-    return job.state().equals("cancelled") ? JOB_CANCELLED : JOB_ENDED;
+  public static Reason ended(String state) {
+    return state.equals("cancelled") ? JOB_CANCELLED : JOB_ENDED;
   }
 }
