@@ -122,13 +122,17 @@ public record Figures(List<Line<RunCounts>> runs, List<Line<Measured>> measured,
   private String origins() {
     return "\n## Where they come from\n\nThe load is that of the whole machine, this command included. Databases are in memory where they can be.\n\n"
         + "| | commit | day | cores | load | note |\n| --- | --- | --- | ---: | ---: | --- |\n"
-        + byOrigin(runs.stream()).map(some -> origin(text("%d runs, seeds %d to %d", some.size(), some.get(0).found().seed(),
-            some.get(some.size() - 1).found().seed()), some)).collect(joining())
+        + byOrigin(runs.stream()).map(some -> origin(seedsAndRate(some.stream().map(Line::found).toList()), some)).collect(joining())
         + byOrigin(lastHunts()).map(some -> origin(some.size() + " seeded faults", some)).collect(joining())
         + byOrigin(Stream.of(Goal.values()).flatMap(goal -> last(measured, each -> each.goal() == goal).stream()))
             .map(some -> origin(
                 some.stream().map(line -> line.found().goal().name().toLowerCase(Locale.ROOT).replace('_', ' ')).collect(joining(", ")), some))
             .collect(joining());
+  }
+
+  private static String seedsAndRate(List<RunCounts> some) {
+    return text("%d runs, seeds %d to %d: %,.0f requests a second in faults", some.size(), some.get(0).seed(), some.get(some.size() - 1).seed(),
+        some.stream().map(RunCounts::troubled).reduce(Meanwhile.NEVER, Meanwhile::plus).answersASecond());
   }
 
   private static <T> Stream<List<Line<T>>> byOrigin(Stream<Line<T>> lines) {

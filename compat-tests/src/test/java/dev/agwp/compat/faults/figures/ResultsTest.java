@@ -34,7 +34,7 @@ final class ResultsTest {
     Results later = new Results(folder, "shared");
     later.add(run(later.nextSeed(), 0));
 
-    assertThat(later.writePage()).contains("| 0 in 1,000,000 over 200 runs | met |", "1 runs, seeds 201 to 201", "| shared |");
+    assertThat(later.writePage()).contains("| 0 in 1,000,000 over 200 runs | met |", "1 runs, seeds 201 to 201: 300 requests", "| shared |");
   }
 
   @Test
