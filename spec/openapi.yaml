@@ -5090,8 +5090,9 @@ components:
             `not_holder` (the caller holds no lease that covers the path), `stale_fencing_token` (the token is not that of the lease, or an
             overlapping lease was given since), `lease_released`, `lease_expired`, `unknown_integration`, `stale_base` (the path was changed
             since `base`, or `base` is no integration of the repo). Of all of them (since 1.7.0): `removed` (there is none any more: it is as old as
-            those that were removed some time after they ended). Absent where none of them is why. It never tells the current token. Later
-            releases may add values.
+            those that were removed some time after they ended). Of any call (since 1.8.0): `slow_body` (its body did not come whole in time; nothing
+            was done, and it may be sent again as it is). Absent where none of them is why. It never tells the current token. Later releases may
+            add values.
           x-extensible-enum:
             - unknown_job
             - not_holder
@@ -5110,6 +5111,7 @@ components:
             - unknown_integration
             - stale_base
             - removed
+            - slow_body
           x-since: 1.2.0
       example:
         type: urn:agwp:problem:invalid_argument

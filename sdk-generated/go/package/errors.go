@@ -116,7 +116,8 @@ func mayPass(err error) bool {
 	if !errors.As(err, &failed) {
 		return false
 	}
-	return failed.Status == 0 || failed.Status >= 500 || failed.Status == http.StatusTooManyRequests || failed.Status == http.StatusRequestTimeout
+	return failed.Status == 0 || failed.Status >= 500 || failed.Status == http.StatusTooManyRequests || failed.Status == http.StatusRequestTimeout ||
+		failed.Reason == ReasonSlowBody
 }
 
 // retryAfter is the time that the server asked for; 0 where it did not.

@@ -26,8 +26,9 @@ class AgwpError(Exception):
         reason: why a call on a job was refused: ``unknown_job``, ``not_holder``, ``stale_fencing_token``, ``fencing_token_required``,
             ``job_ended``, ``job_cancelled``, or ``attestation_required``, ``attestation_unsigned``, ``attestation_invalid`` or
             ``attestation_mismatch``. Of leases and integrations: ``unknown_lease``, ``lease_held``, ``not_holder``,
-            ``stale_fencing_token``, ``lease_released``, ``lease_expired``, ``unknown_integration`` or ``stale_base``. Later releases may
-            add some. None where none of them is why, and from servers before 1.2.0.
+            ``stale_fencing_token``, ``lease_released``, ``lease_expired``, ``unknown_integration`` or ``stale_base``. Of all of them:
+            ``removed``. Of any call: ``slow_body``. Later releases may add some. None where none of them is why, and from servers before
+            1.2.0.
         status: the HTTP status, 400 to 599; 0 when no answer came, and 200 for one call of many, which is refused within an answer.
         field_errors: the fields at fault; empty where no field is.
         request_id: what the server's log calls this request; None when no answer came, and for one call of many.
@@ -96,7 +97,7 @@ def is_loss(reason: Optional[str]) -> bool:
 
 def may_pass(error: AgwpError) -> bool:
     """Whether the same call may be answered later: no answer came, the call came too slowly, or the server was in trouble or had too much to do."""
-    return error.status in (0, 408, 429) or error.status >= 500
+    return error.status in (0, 408, 429) or error.status >= 500 or error.reason == "slow_body"
 
 
 def is_page_of_proxy(error: AgwpError) -> bool:

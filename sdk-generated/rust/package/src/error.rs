@@ -105,7 +105,9 @@ impl Error {
     /// That does not make a repeat safe; the documentation of each method says when it is.
     #[must_use]
     pub fn is_transient(&self) -> bool {
-        matches!(self, Self::NoAnswer(_)) || self.refusal().is_some_and(|refusal| matches!(refusal.status, 408 | 429 | 500..))
+        matches!(self, Self::NoAnswer(_))
+            || self.refusal().is_some_and(|refusal| matches!(refusal.status, 408 | 429 | 500..))
+            || self.reason() == Some(&Reason::SlowBody)
     }
 
     pub(crate) fn no_answer(detail: String, cause: Option<BoxError>) -> Self {

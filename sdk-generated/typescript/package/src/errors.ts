@@ -37,8 +37,8 @@ export class AgwpError extends Error {
    * Why a call on a job was refused: `unknown_job`, `not_holder`, `stale_fencing_token`, `fencing_token_required`, `job_ended`,
    * `job_cancelled`, or `attestation_required`, `attestation_unsigned`, `attestation_invalid` or `attestation_mismatch`. Of leases and
    * integrations: `unknown_lease`, `lease_held`, `not_holder`, `stale_fencing_token`, `lease_released`, `lease_expired`,
-   * `unknown_integration` or `stale_base`. Later releases may add some. Undefined where none of them is why, and from servers before release
-   * 1.2.0.
+   * `unknown_integration` or `stale_base`. Of all of them: `removed`. Of any call: `slow_body`. Later releases may add some. Undefined where none of
+   * them is why, and from servers before release 1.2.0.
    */
   readonly reason: string | undefined;
   /** The HTTP status, 400 to 599; 0 when no answer came, and 200 for one call of many, which is refused within an answer. */
@@ -103,7 +103,10 @@ export class UnfencedServer extends Error {
 
 /** Whether the same call may be answered later: no answer came, the call came too slowly, or the server was in trouble or had too much to do. */
 export function mayPass(failed: unknown): failed is AgwpError {
-  return failed instanceof AgwpError && ([0, REQUEST_TIMEOUT, TOO_MANY_REQUESTS].includes(failed.status) || failed.status >= SERVER_ERROR);
+  return (
+    failed instanceof AgwpError &&
+    ([0, REQUEST_TIMEOUT, TOO_MANY_REQUESTS].includes(failed.status) || failed.status >= SERVER_ERROR || failed.reason === 'slow_body')
+  );
 }
 
 /** Whether it is a 404 or 409 without a code, or with one that is not spelled as those of the contract: the page of a proxy. */

@@ -159,7 +159,8 @@ final class PinnedContractTest {
     assertThat(contract.schema("Problem").at("/properties/reason/x-extensible-enum").toString()).isEqualTo(
         "[\"unknown_job\",\"not_holder\",\"stale_fencing_token\",\"fencing_token_required\",\"job_ended\",\"job_cancelled\","
             + "\"attestation_required\",\"attestation_unsigned\",\"attestation_invalid\",\"attestation_mismatch\","
-            + "\"unknown_lease\",\"lease_held\",\"lease_released\",\"lease_expired\",\"unknown_integration\",\"stale_base\",\"removed\"]");
+            + "\"unknown_lease\",\"lease_held\",\"lease_released\",\"lease_expired\",\"unknown_integration\",\"stale_base\",\"removed\","
+            + "\"slow_body\"]");
   }
 
   @Test

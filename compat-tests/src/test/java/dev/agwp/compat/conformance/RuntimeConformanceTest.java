@@ -116,6 +116,21 @@ public final class RuntimeConformanceTest extends DrivenWorker {
   }
 
   @Test
+  void a_claim_that_came_too_slowly_for_the_server_ends_no_worker() {
+    faults("/claim", Fault.SLOW_BODY);
+    String jobId = enqueue();
+
+    start(60);
+
+    claimed(jobId, 1);
+  }
+
+  @Test
+  void a_completion_that_came_too_slowly_for_the_server_is_sent_again_as_it_was() {
+    assertPassesThough(Fault.SLOW_BODY);
+  }
+
+  @Test
   void a_completion_that_a_gateway_answers_with_200_is_sent_again_as_it_was() {
     assertPassesThough(Fault.JSON_200);
   }

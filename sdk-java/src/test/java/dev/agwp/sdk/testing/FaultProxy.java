@@ -26,7 +26,7 @@ public final class FaultProxy implements AutoCloseable {
   /** What becomes of a request. */
   public enum Fault {
     PASS, DROP_REQUEST, DROP_ANSWER, ANSWER_503, ANSWER_429, ANSWER_405, ANSWER_400, UNSENT_503, PAGE_404, PAGE_408, STALLED_BODY, TWO_LENGTHS,
-    JSON_404, TEXT_404, JSON_200, PAGE_502, PAGE_504
+    JSON_404, TEXT_404, JSON_200, PAGE_502, PAGE_504, SLOW_BODY
   }
 
   /**
@@ -47,6 +47,8 @@ public final class FaultProxy implements AutoCloseable {
       Fault.JSON_200, "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: 11\r\nConnection: close\r\n\r\n{\"ok\":true}",
       Fault.PAGE_502, "HTTP/1.1 502 Bad Gateway\r\nContent-Length: 0\r\nConnection: close\r\n\r\n",
       Fault.PAGE_504, "HTTP/1.1 504 Gateway Timeout\r\nContent-Length: 0\r\nConnection: close\r\n\r\n",
+      Fault.SLOW_BODY, "HTTP/1.1 400 Bad Request\r\nContent-Type: application/problem+json\r\nContent-Length: 68\r\nConnection: close\r\n\r\n"
+          + "{\"code\":\"invalid_argument\",\"reason\":\"slow_body\",\"detail\":\"too slow\"}",
       Fault.STALLED_BODY, "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: 100\r\n\r\n{",
       Fault.TWO_LENGTHS, "HTTP/1.1 200 OK\r\nContent-Length: 2, 3\r\nConnection: close\r\n\r\n{");
   private static final Map<String, String> CODES =

@@ -1,6 +1,6 @@
 package dev.agwp.server.problem;
 
-/** Why a call on a job, a lease or an integration was refused, in the contract's words. */
+/** Why a call was refused, in the contract's words. */
 public enum Reason {
   UNKNOWN_JOB,
   NOT_HOLDER,
@@ -18,7 +18,8 @@ public enum Reason {
   LEASE_EXPIRED,
   UNKNOWN_INTEGRATION,
   STALE_BASE,
-  REMOVED;
+  REMOVED,
+  SLOW_BODY;
 
   /** The reason as the contract writes it, for example {@code not_holder}. */
   public String word() {

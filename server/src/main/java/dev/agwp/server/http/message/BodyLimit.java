@@ -5,6 +5,7 @@ import static dev.agwp.server.problem.ErrorCode.PAYLOAD_TOO_LARGE;
 import static dev.agwp.server.problem.ErrorCode.UNAVAILABLE;
 
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.problem.Reason;
 import java.time.Duration;
 
 /** The contract's limit for a request body, and the refusals of those that gather it. */
@@ -15,7 +16,7 @@ public final class BodyLimit {
 
   public static ApiException tooSlow(Duration limit) {
     return new ApiException(INVALID_ARGUMENT,
-        "the request body did not come whole within " + limit.toMillis() / 1000.0 + " seconds; send it again");
+        "the request body did not come whole within " + limit.toMillis() / 1000.0 + " seconds; send it again").because(Reason.SLOW_BODY);
   }
 
   public static ApiException tooLarge() {

@@ -107,8 +107,10 @@ final class HostileClientsTest {
     send(dripping, HEAD + "Content-Length: 100000\r\n\r\n{");
 
     await().pollInterval(Duration.ofMillis(20)).until(() -> isEnded(dripping, " "));
-    ErrorLeakTest.assertProblem(RawHttp.answer(silent.getInputStream()), 400, "invalid_argument");
+    String answer = RawHttp.answer(silent.getInputStream());
 
+    ErrorLeakTest.assertProblem(answer, 400, "invalid_argument");
+    assertThat(answer).contains("\"reason\":\"slow_body\"");
     assertThat(silent.getInputStream().read()).isEqualTo(-1);
     assertThat(ended(api, "slow_body")).isEqualTo(2);
     assertThat(database.everything()).isEqualTo(before);
