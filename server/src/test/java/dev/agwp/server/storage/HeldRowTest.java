@@ -10,9 +10,12 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -50,6 +53,28 @@ final class HeldRowTest {
       assertThat(waiting).noneMatch(CompletableFuture::isDone);
       typed.execute("rollback");
       waiting.forEach(answer -> answer.join().ok());
+    }
+  }
+
+  @Test
+  void heartbeats_for_many_wait_for_a_held_table_outside_the_database() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Statement typed = prompt.createStatement()) {
+      Api api = database.serve();
+      String one = "{\"job_id\": \"%s\", \"heartbeat\": {\"worker\": \"w\"}}";
+      String both = "{\"heartbeats\": [" + one.formatted(api.aClaimedJob("w")) + ", " + one.formatted(api.aClaimedJob("w")) + "]}";
+      typed.execute("begin; lock table job");
+      api.cancel("any").refused(503, "unavailable");
+
+      CompletableFuture<Api.Answer> waiting = api.postLater("/v1/jobs/heartbeat", both);
+
+      Set<String> tries = new HashSet<>();
+      await().pollInterval(Duration.ofMillis(10)).until(() -> {
+        tries.addAll(database.rows("select xact_start from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'"
+            + " and query like '%asked_seq%'"));
+        return tries.size() > 1;
+      });
+      typed.execute("rollback");
+      assertThat(waiting.join().ok().findValues("job")).hasSize(2);
     }
   }
 }

@@ -41,7 +41,8 @@ public final class LostCalls<C extends OfHolder> {
       return Map.of();
     }
     try {
-      return calls.get(0) instanceof Completion ? database.inTransaction(this::explain) : database.read(this::explain);
+      // Also where nothing is written: a read would keep its connection while it waits for a lock (ADR-0067).
+      return database.inTransaction(this::explain);
     } catch (ApiException unavailable) {
       // Their events may be stored or not: neither are they told as refused, nor recorded again.
       refusals.replaceAll((jobId, refusal) -> unavailable);
