@@ -49,6 +49,7 @@ import org.glassfish.grizzly.http.server.NetworkListener;
 import org.glassfish.grizzly.http.server.ServerConfiguration;
 import org.glassfish.grizzly.ssl.SSLBaseFilter;
 import org.glassfish.grizzly.threadpool.ThreadPoolConfig;
+import org.glassfish.grizzly.utils.IdleTimeoutFilter;
 import org.glassfish.jersey.grizzly2.httpserver.GrizzlyHttpContainer;
 import org.glassfish.jersey.server.ContainerFactory;
 import org.glassfish.jersey.server.ResourceConfig;
@@ -184,9 +185,9 @@ public final class HttpListener {
   /** Puts our own filters where the bytes of clients come in. */
   private static void guard(
       FilterChainBuilder filters, NetworkListener listener, OpenConnections connections, Limits limits, Problems problems) {
-    int codec = filters.indexOfType(HttpServerFilter.class);
-    filters.set(codec, new StrictHttpCodec(listener.getKeepAlive(), limits, problems, connections));
-    filters.add(codec + 1, new WholeRequests(limits, connections));
+    filters.set(filters.indexOfType(HttpServerFilter.class), new StrictHttpCodec(listener.getKeepAlive(), limits, problems, connections));
+    // The timer must see each part of a body, or it takes the connection for idle.
+    filters.add(filters.indexOfType(IdleTimeoutFilter.class) + 1, new WholeRequests(limits, connections));
     filters.add(filters.indexOfType(TransportFilter.class) + 1, connections);
   }
 

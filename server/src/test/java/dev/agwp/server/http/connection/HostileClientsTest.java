@@ -128,6 +128,21 @@ final class HostileClientsTest {
   }
 
   @Test
+  void a_connection_on_which_a_body_is_coming_is_not_idle() throws IOException {
+    Api api = database.serve(new Limits(100, 100, LONG, LONG, LONG, Duration.ofSeconds(5), MEGABYTE));
+    Socket sending = connect(api);
+    send(sending, HEAD + "Transfer-Encoding: chunked\r\n\r\n");
+    Socket idle = connect(api);
+    idle.setSoTimeout(1);
+
+    await().atMost(LONG).ignoreExceptionsInstanceOf(IOException.class)
+        .until(() -> isEnded(sending, "1\r\n \r\n") || idle.getInputStream().read() < 0);
+    send(sending, "e\r\n" + BODY + "\r\n0\r\n\r\n");
+
+    assertThat(RawHttp.answer(sending.getInputStream())).startsWith("HTTP/1.1 201");
+  }
+
+  @Test
   void an_idle_connection_is_ended() throws IOException {
     Api api = database.serve(new Limits(100, 100, LONG, LONG, LONG, Duration.ofSeconds(1), MEGABYTE));
     Socket never = connect(api);
