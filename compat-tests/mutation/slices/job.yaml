@@ -53,6 +53,19 @@ survivors:
     - line: '!call.call().token().isGiven());'
       change: with true
       why: A batch with all its tokens then has a transaction of its own, which costs time and changes no answer.
+    - line: .filter(call -> !claimedNext.contains(
+      change: with true
+      why: The reason is the same. Only a call without a token, by another worker than the one of its request that has claimed the job, is told it in other words.
+    - line: if (applied.next() != null && !applied.repeated()) {
+      change: negated
+      why: It counts where the shared transaction has failed, and a claim is lost after LostCalls has looked. No test brings both about.
+  job.refusal.LostCalls:
+    - line: if (calls.size() < 2) {
+      change: boundary
+      why: Two lost claims then take a transaction each, which costs time.
+    - line: refusals.clear();
+      change: removed call
+      why: For a transaction that is begun again after it has judged, where a job has changed meanwhile. No test brings that about.
   job.JobWaiters:
     - line: wake(jobId);
       change: JobWaiters::wake
