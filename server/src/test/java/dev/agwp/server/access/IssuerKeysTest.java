@@ -185,18 +185,17 @@ final class IssuerKeysTest {
 
   @Test
   void tokens_that_cannot_be_checked_do_not_fill_the_log_and_it_has_no_password_of_the_url() throws IOException {
-    try (KeyServer keys = new KeyServer("no keys"); TestDatabase database = TestDatabase.sqlite()) {
+    try (KeyServer keys = new KeyServer("no keys"); TestDatabase database = TestDatabase.sqlite();
+        LogLines log = LogLines.of(IssuerKeys.class.getPackageName())) {
       Api api = serve(database, keys.url().replace("//", "//me:tulip@"));
-      try (LogLines log = LogLines.of(IssuerKeys.class.getPackageName())) {
-        for (int i = 0; i < 50; i++) {
-          api.as(ISSUER.token(AS_EVER)).get("/v1/queues").refused(503, "unavailable");
-        }
-
-        assertThat(log.lines()).filteredOn(line -> line.getLevel() == Level.WARN && line.getFormattedMessage().contains(keys.url()))
-            .hasSize(keys.asked.get()).hasSizeBetween(1, 2);
-        assertThat(log.lines()).noneMatch(line -> line.getFormattedMessage().contains("tulip"));
-        assertThat(log.lines()).noneMatch(line -> line.getLevel() == Level.WARN && line.getLoggerName().equals(JwtIdentities.class.getName()));
+      for (int i = 0; i < 50; i++) {
+        api.as(ISSUER.token(AS_EVER)).get("/v1/queues").refused(503, "unavailable");
       }
+
+      assertThat(log.lines()).filteredOn(line -> line.getLevel() == Level.WARN && line.getFormattedMessage().contains(keys.url()))
+          .hasSize(keys.asked.get()).hasSizeBetween(1, 2);
+      assertThat(log.lines()).noneMatch(line -> line.getFormattedMessage().contains("tulip"));
+      assertThat(log.lines()).noneMatch(line -> line.getLevel() == Level.WARN && line.getLoggerName().equals(JwtIdentities.class.getName()));
     }
   }
 

@@ -35,12 +35,14 @@ final class HangingDiskTest {
   private static final String ORIGIN = "https://app.example";
   private static final String JOB = "{\"queue\": \"hangs\"}";
 
+  private final LogLines log = LogLines.of("agwp.requests");
   private final TestDatabase database = TestDatabase.sqlite();
   private final Api api = database.serve(AllowedOrigins.of(List.of(ORIGIN)), SHORT);
 
   @AfterEach
   void stop() {
     database.close();
+    log.close();
   }
 
   @Test
@@ -61,7 +63,7 @@ final class HangingDiskTest {
 
   @Test
   void the_log_says_which_call_hangs_and_where() {
-    try (LogLines log = LogLines.of("agwp.requests"); HangingDisk disk = HangingDisk.under(api, "hangs")) {
+    try (HangingDisk disk = HangingDisk.under(api, "hangs")) {
       String requestId = api.postLater("/v1/jobs", JOB).join().header("X-Request-Id");
 
       assertThat(disk.hangs()).isCompleted();

@@ -118,7 +118,8 @@ final class OperationsTest {
       holds.setAutoCommit(false);
       statement.execute("lock table job, queue in access exclusive mode");
       List<CompletableFuture<Api.Answer>> waiting = IntStream.range(0, 200).mapToObj(i -> api.postLater("/v1/jobs", "{\"queue\": \"q\"}")).toList();
-      await().until(() -> database.number("select count(*) from pg_stat_activity where wait_event_type = 'Lock' and query like '%job%'") > 0);
+      await().until(() -> database.number("select count(*) from pg_stat_activity where datname = current_database() "
+          + "and wait_event_type = 'Lock' and query like '%job%'") > 0);
 
       long begun = System.nanoTime();
       assertThat(api.get("/healthz").status()).isEqualTo(200);

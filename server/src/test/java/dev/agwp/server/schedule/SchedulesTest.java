@@ -91,12 +91,12 @@ final class SchedulesTest {
 
   @EveryDatabase
   void a_schedule_that_is_on_time_comes_before_those_that_make_up_for_much_which_the_log_names_once(TestDatabase database) {
-    Api api = database.serve();
-    String behind = "behind-" + UUID.randomUUID();
-    set(api, behind, YEARLY, JOB, "\"missed_runs\": \"all\"").ok();
-    set(api, "punctual", YEARLY, "\"job\": {\"queue\": \"punctual\"}").ok();
-    long now = Instant.now().toEpochMilli();
     try (LogLines log = LogLines.of(ScheduledRuns.class)) {
+      Api api = database.serve();
+      String behind = "behind";
+      set(api, behind, YEARLY, JOB, "\"missed_runs\": \"all\"").ok();
+      set(api, "punctual", YEARLY, "\"job\": {\"queue\": \"punctual\"}").ok();
+      long now = Instant.now().toEpochMilli();
       database.change("update schedule set cron = '0 * * * *', next_at = " + now + " - case when name = 'punctual' then 0 else "
           + Duration.ofHours(5).toMillis() + " end");
 
@@ -243,11 +243,11 @@ final class SchedulesTest {
 
   @EveryDatabase
   void a_schedule_whose_job_cannot_be_read_holds_up_no_other_is_named_in_the_log_and_runs_once_it_is_mended(TestDatabase database) {
-    Api api = database.serve();
-    String name = "broken-" + UUID.randomUUID();
-    set(api, name, YEARLY, JOB).ok();
-    set(api, "whole", YEARLY, JOB).ok();
     try (LogLines log = LogLines.of(ScheduledRuns.class)) {
+      Api api = database.serve();
+      String name = "broken";
+      set(api, name, YEARLY, JOB).ok();
+      set(api, "whole", YEARLY, JOB).ok();
       database.change("update schedule set job = '[]', next_at = 1000 where name = '" + name + "'");
       for (int look = 0; look < 2; look++) {
         database.change("update schedule set next_at = 2000 where name = 'whole'");
@@ -255,10 +255,10 @@ final class SchedulesTest {
       }
 
       assertThat(log.lines()).filteredOn(line -> line.getFormattedMessage().contains(name + " cannot be read")).hasSize(1);
+      assertThat(api.get("/v1/schedules").ok().at("/schedules/0/job")).hasToString("{\"queue\":\"q\"}");
+      set(api, name, JOB).ok();
+      assertThat(api.claim("w", Api.SOON)).hasSize(1);
     }
-    assertThat(api.get("/v1/schedules").ok().at("/schedules/0/job")).hasToString("{\"queue\":\"q\"}");
-    set(api, name, JOB).ok();
-    assertThat(api.claim("w", Api.SOON)).hasSize(1);
   }
 
   @EveryDatabase

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.read.ListAppender;
+import dev.agwp.server.testing.LogLines;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -35,20 +36,18 @@ final class LogTextTest {
 
   @Test
   void that_a_client_has_left_is_no_error_and_what_else_fails_in_an_answer_is() {
-    Logger jersey = (Logger) LoggerFactory.getLogger(HangUps.TOLD_BY);
-    ListAppender<ILoggingEvent> log = new ListAppender<>();
-    log.start();
-    jersey.addAppender(log);
+    Logger jersey = LogLines.logger(HangUps.TOLD_BY);
 
-    jersey.error("it has left", new IOException("Broken pipe"));
-    jersey.error("it cannot be written", new IllegalStateException());
+    try (LogLines log = LogLines.of(HangUps.TOLD_BY)) {
+      jersey.error("it has left", new IOException("Broken pipe"));
+      jersey.error("it cannot be written", new IllegalStateException());
 
-    jersey.detachAppender(log);
-    assertThat(log.list).extracting(ILoggingEvent::getMessage).contains("it cannot be written").doesNotContain("it has left");
+      assertThat(log.lines()).extracting(ILoggingEvent::getMessage).containsExactly("it cannot be written");
+    }
   }
 
   private static String written(String message, Throwable cause) {
-    Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+    Logger root = LogLines.logger(Logger.ROOT_LOGGER_NAME);
     OutputStreamAppender<ILoggingEvent> stderr = (OutputStreamAppender<ILoggingEvent>) root.getAppender("stderr");
     return new String(stderr.getEncoder().encode(new LoggingEvent(null, root, Level.ERROR, message, cause, null)), StandardCharsets.UTF_8);
   }

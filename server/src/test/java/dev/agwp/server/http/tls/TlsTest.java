@@ -13,6 +13,7 @@ import dev.agwp.server.caller.Scope;
 import dev.agwp.server.http.connection.Limits;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.Certificates;
+import dev.agwp.server.testing.LogLines;
 import dev.agwp.server.testing.RawHttp;
 import dev.agwp.server.testing.TestDatabase;
 import java.io.DataInputStream;
@@ -50,9 +51,6 @@ final class TlsTest {
   private static final byte TLS_ALERT = 0x15;
   private static final String ENQUEUE = "POST /v1/jobs HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 14\r\n\r\n{\"queue\": \"q\"}";
   private static final Duration OFTEN = Duration.ofMillis(50);
-  private static final ListAppender<ILoggingEvent> LOGGED = new ListAppender<>();
-
-  private static Logger log;
 
   @TempDir
   private static Path ours;
@@ -64,6 +62,7 @@ final class TlsTest {
   @TempDir
   private Path files;
   private final TestDatabase database = TestDatabase.sqlite();
+  private final LogLines log = LogLines.of(TlsFiles.class);
 
   @BeforeAll
   static void sign() {
@@ -77,19 +76,11 @@ final class TlsTest {
     authority.signEndingSoon("ended", "CN=server", 0);
     foreign = new Certificates(others);
     foreign.sign("by-name", "EC", "CN=build-7");
-    LOGGED.start();
-    // A stand-in is answered while another test starts the logging.
-    log = (Logger) await().until(() -> LoggerFactory.getLogger(TlsFiles.class), Logger.class::isInstance);
-    log.addAppender(LOGGED);
-  }
-
-  @AfterAll
-  static void forget() {
-    log.detachAppender(LOGGED);
   }
 
   @AfterEach
   void close() {
+    log.close();
     database.close();
   }
 
@@ -197,13 +188,12 @@ final class TlsTest {
   @Test
   void a_pair_that_cannot_be_used_leaves_the_one_before_in_use() throws IOException {
     URI server = serve("rsa", null).base();
-    LOGGED.list.clear();
 
     authority.writeKey("ec", files.resolve("key.pem"));
 
-    await().until(() -> LOGGED.list.stream().anyMatch(line -> line.getFormattedMessage().contains("cannot be used")));
+    await().until(() -> log.lines().stream().anyMatch(line -> line.getFormattedMessage().contains("cannot be used")));
     assertThat(shownBy(server).getPublicKey().getAlgorithm()).isEqualTo("RSA");
-    assertThat(LOGGED.list).noneMatch(line -> line.getFormattedMessage().contains("PRIVATE KEY-----\n"));
+    assertThat(log.lines()).noneMatch(line -> line.getFormattedMessage().contains("PRIVATE KEY-----\n"));
     authority.writeChain("ec", files.resolve("cert.pem"));
     await().until(() -> shownBy(server).getPublicKey().getAlgorithm().equals("EC"));
   }
@@ -215,7 +205,7 @@ final class TlsTest {
     Files.delete(files.resolve("cert.pem"));
 
     await().during(OFTEN.multipliedBy(10))
-        .until(() -> List.copyOf(LOGGED.list).stream().filter(line -> line.getFormattedMessage().contains("there is no file " + files)).count() == 1);
+        .until(() -> log.lines().stream().filter(line -> line.getFormattedMessage().contains("there is no file " + files)).count() == 1);
   }
 
   @Test
