@@ -13,8 +13,8 @@ import (
 type Error struct {
 	// Code is the kind of problem, for example [CodeInvalidArgument]; [CodeUnavailable] when no answer came.
 	Code string `json:"code"`
-	// Reason says why a call on a job, a lease or an integration was refused, for example [ReasonStaleFencingToken]; empty where none of them is
-	// why, and from servers before release 1.2.0.
+	// Reason says why a call on a job, a lease or an integration was refused, for example [ReasonStaleFencingToken]; any call can have
+	// [ReasonSlowBody]. It is empty where none of them is why, and from servers before release 1.2.0.
 	Reason string `json:"reason,omitempty"`
 	// Status is the HTTP status, 400 to 599; 0 when no answer came, and 200 for one call of many, which is refused within an answer.
 	Status int `json:"-"`

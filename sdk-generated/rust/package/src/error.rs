@@ -40,7 +40,8 @@ pub enum Error {
 pub struct Refusal {
     /// The kind of problem.
     pub code: Code,
-    /// Why a call on a job, a lease or an integration was refused. `None` where none of them is why, and from servers before release 1.2.0.
+    /// Why a call on a job, a lease or an integration was refused; any call can have [`Reason::SlowBody`]. `None` where none of them is
+    /// why, and from servers before release 1.2.0.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub reason: Option<Reason>,
     /// The HTTP status, 400 to 599; 200 for one call of many, which is refused within an answer.

@@ -27,7 +27,10 @@ open class AgwpException internal constructor(refusal: Refusal, cause: Throwable
   /** The kind of problem, for example `invalid_argument`. When something in between answered it is `internal`, and from [answer] null. */
   val code: String? = refusal.code
 
-  /** Why a call on a job, a lease or an integration was refused, for example `stale_fencing_token`; null where the code says all. */
+  /**
+   * Why a call on a job, a lease or an integration was refused, for example `stale_fencing_token`; any call can have `slow_body`. Null where the code
+   * says all.
+   */
   val reason: String? = refusal.reason
 
   /** The fields at fault; empty where no field is. */
