@@ -157,7 +157,7 @@ public final class Database implements AutoCloseable {
   }
 
   private <T> T written(LockWaits.Wait wait, Function<Transaction, T> work) {
-    return writer == null ? once(writePool, work.compose(tx -> tx.begun(wait))) : writer.afterOthers(() -> once(writePool, work));
+    return writer == null ? once(writePool, wait, work) : writer.afterOthers(() -> once(writePool, wait, work));
   }
 
   private <T> T tries(LockWaits.Wait wait, Function<LockWaits.Wait, T> oneTry) {
@@ -258,18 +258,15 @@ public final class Database implements AutoCloseable {
     return cause != null && kind.isUnavailable(cause);
   }
 
-  /** Reads; on SQLite without waiting for the one writer. */
+  /** Reads; on SQLite without waiting for the one writer. Like all work it may be begun again, where it has met a lock. */
   public <T> T read(Function<Transaction, T> work) {
-    try {
-      return once(readPool, work);
-    } catch (PersistenceException failed) {
-      throw explained(failed, sqlCause(failed));
-    }
+    return tries(lockWaits.ofTransaction(false), wait -> once(readPool, wait, work));
   }
 
   /** Reads many rows for a caller, as for a list or a count. Few do so at once, so that a connection is left for holders. */
   public <T> T browse(Function<Transaction, T> work) {
-    return browsing.within(() -> readPool == writePool ? turns.within(() -> read(work)) : read(work));
+    return tries(lockWaits.ofTransaction(false),
+        wait -> browsing.within(() -> readPool == writePool ? turns.within(() -> once(readPool, wait, work)) : once(readPool, wait, work)));
   }
 
   /** A session outside any transaction and outside the pool's hands until it is closed: for LISTEN. */
@@ -330,7 +327,7 @@ public final class Database implements AutoCloseable {
     }
   }
 
-  private <T> T once(HikariDataSource pool, Function<Transaction, T> work) {
+  private <T> T once(HikariDataSource pool, LockWaits.Wait wait, Function<Transaction, T> work) {
     Connection connection = connection(pool, false);
     try (SqlSession session = sessions.openSession(connection)) {
       // SQLite has no connection that could be ended by another thread, and waits for nobody but its one writer.
@@ -339,7 +336,7 @@ public final class Database implements AutoCloseable {
         writer.hasBegun();
       }
       try {
-        Transaction transaction = new Transaction(session, tables);
+        Transaction transaction = new Transaction(session, tables).begun(wait);
         T answer = work.apply(transaction);
         commit(transaction);
         transaction.afterCommit();

@@ -11,7 +11,7 @@ public final class Transaction {
   private final SqlSession session;
   private final Tables tables;
   private final Map<Class<?>, Participant> participants = new LinkedHashMap<>();
-  /** Null where it only reads, and on SQLite. */
+  /** Null in that of a probe. */
   private LockWaits.Wait wait;
 
   Transaction(SqlSession session, Tables tables) {

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** ADR-0067: somebody's prompt holds the rows of a job and its queue, and their callers come again and again. */
@@ -43,17 +44,39 @@ final class HeldRowTest {
             case "cancel" -> api.postLater("/v1/jobs/" + held + "/cancel", "{}");
             default -> api.postLater("/v1/jobs", "{\"queue\": \"held\", \"after\": [\"" + held + "\"]}");
           }).toList();
-      await().pollInterval(Duration.ofMillis(10))
-          .until(() -> database.number("select count(*) from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'") > 0);
 
-      for (int i = 0; i < 3; i++) {
-        api.call("heartbeat", running, "w").ok();
-        api.get("/v1/jobs?queue=q").ok();
-      }
-      assertThat(waiting).noneMatch(CompletableFuture::isDone);
+      assertOthersPass(database, api, running, waiting);
       typed.execute("rollback");
       waiting.forEach(answer -> answer.join().ok());
     }
+  }
+
+  /** As while VACUUM FULL writes the table anew. */
+  @ParameterizedTest
+  @CsvSource({"/v1/integrations/none, 404", "/v1/integrations?repo=r, 200"})
+  void reads_of_a_held_table_leave_the_others_their_turn_and_go_on_when_it_is_free(String path, int status) throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Statement typed = prompt.createStatement()) {
+      Api api = database.serve();
+      String running = api.aClaimedJob("w");
+      typed.execute("begin; lock table integration");
+      api.get(path).refused(503, "unavailable");
+
+      List<CompletableFuture<Api.Answer>> waiting = IntStream.range(0, MORE_THAN_CONNECTIONS).mapToObj(i -> api.getLater(path)).toList();
+
+      assertOthersPass(database, api, running, waiting);
+      typed.execute("rollback");
+      assertThat(waiting).extracting(answer -> answer.join().status()).containsOnly(status);
+    }
+  }
+
+  private static void assertOthersPass(TestDatabase database, Api api, String running, List<CompletableFuture<Api.Answer>> waiting) {
+    await().pollInterval(Duration.ofMillis(10))
+        .until(() -> database.number("select count(*) from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'") > 0);
+    for (int i = 0; i < 3; i++) {
+      api.call("heartbeat", running, "w").ok();
+      api.get("/v1/jobs?queue=q").ok();
+    }
+    assertThat(waiting).noneMatch(CompletableFuture::isDone);
   }
 
   @Test

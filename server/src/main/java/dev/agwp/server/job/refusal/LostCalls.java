@@ -41,7 +41,6 @@ public final class LostCalls<C extends OfHolder> {
       return Map.of();
     }
     try {
-      // Also where nothing is written: a read would keep its connection while it waits for a lock (ADR-0067).
       return database.inTransaction(this::explain);
     } catch (ApiException unavailable) {
       // Their events may be stored or not: neither are they told as refused, nor recorded again.
