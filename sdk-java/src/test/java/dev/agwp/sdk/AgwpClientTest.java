@@ -24,7 +24,6 @@ import dev.agwp.sdk.testing.FaultProxy;
 import dev.agwp.sdk.testing.FaultProxy.Fault;
 import dev.agwp.sdk.testing.HostedServer;
 import dev.agwp.sdk.testing.SharedServer;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -315,18 +314,15 @@ final class AgwpClientTest {
   }
 
   @Test
-  void a_server_that_refuses_connections_is_tried_again_and_then_told() throws java.io.IOException {
-    int free;
-    try (ServerSocket socket = new ServerSocket(0)) {
-      free = socket.getLocalPort();
-    }
-    try (AgwpClient nobody = AgwpClient.builder(URI.create("http://127.0.0.1:" + free)).triesMax(3).build()) {
+  void a_server_that_refuses_connections_is_tried_again_and_then_told() {
+    // No server of another test is given this port.
+    try (AgwpClient nobody = AgwpClient.builder(URI.create("http://127.0.0.1:1")).triesMax(3).build()) {
       NoAnswerException noAnswer = catchThrowableOfType(NoAnswerException.class,
           () -> nobody.enqueueJob(new EnqueueJobRequest().queue(queue)));
 
       assertThat(noAnswer.code()).isEqualTo("unavailable");
       assertThat(noAnswer.status()).isZero();
-      assertThat(noAnswer).hasMessageContaining("127.0.0.1:" + free);
+      assertThat(noAnswer).hasMessageContaining("127.0.0.1:1");
     }
   }
 

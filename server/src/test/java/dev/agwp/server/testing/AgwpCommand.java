@@ -78,6 +78,8 @@ public final class AgwpCommand {
 
   /** Runs a command to its end in this process, where it takes no second to start. */
   public static Ran here(String... args) {
+    // A command sets the log up, which another test may just be starting.
+    LogLines.logger("agwp");
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     CommandLine command = Main.commandLine(args).setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
