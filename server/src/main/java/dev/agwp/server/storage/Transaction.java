@@ -59,6 +59,7 @@ public final class Transaction {
   }
 
   void beforeCommit() {
+    wait.end();
     participants.values().forEach(each -> each.beforeCommit(this));
   }
 

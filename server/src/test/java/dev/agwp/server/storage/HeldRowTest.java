@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.testing.Api;
+import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Timed;
 import java.sql.Connection;
@@ -90,14 +91,36 @@ final class HeldRowTest {
 
       CompletableFuture<Api.Answer> waiting = api.postLater("/v1/jobs/heartbeat", both);
 
-      Set<String> tries = new HashSet<>();
-      await().pollInterval(Duration.ofMillis(10)).until(() -> {
-        tries.addAll(database.rows("select xact_start from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'"
-            + " and query like '%asked_seq%'"));
-        return tries.size() > 1;
-      });
+      awaitSecondTry(database, "asked_seq");
       typed.execute("rollback");
       assertThat(waiting.join().ok().findValues("job")).hasSize(2);
     }
+  }
+
+  @Test
+  void a_call_that_meets_a_held_audit_log_at_its_end_waits_too() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Statement typed = prompt.createStatement()) {
+      Api api = database.serve();
+      typed.execute("begin; lock table integration");
+      api.get("/v1/integrations/none").refused(503, "unavailable");
+      typed.execute("lock table audit_segment");
+
+      CompletableFuture<Api.Answer> waiting = api.postLater("/v1/jobs", "{\"queue\": \"q\"}");
+
+      awaitSecondTry(database, "insert into audit_segment");
+      typed.execute("rollback");
+      waiting.join().ok();
+      AuditRows.awaitSealed(database);
+      assertThat(database.rows("select (select count(*) from job), (select seq from audit_head)")).containsExactly("1|1");
+    }
+  }
+
+  private static void awaitSecondTry(TestDatabase database, String partOfStatement) {
+    Set<String> tries = new HashSet<>();
+    await().pollInterval(Duration.ofMillis(10)).until(() -> {
+      tries.addAll(database.rows("select xact_start from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'"
+          + " and query like '%" + partOfStatement + "%'"));
+      return tries.size() > 1;
+    });
   }
 }

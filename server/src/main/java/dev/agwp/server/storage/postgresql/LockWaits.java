@@ -46,6 +46,7 @@ public final class LockWaits {
     /** The oldest open transaction at the first try, 0 before it, and whether that is still so. */
     private long oldest;
     private boolean isOldestOpen;
+    private boolean isAtEnd;
 
     private Wait(boolean isShared) {
       this.isShared = isShared;
@@ -62,6 +63,7 @@ public final class LockWaits {
 
     /** Before the first statement of each try. */
     public void begin(Connection connection) {
+      isAtEnd = false;
       if (!isBrief) {
         return;
       }
@@ -74,9 +76,14 @@ public final class LockWaits {
       }
     }
 
+    /** Before the last statement, that of the audit log: its lock is none that just one call needs, so a shared transaction waits for it too. */
+    public void end() {
+      isAtEnd = true;
+    }
+
     /** Whether a try that failed so is to be followed by another; if so after a pause, which an interrupt ends. @param cause may be null */
     public boolean goesOn(SQLException cause) {
-      if (cause == null || !LOCK_NOT_AVAILABLE.equals(cause.getSQLState()) || isBrief && isShared) {
+      if (cause == null || !LOCK_NOT_AVAILABLE.equals(cause.getSQLState()) || isBrief && isShared && !isAtEnd) {
         return false;
       }
       long leftNanos = PATIENCE_NANOS - (nanos.getAsLong() - begunNanos);
