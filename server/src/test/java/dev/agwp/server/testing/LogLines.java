@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.LoggerFactory;
@@ -45,7 +46,7 @@ public final class LogLines implements AutoCloseable {
 
   /** Not the stand-in that is answered while another test starts the logging. */
   public static Logger logger(String name) {
-    return (Logger) await().until(() -> LoggerFactory.getLogger(name), Logger.class::isInstance);
+    return (Logger) await().pollDelay(Duration.ZERO).until(() -> LoggerFactory.getLogger(name), Logger.class::isInstance);
   }
 
   public List<ILoggingEvent> lines() {
