@@ -26,6 +26,7 @@ public final class AnswerShare {
   private final BooleanSupplier connected;
   private final Unread unread;
   private final Set<String> rows = new HashSet<>();
+  private long pageBytes;
   private volatile long bytes;
   private volatile boolean onThread;
   private volatile boolean written;
@@ -56,14 +57,15 @@ public final class AnswerShare {
     return this == NONE || wantedBytes <= SMALL_ANSWER_BYTES ? wantedBytes : Math.min(wantedBytes, memory.roomFor(this) / MEMORY_PER_BYTE);
   }
 
-  /** As {@link #room}, and holds them. */
-  public long holdUpTo(long wantedBytes) {
+  /** As {@link #room}, and holds them for the one page of this answer. One that is read again, after its transaction was undone, counts once. */
+  public long holdPage(long wantedBytes) {
     if (this == NONE || wantedBytes <= SMALL_ANSWER_BYTES) {
       return wantedBytes;
     }
     synchronized (memory) {
       long room = room(wantedBytes);
-      add(room);
+      add(room - pageBytes);
+      pageBytes = room;
       return room;
     }
   }

@@ -6,9 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.http.connection.Limits;
+import dev.agwp.server.http.page.Page;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.AgwpCommand.Running;
+import dev.agwp.server.testing.AnswerRoom;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
@@ -63,6 +65,15 @@ final class AnswerMemoryTest {
         assertThat(server.process().isAlive()).isTrue();
       }
     }
+  }
+
+  @Test
+  void a_page_that_is_read_again_as_for_a_held_table_counts_once() {
+    Runnable page = () -> Page.rowsThatFit(List.of(100_000L, 100_000L));
+
+    long besideThreeTries = AnswerRoom.roomOfOthers(() -> Collections.nCopies(3, page).forEach(Runnable::run));
+
+    assertThat(besideThreeTries).isEqualTo(AnswerRoom.roomOfOthers(page)).isLessThan(AnswerRoom.ALL);
   }
 
   @EveryDatabase

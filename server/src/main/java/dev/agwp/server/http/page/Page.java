@@ -36,7 +36,7 @@ public record Page(long newest, long oldest, String nextToken) {
   public static int rowsThatFit(List<Long> sizes) {
     long wanted = Math.min(BYTES_MAX, sizes.stream().mapToLong(Long::longValue).sum());
     AnswerShare answer = AnswerShare.ofCall();
-    long left = answer.holdUpTo(wanted);
+    long left = answer.holdPage(wanted);
     int fit = 0;
     while (fit < sizes.size() && sizes.get(fit) <= left) {
       left -= sizes.get(fit++);
