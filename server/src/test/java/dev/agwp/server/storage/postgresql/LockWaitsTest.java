@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -19,6 +20,21 @@ final class LockWaitsTest {
 
   private final AtomicLong seconds = new AtomicLong();
   private final LockWaits waits = new LockWaits(() -> TimeUnit.SECONDS.toNanos(seconds.get()));
+
+  @Test
+  void a_shared_transaction_that_has_waited_for_the_audit_log_still_waits_for_no_row() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection ofCalls = database.connect()) {
+      waits.ofTransaction(false).goesOn(IN_VAIN);
+      LockWaits.Wait wait = waits.ofTransaction(true);
+      wait.begin(ofCalls);
+      wait.end();
+      assertThat(wait.goesOn(IN_VAIN)).isTrue();
+
+      wait.begin(ofCalls);
+
+      assertThat(wait.goesOn(IN_VAIN)).isFalse();
+    }
+  }
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
