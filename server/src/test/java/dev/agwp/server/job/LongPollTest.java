@@ -224,7 +224,10 @@ final class LongPollTest {
 
   @EveryDatabase
   void a_signal_that_comes_while_a_claim_gets_a_job_lets_the_next_one_try(TestDatabase file) {
-    try (Database database = AgwpDatabase.open(file.url()); ClaimWaiters waiters = new ClaimWaiters(database, request -> {})) {
+    ThreadGroup own = new ThreadGroup("not of other tests");
+    try (Database database = AgwpDatabase.open(file.url());
+        ClaimWaiters waiters =
+            CompletableFuture.supplyAsync(() -> new ClaimWaiters(database, request -> {}), task -> new Thread(own, task).start()).join()) {
       BlockingQueue<List<JobRow>> ofSecond = new LinkedBlockingQueue<>(List.of(List.of()));
       List<CompletionStage<List<JobRow>>> second = new ArrayList<>();
       CompletionStage<List<JobRow>> first = claimOrWait(waiters, 60, () -> {
@@ -232,8 +235,9 @@ final class LongPollTest {
         ofSecond.add(Collections.singletonList(null));
         waiters.wake("q");
         // The signal has found the first at its try, and that is all it did.
-        await().until(() -> Thread.getAllStackTraces().keySet().stream()
-            .filter(thread -> thread.getName().equals("agwp-claim-waiters")).allMatch(thread -> thread.getState() == Thread.State.WAITING));
+        await().untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
+            .filteredOn(thread -> thread.getThreadGroup() == own && thread.getName().equals("agwp-claim-waiters"))
+            .extracting(Thread::getState).containsOnly(Thread.State.WAITING));
         return Collections.singletonList(null);
       });
 

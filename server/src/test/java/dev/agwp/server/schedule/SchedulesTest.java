@@ -21,6 +21,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalTime;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
@@ -75,17 +76,17 @@ final class SchedulesTest {
   @EveryDatabase
   void what_was_missed_is_left_out_or_made_up_for_as_the_schedule_says(TestDatabase database) {
     Api api = database.serve();
+    String hourlyButNotSoon = "\"cron\": \"%d * * * *\"".formatted(LocalTime.now(ZoneOffset.UTC).plusMinutes(30).getMinute());
     for (String missed : List.of("skip", "one", "all")) {
-      set(api, missed, "\"cron\": \"0 * * * *\"", "\"job\": {\"queue\": \"" + missed + "\"}", "\"missed_runs\": \"" + missed + "\"").ok();
+      set(api, missed, hourlyButNotSoon, "\"job\": {\"queue\": \"" + missed + "\"}", "\"missed_runs\": \"" + missed + "\"").ok();
     }
 
-    // An hour is full at most once more while the test runs.
     comesNow(database, Duration.ofHours(5).plusMinutes(1));
 
     await().until(() -> database.number("select count(*) from schedule where next_at <= " + Instant.now().toEpochMilli()) == 0);
-    assertThat(depth(api, "skip")).isLessThanOrEqualTo(1);
-    assertThat(depth(api, "one")).isBetween(1L, 2L);
-    assertThat(depth(api, "all")).isBetween(6L, 7L);
+    assertThat(depth(api, "skip")).isZero();
+    assertThat(depth(api, "one")).isEqualTo(1);
+    assertThat(depth(api, "all")).isEqualTo(6);
   }
 
   @EveryDatabase
