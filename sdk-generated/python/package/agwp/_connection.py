@@ -176,7 +176,7 @@ class _HttpPool(urllib3.HTTPConnectionPool):
 
 
 class _HttpsPool(_HttpPool, urllib3.HTTPSConnectionPool):
-    ConnectionCls = _Https  # pyright: ignore[reportAssignmentType]
+    ConnectionCls = _Https
 
 
 def make_endable(pools: urllib3.PoolManager) -> None:
