@@ -2,6 +2,7 @@ package dev.agwp.server.retention;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.server.http.message.Json;
+import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
 import java.time.Instant;
 import java.util.List;
@@ -37,8 +38,8 @@ final class OldAttestations implements OldRecords.Kind<OldAttestations.Attested>
   }
 
   @Override
-  public List<Attested> find(Transaction tx) {
-    List<Attested> next = RetentionMapper.of(tx).attested(lastId, endId, keptSeconds, AT_ONCE);
+  public List<Attested> find(Database database) {
+    List<Attested> next = database.read(tx -> RetentionMapper.of(tx).attested(lastId, endId, keptSeconds, AT_ONCE));
     if (next.isEmpty()) {
       return null;
     }

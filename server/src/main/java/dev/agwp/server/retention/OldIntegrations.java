@@ -4,6 +4,7 @@ import dev.agwp.server.archive.Removed;
 import dev.agwp.server.lease.LeaseRepo;
 import dev.agwp.server.lease.integration.IntegrationMapper;
 import dev.agwp.server.lease.integration.IntegrationRow;
+import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
 import java.time.Instant;
 import java.util.List;
@@ -32,8 +33,8 @@ final class OldIntegrations implements OldRecords.Kind<OldIntegrations.Integrate
   }
 
   @Override
-  public List<Integrated> find(Transaction tx) {
-    List<Integrated> old = after(tx, lastSequence).toList();
+  public List<Integrated> find(Database database) {
+    List<Integrated> old = database.read(tx -> after(tx, lastSequence).toList());
     if (old.isEmpty()) {
       return null;
     }

@@ -5,6 +5,7 @@ import dev.agwp.server.lease.JsonList;
 import dev.agwp.server.lease.LeaseMapper;
 import dev.agwp.server.lease.LeaseRepo;
 import dev.agwp.server.lease.LeaseRow;
+import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
 import java.time.Instant;
 import java.util.List;
@@ -35,8 +36,8 @@ final class OldLeases implements OldRecords.Kind<OldLeases.Ended> {
   }
 
   @Override
-  public List<Ended> find(Transaction tx) {
-    List<Ended> next = RetentionMapper.of(tx).leases(repo, lastToken, endedUntil, AT_ONCE);
+  public List<Ended> find(Database database) {
+    List<Ended> next = database.read(tx -> RetentionMapper.of(tx).leases(repo, lastToken, endedUntil, AT_ONCE));
     if (next.isEmpty() || next.get(0).isYoung()) {
       return null;
     }

@@ -49,7 +49,7 @@ public final class OldRecords implements AutoCloseable {
    */
   interface Kind<R> {
     /** The next are looked at: those of them that are old enough, or null when there are no more. */
-    List<R> find(Transaction tx);
+    List<R> find(Database database);
 
     /** What one weighs in a {@link Portion}. */
     long bytes(R record);
@@ -159,7 +159,7 @@ public final class OldRecords implements AutoCloseable {
     List<R> old = List.of();
     while (old != null && old.isEmpty() && !closing) {
       turn.keep();
-      old = database.read(kind::find);
+      old = kind.find(database);
     }
     return old == null ? List.of() : Portion.of(old, kind::bytes).stream().map(portion -> new Old<>(kind, portion)).toList();
   }

@@ -190,7 +190,7 @@ final class EndedJobsTest {
     database.change("update queue set retain_attestations = 60");
     try (Database opened = AgwpDatabase.open(database.url())) {
       OldAttestations old = new OldAttestations(null, Instant.now().plusSeconds(1));
-      List<OldAttestations.Attested> found = opened.read(old::find);
+      List<OldAttestations.Attested> found = old.find(opened);
       assertThat(found).hasSize(1);
 
       database.change("update queue set retain_attestations = null");

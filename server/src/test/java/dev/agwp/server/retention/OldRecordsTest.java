@@ -240,7 +240,7 @@ final class OldRecordsTest {
   private static <R> String removeAfter(TestDatabase database, Function<Instant, OldRecords.Kind<R>> kindAt, Runnable meanwhile) {
     try (Database opened = AgwpDatabase.open(database.url())) {
       OldRecords.Kind<R> kind = kindAt.apply(Instant.ofEpochMilli(opened.read(tx -> AuditMapper.of(tx).now())));
-      List<R> found = opened.read(kind::find);
+      List<R> found = kind.find(opened);
       assertThat(found).hasSize(1);
       meanwhile.run();
       return opened.inTransaction(tx -> kind.remove(tx, found));
