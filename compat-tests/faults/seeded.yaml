@@ -1,6 +1,6 @@
 # Faults for the server of this build, each put into a copy of it to see that the checker tells it: `run --seeded`. What `from` says must stand in the
 # file once; a change of the product that moves it moves it here too. Without `on` the server runs on SQLite. With `retention`
-# it looks each second for jobs to remove, as in the runs. With `clock_ahead_hours` its clock is wrong.
+# it looks each second for jobs to remove, as in the runs. With `clock_ahead_hours` its clock is wrong. `meanwhile` names what else goes wrong.
 
 - fault: a stale token is not looked at
   patches:
@@ -445,3 +445,15 @@
         file.force(true);
       to: |-
         java.util.concurrent.locks.LockSupport.parkNanos(2_000_000_000);
+
+# As releases 1.3.0 to 1.7.0 did.
+- fault: a claim without an id is answered with what the database has undone
+  on: postgresql
+  meanwhile: [DEADLOCKS]
+  patches:
+    - file: dev/agwp/server/job/claim/ClaimJob.java
+      from: |-
+        claimed = database.inTransaction(tx -> writes.claim(tx, List.of(wanted)));
+      to: |-
+        JobWrites.Claimed[] before = {null};
+        claimed = database.inTransaction(tx -> before[0] != null && wanted.requestId() == null ? before[0] : (before[0] = writes.claim(tx, List.of(wanted))));

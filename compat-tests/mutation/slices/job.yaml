@@ -7,7 +7,7 @@ tests:
   - lease.integration.*
   - queue.QueueTest
   - storage.SearchIndexesTest
-  - storage.HeldBackJobsTest
+  - storage.HeldBackJobsTest, storage.BegunAgainTest
   - http.connection.SlowReadersTest
   - schedule.SchedulesTest
   - retention.OldRecordsTest
@@ -222,10 +222,6 @@ survivors:
       change: ''
       times: 2
       why: It says which of two full lanes a call waits in, and changes no answer.
-    - line: .clear();
-      change: removed call
-      times: 2
-      why: Only a transaction that PostgreSQL broke off for a deadlock runs twice. Only two transactions at once come here, in a race that no test brings about at will.
     - line: String.valueOf(job.subject())
       change: with ""
       why: Without the order two transactions may deadlock, and one is done again.

@@ -21,7 +21,7 @@ public record Fault(long beginsMs, long forMs, Kind kind, int whom) {
     STOPPED_REPLICA, STOPPED_AFTER_UPDATE, STOPPED_BEFORE_COMMIT, STOPPED_AFTER_COMMIT, STOPPED_BEFORE_REPLY,
     KILLED_REPLICA, KILLED_AFTER_UPDATE, KILLED_BEFORE_COMMIT, KILLED_AFTER_COMMIT, KILLED_BEFORE_REPLY, STOPPED_WORKER,
     KILLED_WORKER, ENDED_CONNECTIONS, FROZEN_DATABASE, KILLED_DATABASE, FAILED_OVER_DATABASE,
-    HELD_SNAPSHOT, LOCKED_JOBS, FULL_DISK, EXHAUSTED_POOL,
+    HELD_SNAPSHOT, LOCKED_JOBS, FULL_DISK, EXHAUSTED_POOL, DEADLOCKS,
     /** No commit waited for the standby: the last of them are lost. */
     FAILED_OVER_TO_OLDER_DATABASE;
 
@@ -40,7 +40,7 @@ public record Fault(long beginsMs, long forMs, Kind kind, int whom) {
 
     /** Whether it needs PostgreSQL. */
     public boolean isOfPostgres() {
-      return name().endsWith("DATABASE") || this == ENDED_CONNECTIONS || this == HELD_SNAPSHOT || this == LOCKED_JOBS || this == EXHAUSTED_POOL;
+      return name().endsWith("DATABASE") || List.of(ENDED_CONNECTIONS, HELD_SNAPSHOT, LOCKED_JOBS, EXHAUSTED_POOL, DEADLOCKS).contains(this);
     }
 
     /** How long it must last before it shows: a worker or a change sleeps longer than a lease lasts, a call gives up waiting for a connection. */

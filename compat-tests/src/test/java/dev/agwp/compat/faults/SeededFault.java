@@ -22,8 +22,9 @@ import java.util.regex.Pattern;
  *
  * @param onPostgres whether it takes two servers to show
  * @param clockAhead of the machine's, that of the server which has the fault
+ * @param meanwhile what must go wrong around it before it shows
  */
-public record SeededFault(String name, boolean onPostgres, Duration clockAhead, List<Patch> patches) {
+public record SeededFault(String name, boolean onPostgres, Duration clockAhead, List<Fault> meanwhile, List<Patch> patches) {
   private static final Path FILE = Path.of("faults/seeded.yaml");
   private static final Duration ROUND = Duration.ofSeconds(2);
   /** Jobs are removed while callers are still at them. */
@@ -48,8 +49,10 @@ public record SeededFault(String name, boolean onPostgres, Duration clockAhead, 
       if (fault.path("retention").asBoolean()) {
         patches.addAll(PatchedServer.HURRIED_RETENTION);
       }
+      List<Fault> meanwhile = new ArrayList<>();
+      fault.path("meanwhile").forEach(kind -> meanwhile.add(new Fault(0, ROUND.toMillis(), Fault.Kind.valueOf(kind.asText()), 0)));
       faults.add(new SeededFault(fault.get("fault").asText(), fault.path("on").asText().equals("postgresql"),
-          Duration.ofHours(fault.path("clock_ahead_hours").asInt()), patches));
+          Duration.ofHours(fault.path("clock_ahead_hours").asInt()), meanwhile, patches));
     }
     return faults;
   }
@@ -71,7 +74,7 @@ public record SeededFault(String name, boolean onPostgres, Duration clockAhead, 
       Duration length = patches.containsAll(PatchedServer.HURRIED_RETENTION) ? ROUND_WITH_RETENTION : ROUND;
       long began = System.nanoTime();
       for (int round = 0; round < ROUNDS_MAX; round++) {
-        List<String> told = new FaultRun(cluster, seed + round).run(List.of(), length, List.of()).faults().stream()
+        List<String> told = new FaultRun(cluster, seed + round).run(meanwhile, length, List.of()).faults().stream()
             .filter(NO_VERDICT.asPredicate().negate()).toList();
         if (!told.isEmpty()) {
           return new Outcome(name, Duration.ofNanos(System.nanoTime() - began), told.get(0));

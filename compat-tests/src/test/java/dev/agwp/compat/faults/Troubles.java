@@ -7,6 +7,7 @@ import dev.agwp.compat.faults.cluster.Link;
 import dev.agwp.compat.faults.cluster.Replica;
 import dev.agwp.compat.faults.history.History;
 import dev.agwp.testing.Command;
+import dev.agwp.testing.Deadlocks;
 import java.io.UncheckedIOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -119,6 +120,11 @@ final class Troubles implements AutoCloseable {
         cluster.freeDisk();
       }
       case EXHAUSTED_POOL -> exhaustPool(fault, replica);
+      case DEADLOCKS -> {
+        Deadlocks.when("random() < 0.4", "random() < 0.4").forEach(cluster.postgres()::run);
+        last(fault);
+        Deadlocks.NO_MORE.forEach(cluster.postgres()::run);
+      }
       default -> {
         Link link = fault.kind().isOfPostgres() ? replica.database() : replica.callers();
         link.trouble(trouble(fault));

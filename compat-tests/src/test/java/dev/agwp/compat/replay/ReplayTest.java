@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agwp.compat.Postgres;
 import dev.agwp.compat.Releases;
+import dev.agwp.compat.faults.cluster.PatchedServer;
+import dev.agwp.compat.faults.cluster.PatchedServer.Patch;
 import dev.agwp.compat.replay.answers.AcceptedDifferences;
 import dev.agwp.compat.replay.answers.Difference;
 import dev.agwp.sdk.testing.HostedServer;
@@ -11,6 +13,7 @@ import dev.agwp.sdk.testing.ServerProcess;
 import dev.agwp.spec.Contract.Operation;
 import dev.agwp.testing.Thorough;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,6 +34,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * What was asked of the server of each release is asked of the server of today: it answers the same, and may answer more. A conversation that a
@@ -41,6 +45,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class ReplayTest {
   private static final Path TODAY = Releases.serverJar(Releases.CURRENT);
   private static final Path ACCEPTED = Path.of("accepted-differences.yaml");
+  private static final Patch UNDONE_ONCE = new Patch("dev/agwp/server/storage/Database.java", "Transaction transaction = new",
+      "work.apply(new Transaction(session, tables).begun(wait)); session.rollback(true); Transaction transaction = new");
+  private static final Patch EACH_ALONE = new Patch("dev/agwp/server/job/write/CoalescedCalls.java", "BYTES_MAX = 64 * 1024", "BYTES_MAX = -1");
 
   private static final Map<String, Corpus> CORPORA = new TreeMap<>();
 
@@ -80,17 +87,31 @@ final class ReplayTest {
   @MethodSource("releases")
   void what_a_release_answered_is_answered_by_it_and_today_in_turn_on_one_database(String release) throws IOException {
     String url = Postgres.emptyDatabase();
-    Corpus corpus = CORPORA.get(release);
     // Today's first, so that the old one serves a schema that it does not know.
     try (HostedServer today = HostedServer.start(url);
         ServerProcess old = ServerProcess.start(Releases.serverJar(release), url, Releases.serverOptions(release))) {
-      List<Difference> differences =
-          new Replay(corpus.contract(), TODAY, url, List.of(old.uri(), today.uri())).compare(corpus, ofWhatOthersLeft(release));
-
-      AcceptedDifferences accepted = AcceptedDifferences.read(ACCEPTED);
-      assertThat(differences).as("release " + release + " and today in turn").filteredOn(difference -> !accepted.allow(Set.of(release), difference))
-          .isEmpty();
+      assertAnsweredInTurn(release, url, List.of(old.uri(), today.uri()));
     }
+  }
+
+  /** ADR-0071. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void it_is_answered_the_same_where_every_transaction_is_undone_once_and_begun_again(boolean isEachAlone) throws IOException {
+    String release = Releases.newest();
+    Path jar = PatchedServer.jar(isEachAlone ? List.of(UNDONE_ONCE, EACH_ALONE) : List.of(UNDONE_ONCE), folder);
+    String url = "jdbc:sqlite:" + folder.resolve("agwp.db");
+    try (ServerProcess server = ServerProcess.start(jar, url, Releases.serverOptions(Releases.CURRENT))) {
+      assertAnsweredInTurn(release, url, List.of(server.uri()));
+    }
+  }
+
+  private static void assertAnsweredInTurn(String release, String url, List<URI> servers) throws IOException {
+    Corpus corpus = CORPORA.get(release);
+    List<Difference> differences = new Replay(corpus.contract(), TODAY, url, servers).compare(corpus, ofWhatOthersLeft(release));
+
+    AcceptedDifferences accepted = AcceptedDifferences.read(ACCEPTED);
+    assertThat(differences).as("answers to callers of " + release).filteredOn(difference -> !accepted.allow(Set.of(release), difference)).isEmpty();
   }
 
   /** The conversations in which a call finds what others left: what is wrong with a value a server says whatever its database. */

@@ -14,7 +14,6 @@ import dev.agwp.server.job.store.Completion;
 import dev.agwp.server.job.store.FencingToken;
 import dev.agwp.server.job.store.Holder;
 import dev.agwp.server.job.store.HolderCall;
-import dev.agwp.server.job.store.JobCall;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.store.OfHolder;
@@ -31,7 +30,6 @@ import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
 import dev.agwp.server.storage.UniqueViolation;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -252,9 +250,8 @@ public final class HolderCalls {
     if (next == null) {
       return new Decided(new Applied(job, null, false), List.of(), null);
     }
-    Map<JobCall, List<JobRow>> claimed = new IdentityHashMap<>();
-    List<SettledJob> settled = writes.claim(tx, List.of(next), claimed);
-    return new Decided(new Applied(job, claimed.get(next).stream().findFirst().orElse(null), false), settled, null);
+    JobWrites.Claimed claimed = writes.claim(tx, List.of(next));
+    return new Decided(new Applied(job, claimed.jobs().get(next).stream().findFirst().orElse(null), false), claimed.settled(), null);
   }
 
   private record Decided(Applied applied, List<SettledJob> settled, ApiException refusal) {}

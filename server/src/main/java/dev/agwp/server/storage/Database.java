@@ -144,6 +144,7 @@ public final class Database implements AutoCloseable {
   /**
    * Runs the work in one transaction: all of it is stored when this returns, and nothing when it throws.
    *
+   * @param work may be undone and begun again, also after its end: it returns what it has found, and changes nothing but the database (ADR-0071)
    * @throws ApiException {@code unavailable} when the database cannot be reached or is too busy
    * @throws UniqueViolation when a unique index refused a row
    */

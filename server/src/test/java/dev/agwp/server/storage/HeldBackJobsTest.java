@@ -21,7 +21,6 @@ import dev.agwp.server.testing.TestDatabase;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.sql.SQLException;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
@@ -146,8 +145,7 @@ final class HeldBackJobsTest {
       limited.start();
       JobWrites writes =
           new JobWrites(new ValidatedChanges(), limited, new Bookmarks(opened), signals, new JobMeters(new SimpleMeterRegistry()), jobId -> {});
-      Map<JobCall, List<JobRow>> claimed = new IdentityHashMap<>();
-      opened.inTransaction(tx -> writes.claim(tx, requests, claimed));
+      Map<JobCall, List<JobRow>> claimed = opened.inTransaction(tx -> writes.claim(tx, requests)).jobs();
       return requests.stream().flatMap(request -> claimed.get(request).stream()).map(JobRow::seq).toList();
     }
   }

@@ -78,9 +78,12 @@ public final class JobCalls {
 
   private void claim(Session caller) {
     String by = "w" + caller.random.nextInt(NAMES);
-    ObjectNode body = Session.body().put("worker", by).put("lease_seconds", LEASE_SECONDS).put("request_id", UUID.randomUUID().toString());
+    ObjectNode body = Session.body().put("worker", by).put("lease_seconds", LEASE_SECONDS);
     body.putArray("queues").add(queue);
-    // Asked again under the same id when no answer came, as every SDK does.
+    // Asked again when no answer came: under the same id, as every SDK does, or without one, as a script may.
+    if (caller.random.nextInt(3) > 0) {
+      body.put("request_id", UUID.randomUUID().toString());
+    }
     long beganNanos = History.nowNanos();
     for (int tries = 0; tries < 3; tries++) {
       Call call = caller.post("/v1/jobs/claim", body, null, Action.CLAIM, by, null, null).since(beganNanos);

@@ -123,7 +123,7 @@ public final class FaultyPostgres implements AutoCloseable {
     run("select pg_terminate_backend(pid) from pg_stat_activity where pid <> pg_backend_pid()");
   }
 
-  void run(String statement) {
+  public void run(String statement) {
     try (Connection connection = connect(); Statement run = connection.createStatement()) {
       run.execute(statement);
     } catch (SQLException failed) {

@@ -5,10 +5,8 @@ import static java.util.stream.Collectors.toList;
 import dev.agwp.server.caller.Caller;
 import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.Holder;
-import dev.agwp.server.job.store.JobCall;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
-import dev.agwp.server.job.store.SettledJob;
 import dev.agwp.server.job.write.CoalescedCalls;
 import dev.agwp.server.job.write.DueJobs;
 import dev.agwp.server.job.write.JobWrites;
@@ -17,9 +15,7 @@ import dev.agwp.server.message.ClaimJobResponse;
 import dev.agwp.server.message.Job;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.UniqueViolation;
-import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -66,16 +62,15 @@ public final class ClaimJob {
   }
 
   private List<JobRow> claimAlone(Claiming wanted) {
-    Map<JobCall, List<JobRow>> claimed = new IdentityHashMap<>();
-    List<SettledJob> settled;
+    JobWrites.Claimed claimed;
     try {
-      settled = database.inTransaction(tx -> writes.claim(tx, List.of(wanted), claimed));
+      claimed = database.inTransaction(tx -> writes.claim(tx, List.of(wanted)));
     } catch (UniqueViolation sameRequestWasFaster) {
       // The same request id was delivered twice and the other delivery has claimed: its jobs are the answer of both.
       return JobWrites.inOrder(database.inTransaction(tx -> JobMapper.of(tx).findClaimed(List.of(wanted))));
     }
-    dueJobs.announce(settled);
-    return claimed.get(wanted);
+    dueJobs.announce(claimed.settled());
+    return claimed.jobs().get(wanted);
   }
 
   private static ClaimJobResponse response(Caller caller, List<JobRow> jobs) {

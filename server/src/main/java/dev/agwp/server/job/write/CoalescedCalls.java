@@ -113,13 +113,14 @@ public final class CoalescedCalls {
 
   private List<Answer> written(List<JobCall> calls) {
     Stage[] stage = {Stage.BEGINS};
-    Batch batch = new Batch();
+    Batch batch;
     try {
-      database.inSharedTransaction(tx -> {
+      batch = database.inSharedTransaction(tx -> {
         stage[0] = Stage.WRITES;
-        batch.write(tx, calls);
+        Batch ofTry = new Batch();
+        ofTry.write(tx, calls);
         stage[0] = Stage.COMMITS;
-        return batch;
+        return ofTry;
       });
     } catch (ApiException unavailable) {
       Answer answer = stage[0] == Stage.WRITES ? null : new Answer(null, unavailable);
@@ -140,8 +141,6 @@ public final class CoalescedCalls {
 
     /** Claims come last, so that they see what the others have made claimable. */
     private void write(Transaction tx, List<JobCall> calls) {
-      jobs.clear();
-      settled.clear();
       ofHolders(tx, only(Completion.class, calls), JobWrites::complete);
       ofHolders(tx, only(Failure.class, calls), (now, failures) -> JobMapper.of(now).fail(failures));
       ofHolders(tx, only(Release.class, calls), (now, releases) -> JobMapper.of(now).release(releases));
@@ -156,7 +155,9 @@ public final class CoalescedCalls {
           .filter(call -> call.next() != null).toList();
       List<Claiming> all = Stream.concat(claims.stream(), goOn.stream().map(OfHolder::next)).toList();
       if (!all.isEmpty()) {
-        settled.addAll(writes.claim(tx, all, jobs));
+        JobWrites.Claimed claimed = writes.claim(tx, all);
+        jobs.putAll(claimed.jobs());
+        settled.addAll(claimed.settled());
       }
       goOn.forEach(call -> jobs.merge(call, jobs.get(call.next()), Batch::joined));
     }

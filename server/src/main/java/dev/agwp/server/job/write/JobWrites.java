@@ -62,8 +62,14 @@ public final class JobWrites {
   /** As {@link #changed}, of calls that changed the job they are about. @param jobs by id */
   public void applied(Transaction tx, List<? extends OfHolder> calls, Map<String, JobRow> jobs) {
     calls.stream().map(OfHolder::call).forEach(call -> call.answer().need(call.jobId(), jobs.get(call.jobId()).bytes()));
-    calls.forEach(call -> meters.applied(call, jobs.get(call.call().jobId())));
+    meterOnceStored(tx, calls, call -> meters.applied(call, jobs.get(call.call().jobId())));
     changed(tx, calls.stream().map(call -> JobEvents.applied(call, jobs.get(call.call().jobId()))).toList());
+  }
+
+  private static <T> void meterOnceStored(Transaction tx, List<T> written, Consumer<T> meter) {
+    if (!written.isEmpty()) {
+      tx.participant(AfterCommit.class).tell(() -> written.forEach(meter));
+    }
   }
 
   /** Leaves what has become of jobs in the audit log, and tells who wants to hear it. */
@@ -120,12 +126,16 @@ public final class JobWrites {
   }
 
   /**
-   * Gives each request its jobs: those that it has claimed already, else new ones.
+   * What came of claims.
    *
-   * @param claimed where they are put
-   * @return what was found to be due before
+   * @param jobs of each request
+   * @param settled what was found to be due before
    */
-  public List<SettledJob> claim(Transaction tx, List<Claiming> requests, Map<JobCall, List<JobRow>> claimed) {
+  public record Claimed(Map<JobCall, List<JobRow>> jobs, List<SettledJob> settled) {}
+
+  /** Gives each request its jobs: those that it has claimed already, else new ones. */
+  public Claimed claim(Transaction tx, List<Claiming> requests) {
+    Map<JobCall, List<JobRow>> claimed = new IdentityHashMap<>();
     List<Claiming> repeatable = requests.stream().filter(request -> request.requestId() != null).toList();
     if (!repeatable.isEmpty()) {
       List<JobRow> before = JobMapper.of(tx).findClaimed(repeatable);
@@ -146,7 +156,7 @@ public final class JobWrites {
         passedOver.addAll(queues);
       }
     }
-    return settled;
+    return new Claimed(claimed, settled);
   }
 
   /** By what they want. */
@@ -200,7 +210,7 @@ public final class JobWrites {
   }
 
   private void give(Transaction tx, List<Claiming> requests, List<JobRow> jobs, Map<JobCall, List<JobRow>> claimed) {
-    jobs.forEach(meters::claimed);
+    meterOnceStored(tx, jobs, meters::claimed);
     jobs.sort(JobRow.CLAIM_ORDER);
     int given = 0;
     for (Claiming request : requests) {
