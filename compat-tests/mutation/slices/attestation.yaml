@@ -17,12 +17,12 @@ survivors:
       change: return value with 0
       why: The key is then looked up and found, as when it is revoked again.
   attestation.SigningKeys:
-    - line: now - readNanos > FRESH_NANOS
+    - line: keys.readNanos() > FRESH_NANOS
       change: boundary
       why: It differs in one nanosecond.
-    - line: now - readNanos > FRESH_NANOS
+    - line: keys.readNanos() > FRESH_NANOS
       change: subtraction with addition
       why: The keys are read for each completion, which costs a read and changes no answer.
-    - line: byPrincipal == null ||
+    - line: keys == null ||
       change: negated
       why: As above.

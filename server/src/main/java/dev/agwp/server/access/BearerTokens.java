@@ -5,9 +5,11 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.agwp.server.caller.Caller;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.Database;
+import dev.agwp.server.waiting.SingleFlight;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,6 +28,7 @@ final class BearerTokens {
   private final Database database;
   private final Cache<String, Known> known =
       Caffeine.newBuilder().maximumSize(TOKENS_KEPT_MAX).expireAfterWrite(BELIEVED_FOR).build();
+  private final SingleFlight<String, Known> reads = new SingleFlight<>();
   private final AtomicLong nextLookNanos = new AtomicLong(System.nanoTime() + LOOK_EVERY_NANOS);
   private volatile boolean anyEver;
 
@@ -49,7 +52,7 @@ final class BearerTokens {
     if (token == null) {
       throw Authentication.notValid();
     }
-    Known found = known.get(token.id(), this::read);
+    Known found = Objects.requireNonNullElseGet(known.getIfPresent(token.id()), () -> reads.share(token.id(), () -> read(token.id())));
     TokenRow row = found.row();
     if (!isEqual(token.hash(), row == null ? NO_HASH : row.secretHash())) {
       throw Authentication.notValid();
@@ -69,7 +72,9 @@ final class BearerTokens {
 
   private Known read(String id) {
     TokenRow row = database.read(tx -> TokenMapper.of(tx).find(id));
-    return new Known(row, new AtomicBoolean(row != null && row.isUseToBeStored()));
+    Known found = new Known(row, new AtomicBoolean(row != null && row.isUseToBeStored()));
+    known.put(id, found);
+    return found;
   }
 
   private void storeUse(String id) {

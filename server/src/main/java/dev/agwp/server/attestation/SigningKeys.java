@@ -4,9 +4,10 @@ import static java.util.stream.Collectors.groupingBy;
 
 import dev.agwp.attestation.VerificationKey;
 import dev.agwp.server.storage.Database;
-import java.util.HashMap;
+import dev.agwp.server.waiting.SingleFlight;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -18,24 +19,30 @@ public final class SigningKeys {
 
   private final Database database;
   /** By their ids, and only those that were asked for: to check one takes long, and there may be one for each machine. */
-  private final Map<String, VerificationKey> checked = new HashMap<>();
-  private Map<String, List<KeyRow>> byPrincipal;
-  private long readNanos;
+  private final Map<String, VerificationKey> checked = new ConcurrentHashMap<>();
+  private final SingleFlight<Database, Known> reads = new SingleFlight<>();
+  private volatile Known known;
+
+  private record Known(Map<String, List<KeyRow>> byPrincipal, long readNanos) {}
 
   public SigningKeys(Database database) {
     this.database = database;
   }
 
   /** Those of one principal that are not revoked. */
-  public synchronized List<VerificationKey> of(String principal) {
-    long now = System.nanoTime();
-    if (byPrincipal == null || now - readNanos > FRESH_NANOS) {
-      byPrincipal = database.read(tx -> KeyMapper.of(tx).list()).stream()
-          .filter(key -> key.revokedAt() == null)
-          .collect(groupingBy(KeyRow::principal));
-      readNanos = now;
+  public List<VerificationKey> of(String principal) {
+    Known keys = known;
+    if (keys == null || System.nanoTime() - keys.readNanos() > FRESH_NANOS) {
+      keys = reads.share(database, this::read);
     }
-    return byPrincipal.getOrDefault(principal, List.of()).stream()
+    return keys.byPrincipal().getOrDefault(principal, List.of()).stream()
         .map(key -> checked.computeIfAbsent(key.keyId(), id -> VerificationKey.ofDer(key.publicKey()))).toList();
+  }
+
+  private Known read() {
+    long now = System.nanoTime();
+    List<KeyRow> all = database.read(tx -> KeyMapper.of(tx).list());
+    known = new Known(all.stream().filter(key -> key.revokedAt() == null).collect(groupingBy(KeyRow::principal)), now);
+    return known;
   }
 }

@@ -3,8 +3,10 @@ package dev.agwp.server.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.agwp.server.caller.Scope;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;
+import dev.agwp.server.testing.Signer;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Timed;
 import java.sql.Connection;
@@ -112,6 +114,28 @@ final class HeldRowTest {
       waiting.join().ok();
       AuditRows.awaitSealed(database);
       assertThat(database.rows("select (select count(*) from job), (select seq from audit_head)")).containsExactly("1|1");
+    }
+  }
+
+  /** One after the other, the third would run into its time limit. */
+  @ParameterizedTest
+  @ValueSource(strings = {"access_token", "attestation_key"})
+  void calls_that_need_a_token_or_key_from_a_held_table_are_refused_together_and_served_when_it_is_free(String table) throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Statement typed = prompt.createStatement()) {
+      String used = database.aToken("ci", Scope.values());
+      Api api = database.serve().as(database.aToken("ci", Scope.values()));
+      String jobId = api.as(used).aClaimedJob("w");
+      String signed = Signer.enveloped(Signer.ed25519().addedFor("ci", database).signed(Signer.statement("ab".repeat(32), jobId, 1)));
+      String path = "/v1/jobs/" + jobId + "/complete";
+      String completion = "{\"worker\": \"w\", \"outcome\": \"passed\", " + signed + "}";
+      typed.execute("begin; lock table " + table);
+
+      List<CompletableFuture<Api.Answer>> waiting = IntStream.range(0, 3).mapToObj(i -> api.postLater(path, completion)).toList();
+
+      waiting.forEach(answer -> answer.join().refused(503, "unavailable"));
+      assertThat(waiting).extracting(answer -> answer.join().text()).noneMatch(text -> text.contains("may have been applied"));
+      typed.execute("rollback");
+      api.post(path, completion).ok();
     }
   }
 
