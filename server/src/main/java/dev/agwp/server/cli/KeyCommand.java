@@ -3,11 +3,13 @@ package dev.agwp.server.cli;
 import dev.agwp.attestation.VerificationKey;
 import dev.agwp.server.attestation.KeyRow;
 import dev.agwp.server.attestation.RegisteredKeys;
+import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.CannotOpenDatabase;
 import dev.agwp.server.storage.Database;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.function.Consumer;
+import org.apache.ibatis.exceptions.PersistenceException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -82,8 +84,8 @@ public final class KeyCommand implements Runnable {
     try (Database database = db.open()) {
       work.accept(new RegisteredKeys(database));
       return DONE;
-    } catch (CannotOpenDatabase | IllegalArgumentException refused) {
-      command.commandLine().getErr().println("not done: " + refused.getMessage());
+    } catch (CannotOpenDatabase | ApiException | PersistenceException | IllegalArgumentException refused) {
+      command.commandLine().getErr().println("not done: " + DatabaseOption.why(refused));
       return NOT_DONE;
     }
   }

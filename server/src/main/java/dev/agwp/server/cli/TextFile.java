@@ -1,6 +1,7 @@
 package dev.agwp.server.cli;
 
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Function;
@@ -20,6 +21,8 @@ public final class TextFile {
   public static <T> T read(CommandSpec command, String option, Path file, Function<String, T> parse) {
     try {
       return parse.apply(Files.readString(file).replaceFirst("\\A\\uFEFF", ""));
+    } catch (CharacterCodingException binary) {
+      throw new ParameterException(command.commandLine(), option + " " + file + " is not text in UTF-8; a key must be PEM, and not DER", binary);
     } catch (IOException unreadable) {
       throw new ParameterException(command.commandLine(), option + " " + file + " cannot be read", unreadable);
     } catch (IllegalArgumentException unusable) {

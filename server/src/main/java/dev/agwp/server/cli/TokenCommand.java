@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.ToIntFunction;
+import org.apache.ibatis.exceptions.PersistenceException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Mixin;
@@ -57,6 +58,8 @@ public final class TokenCommand implements Runnable {
         return work.applyAsInt(new Tokens(database));
       } catch (CannotOpenDatabase | ApiException refused) {
         return failed(refused.getMessage());
+      } catch (PersistenceException refused) {
+        return failed(DatabaseOption.why(refused));
       }
     }
 

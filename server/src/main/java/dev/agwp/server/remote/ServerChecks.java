@@ -73,7 +73,8 @@ final class ServerChecks {
     Predicate<JsonNode> isPaused = queue -> queue.path("paused").asBoolean();
     check("paused", names(queues, isPaused), "no queue is", "nobody gets jobs of ", server.program() + " queues resume QUEUE ends that.");
     check("waiting", names(queues, isPaused.negate().and(queue -> queue.path("oldest_claimable_age_seconds").asLong() > WAITING_SECONDS_MAX)),
-        "no job does for long", "for more than 5 minutes jobs of ", "Start workers for them; " + server.program() + " workers shows who works.");
+        "no job does for long", "for more than 5 minutes jobs of ",
+        "Start workers for them, unless a limit holds them back, as their waiting_for says; " + server.program() + " workers shows who works.");
     List<JsonNode> asked = mayHaveCallers(queues).map(name -> QueuesCommand.one(server, name)).toList();
     check("fencing", callers(asked, "unfenced_calls"), "every worker sends its token", "calls without a token in the last 30 days by ",
         "Raise their SDKs to 1.1.0 or later.");

@@ -110,6 +110,15 @@ final class KeyCommandTest {
   }
 
   @EveryDatabase
+  void what_the_database_refuses_of_keys_or_tokens_is_told_in_its_words(TestDatabase database) {
+    database.change("alter table attestation_key rename to gone");
+    database.change("alter table access_token rename to gone_too");
+
+    refused(run(database, "key", "revoke", "sha256:00"), "attestation_key");
+    refused(run(database, "token", "list"), "access_token");
+  }
+
+  @EveryDatabase
   void wrong_usage_ends_with_2(TestDatabase database) throws IOException {
     String text = Files.writeString(folder.resolve("text"), "nonsense").toString();
     String missing = folder.resolve("none").toString();
@@ -118,6 +127,8 @@ final class KeyCommandTest {
     assertThat(run(database, "key", "add", "--principal", "ci", "--public-key", missing).err())
         .contains(missing + " cannot be read").doesNotContain("Exception");
     assertThat(run(database, "key", "add", "--principal", "ci", "--public-key", missing).status()).isEqualTo(2);
+    String der = Files.write(folder.resolve("der"), Signer.p256().key().publicHalf().der()).toString();
+    assertThat(run(database, "key", "add", "--principal", "ci", "--public-key", der).err()).contains("a key must be PEM, and not DER");
     assertThat(here("key").status()).isEqualTo(2);
     assertThat(run(database, "key", "add", "--principal", "ci").err()).contains("--public-key");
     assertThat(run(database, "key", "revoke").status()).isEqualTo(2);
