@@ -7,7 +7,8 @@ tests:
   - lease.integration.*
   - queue.QueueTest
   - storage.SearchIndexesTest
-  - storage.HeldBackJobsTest, storage.BegunAgainTest
+  - storage.HeldBackJobsTest
+  - storage.BegunAgainTest
   - http.connection.SlowReadersTest
   - schedule.SchedulesTest
   - retention.OldRecordsTest
