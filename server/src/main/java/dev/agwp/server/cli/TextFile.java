@@ -22,7 +22,7 @@ public final class TextFile {
     try {
       return parse.apply(Files.readString(file).replaceFirst("\\A\\uFEFF", ""));
     } catch (CharacterCodingException binary) {
-      throw new ParameterException(command.commandLine(), option + " " + file + " is not text in UTF-8; a key must be PEM, and not DER", binary);
+      throw new ParameterException(command.commandLine(), option + " " + file + " is not text in UTF-8; if it is a key, write it as PEM", binary);
     } catch (IOException unreadable) {
       throw new ParameterException(command.commandLine(), option + " " + file + " cannot be read", unreadable);
     } catch (IllegalArgumentException unusable) {

@@ -128,7 +128,7 @@ final class KeyCommandTest {
         .contains(missing + " cannot be read").doesNotContain("Exception");
     assertThat(run(database, "key", "add", "--principal", "ci", "--public-key", missing).status()).isEqualTo(2);
     String der = Files.write(folder.resolve("der"), Signer.p256().key().publicHalf().der()).toString();
-    assertThat(run(database, "key", "add", "--principal", "ci", "--public-key", der).err()).contains("a key must be PEM, and not DER");
+    assertThat(run(database, "key", "add", "--principal", "ci", "--public-key", der).err()).contains("if it is a key, write it as PEM");
     assertThat(here("key").status()).isEqualTo(2);
     assertThat(run(database, "key", "add", "--principal", "ci").err()).contains("--public-key");
     assertThat(run(database, "key", "revoke").status()).isEqualTo(2);
