@@ -23,6 +23,3 @@ survivors:
     - line: keys.readNanos() > FRESH_NANOS
       change: subtraction with addition
       why: The keys are read for each completion, which costs a read and changes no answer.
-    - line: keys == null ||
-      change: negated
-      why: As above.
