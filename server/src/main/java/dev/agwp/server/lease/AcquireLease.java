@@ -27,7 +27,7 @@ final class AcquireLease {
     if (waitSeconds > 0) {
       return waiters.acquireOrWait(asked, waitSeconds, callerGone);
     }
-    Attempt attempt = Grant.attempt(database, asked, null, (tx, tried) -> {});
+    Attempt attempt = Grant.attempt(database, asked, (tx, tried) -> {});
     if (!attempt.isGranted()) {
       throw attempt.blocker().refusal(asked);
     }

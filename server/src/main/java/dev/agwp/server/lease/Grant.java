@@ -10,8 +10,9 @@ import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Gives a lease, or finds what stands in its way, within one transaction. */
 final class Grant {
@@ -23,28 +24,59 @@ final class Grant {
 
   private Grant() {}
 
-  /**
-   * @param ticket of the acquire when it waits; null when it has none
-   * @param then part of the transaction
-   */
-  static Attempt attempt(Database database, Acquiring asked, Long ticket, BiConsumer<Transaction, Attempt> then) {
-    Function<Transaction, Attempt> work = tx -> {
-      Attempt tried = attempt(tx, asked, ticket);
+  /** The row of the repo could not be locked, so nothing was done. */
+  static final class RepoUnavailable extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private RepoUnavailable(ApiException refusal) {
+      super(refusal.getMessage(), refusal);
+    }
+  }
+
+  /** @param then part of the transaction */
+  static Attempt attempt(Database database, Acquiring asked, BiConsumer<Transaction, Attempt> then) {
+    return untilDecided(() -> database.inTurn(tx -> {
+      Attempt tried = attempt(tx, LeaseRepo.lock(tx, asked.repo()), asked, null);
       if (!tried.isToGoOn()) {
         then.accept(tx, tried);
       }
       return tried;
-    };
+    }));
+  }
+
+  /**
+   * For one that waits, whose ticket goes when it is given the lease. One thread tries for those of all repos: it waits for no turn, and not again
+   * and again for a row that somebody holds (ADR-0067).
+   *
+   * @throws RepoUnavailable when it may as well wait on
+   */
+  static Attempt attemptWithTicket(Database database, Acquiring asked, long ticket) {
+    AtomicBoolean wasLocked = new AtomicBoolean();
+    try {
+      return untilDecided(() -> database.inSharedTransaction(tx -> {
+        LeaseRepo repo = LeaseRepo.lock(tx, asked.repo());
+        wasLocked.set(true);
+        Attempt tried = attempt(tx, repo, asked, ticket);
+        if (tried.isGranted()) {
+          Tickets.drop(tx, List.of(ticket));
+        }
+        return tried;
+      }));
+    } catch (ApiException refusal) {
+      throw wasLocked.get() ? refusal : new RepoUnavailable(refusal);
+    }
+  }
+
+  private static Attempt untilDecided(Supplier<Attempt> oneTransaction) {
     Attempt attempt;
     do {
-      // Those that wait are tried by one thread, which must not wait for a turn.
-      attempt = ticket == null ? database.inTurn(work) : database.inTransaction(work);
+      attempt = oneTransaction.get();
     } while (attempt.isToGoOn());
     return attempt;
   }
 
-  private static Attempt attempt(Transaction tx, Acquiring asked, Long ticket) {
-    LeaseRepo repo = LeaseRepo.lock(tx, asked.repo());
+  /** @param ticket null for an acquire that has none */
+  private static Attempt attempt(Transaction tx, LeaseRepo repo, Acquiring asked, Long ticket) {
     LeaseRow before = asked.requestId() == null ? null
         : LeaseMapper.of(tx).findRepeated(asked.repo(), asked.holder(), asked.requestId(), repo.nowMs());
     if (before != null) {

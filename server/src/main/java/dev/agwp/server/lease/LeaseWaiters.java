@@ -3,6 +3,7 @@ package dev.agwp.server.lease;
 import static dev.agwp.server.problem.ErrorCode.RESOURCE_EXHAUSTED;
 import static dev.agwp.server.problem.ErrorCode.UNAVAILABLE;
 
+import dev.agwp.server.lease.Grant.RepoUnavailable;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.ReplicaSignals.Channel;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -38,6 +40,8 @@ public final class LeaseWaiters implements AutoCloseable {
   private final Database database;
   private final Waiters<LeaseWaiter> waiters = Waiters.onOneThread("agwp-lease-waiters", this::letTry, this::look);
   private final AtomicInteger bytes = new AtomicInteger();
+  /** The tickets of those who were refused. Where the database failed they are still there, and in the way of the caller's next try. */
+  private final Set<Long> leftBehind = ConcurrentHashMap.newKeySet();
 
   public LeaseWaiters(Database database) {
     this.database = database;
@@ -56,6 +60,10 @@ public final class LeaseWaiters implements AutoCloseable {
     tryFirst(waiter);
     if (!waiter.answer().isDone()) {
       waiters.add(waiter);
+      waiter.answer().exceptionally(refusal -> {
+        leftBehind.add(waiter.ticket());
+        return null;
+      });
       waiters.endAfter(waitSeconds, waiter, this::waitIsOver);
       // What came free between its first try and now nobody has told it.
       wake(asked.repo());
@@ -92,7 +100,7 @@ public final class LeaseWaiters implements AutoCloseable {
   /** On the caller's thread: what is free is given at once, and what is not gives the place in the order. */
   private void tryFirst(LeaseWaiter waiter) {
     try {
-      waiter.tried(Grant.attempt(database, waiter.asked(), null, (tx, attempt) -> {
+      waiter.tried(Grant.attempt(database, waiter.asked(), (tx, attempt) -> {
         if (!attempt.isGranted()) {
           waiter.hasTicket(Tickets.take(tx, waiter.asked()));
         }
@@ -113,7 +121,7 @@ public final class LeaseWaiters implements AutoCloseable {
       blocked.addAll(blocked(repo, inOrder.stream().filter(waiter -> !blocked.contains(waiter.ticket())).toList(), LeaseWaiter::allRanges));
       blocked.removeAll(given(repo, inOrder));
       inOrder.stream().filter(waiter -> !blocked.contains(waiter.ticket())).forEach(this::tryNow);
-    } catch (ApiException | PersistenceException databaseFailed) {
+    } catch (ApiException | PersistenceException | RepoUnavailable databaseFailed) {
       LOG.debug("could not look for free paths, trying again: {}", databaseFailed.getMessage());
     }
   }
@@ -149,19 +157,21 @@ public final class LeaseWaiters implements AutoCloseable {
       return;
     }
     try {
-      waiter.tried(Grant.attempt(database, waiter.asked(), waiter.ticket(), (tx, attempt) -> {
-        if (attempt.isGranted()) {
-          Tickets.drop(tx, List.of(waiter.ticket()));
-        }
-      }));
+      waiter.tried(Grant.attemptWithTicket(database, waiter.asked(), waiter.ticket()));
+    } catch (RepoUnavailable forAllOfRepo) {
+      throw forAllOfRepo;
     } catch (RuntimeException failed) {
       waiter.answer().completeExceptionally(failed);
     }
   }
 
   private void waitIsOver(LeaseWaiter waiter) {
-    if (!waiter.answer().isDone()) {
-      tryNow(waiter);
+    try {
+      if (!waiter.answer().isDone()) {
+        tryNow(waiter);
+      }
+    } catch (RepoUnavailable toTheLast) {
+      waiter.answer().completeExceptionally(toTheLast.getCause());
     }
     if (!waiter.answer().isDone()) {
       giveUp(waiter);
@@ -169,7 +179,7 @@ public final class LeaseWaiters implements AutoCloseable {
   }
 
   private void giveUp(LeaseWaiter waiter) {
-    dropTicket(waiter);
+    drop(List.of(waiter.ticket()));
     waiter.refuse();
     wake(waiter.asked().repo());
   }
@@ -179,22 +189,28 @@ public final class LeaseWaiters implements AutoCloseable {
     // Not during a try: the thread of its call comes here too.
     synchronized (waiter) {
       if (!waiter.answer().isDone()) {
-        dropTicket(waiter);
+        drop(List.of(waiter.ticket()));
         waiter.refuse(new ApiException(UNAVAILABLE, "this server is stopping and lets nobody wait; nothing was leased, send the request again"));
       }
     }
   }
 
-  private void dropTicket(LeaseWaiter waiter) {
+  private boolean drop(List<Long> tickets) {
     try {
-      database.inTransaction(tx -> Tickets.drop(tx, List.of(waiter.ticket())));
+      database.inSharedTransaction(tx -> Tickets.drop(tx, tickets));
+      return true;
     } catch (ApiException | PersistenceException databaseFailed) {
-      LOG.debug("ticket {} ends by itself: {}", waiter.ticket(), databaseFailed.getMessage());
+      LOG.debug("could not drop {} tickets: {}", tickets.size(), databaseFailed.getMessage());
+      return false;
     }
   }
 
   private void look() {
     waiters.all().stream().filter(LeaseWaiter::callerIsGone).forEach(this::giveUp);
+    List<Long> left = List.copyOf(leftBehind);
+    if (!left.isEmpty() && drop(left)) {
+      left.forEach(leftBehind::remove);
+    }
     List<Long> tickets = waiters.all().stream().map(LeaseWaiter::ticket).toList();
     if (tickets.isEmpty()) {
       return;

@@ -1,0 +1,72 @@
+package dev.agwp.server.lease;
+
+import static dev.agwp.server.lease.LeaseWaitTest.WAIT;
+import static dev.agwp.server.lease.LeaseWaitTest.awaitTickets;
+import static dev.agwp.server.lease.LeaseWaitTest.granted;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agwp.server.testing.Api;
+import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.server.testing.Timed;
+import dev.agwp.testing.Deadlocks;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** The paths that an acquire waits for come free, and the database does not let it have them. */
+@Timed
+final class FailingWaitTest {
+  @Test
+  void who_is_refused_for_a_fault_of_the_database_does_not_stand_in_the_way_of_its_own_next_try() {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      Leases leases = Leases.of(database.serve());
+      ObjectNode held = leases.given("alice", "a");
+      CompletableFuture<Api.Answer> waiting = leases.acquireLater("bob", List.of("a"), WAIT);
+      awaitTickets(database, 1);
+      Deadlocks.when("false", "true").forEach(database::change);
+
+      Leases.expire(database, held);
+
+      assertThat(waiting).succeedsWithin(Duration.ofSeconds(20)).satisfies(answer -> answer.refused(503, "unavailable"));
+      Deadlocks.NO_MORE.forEach(database::change);
+      awaitTickets(database, 0);
+      leases.given("bob", "a");
+    }
+  }
+
+  @Test
+  void those_who_wait_in_a_repo_whose_row_is_held_keep_their_places_until_their_time_is_over_and_hold_up_no_other_repo() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Statement typed = prompt.createStatement()) {
+      Leases leases = Leases.of(database.serve());
+      Leases elsewhere = new Leases(leases.api(), "other");
+      ObjectNode held = leases.given("alice", "a/");
+      ObjectNode heldElsewhere = elsewhere.given("alice", "a");
+      List<CompletableFuture<Api.Answer>> patient = new ArrayList<>();
+      for (int i = 1; i <= 3; i++) {
+        patient.add(leases.acquireLater("bob", List.of("a/" + i), WAIT));
+        awaitTickets(database, i);
+      }
+      CompletableFuture<Api.Answer> other = elsewhere.acquireLater("carol", List.of("a"), WAIT);
+      CompletableFuture<Api.Answer> hasty = leases.acquireLater("dave", List.of("a/4"), "\"wait_seconds\": 8");
+      awaitTickets(database, 5);
+
+      typed.execute("begin; select from lease_repo where repo = 'r' for no key update");
+      Leases.expire(database, held);
+
+      hasty.join().refused(503, "unavailable");
+      assertThat(hasty.join().text()).doesNotContain("may have been applied");
+      elsewhere.release(heldElsewhere).ok();
+      assertThat(other).succeedsWithin(Duration.ofSeconds(3)).satisfies(Api.Answer::ok);
+      assertThat(patient).noneMatch(CompletableFuture::isDone);
+      typed.execute("rollback");
+      assertThat(patient).map(each -> granted(each).get("fencing_token").asLong()).containsExactly(2L, 3L, 4L);
+      awaitTickets(database, 0);
+    }
+  }
+}
