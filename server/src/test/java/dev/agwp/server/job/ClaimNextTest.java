@@ -26,8 +26,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 final class ClaimNextTest {
   private static final String NEXT = "\"claim_next\": {\"queues\": [\"q\"], \"lease_seconds\": 600, \"request_id\": \"r1\"}";
   private static final String LARGE = "x".repeat(70_000);
-  private static final String WAITING_FOR_LOCKS =
-      "select count(*) from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'";
 
   @EveryDatabase
   void a_completion_gives_its_worker_the_next_job_in_one_call(TestDatabase database) {
@@ -120,9 +118,9 @@ final class ClaimNextTest {
         await().until(() -> CoalescedCallsTest.metric(api, "agwp_calls_in_work") == 1);
         api.postLater("/v1/jobs/" + released + "/heartbeat", "{\"worker\": \"w\"}");
         await().until(() -> CoalescedCallsTest.metric(api, "agwp_calls_waiting") == 1);
-        long before = database.number(WAITING_FOR_LOCKS);
+        long before = database.waitingForLocks();
         CompletableFuture<JsonNode> results = bothGoingOn(api, held, released);
-        await().until(() -> CoalescedCallsTest.metric(api, "agwp_calls_waiting") == 3 || database.number(WAITING_FOR_LOCKS) > before);
+        await().until(() -> CoalescedCallsTest.metric(api, "agwp_calls_waiting") == 3 || database.waitingForLocks() > before);
         inTheWay.rollback();
 
         assertThat(results.join().at("/0/job/next_job/job_id").asText()).isEqualTo(released);
@@ -142,7 +140,7 @@ final class ClaimNextTest {
       statement.execute("select * from job where job_id = '" + held + "' for update");
 
       CompletableFuture<JsonNode> results = bothGoingOn(api, held, released);
-      await().until(() -> database.number(WAITING_FOR_LOCKS) > 0);
+      await().until(() -> database.waitingForLocks() > 0);
       other.rollback();
 
       assertThat(results.join().at("/0/job/next_job/job_id").asText()).isEqualTo(released);

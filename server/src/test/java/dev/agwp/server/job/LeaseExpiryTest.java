@@ -147,8 +147,7 @@ final class LeaseExpiryTest {
 
       CompletableFuture<Api.Answer> heartbeat =
           api.postLater("/v1/jobs/" + jobId + "/heartbeat", "{\"worker\": \"w1\", \"lease_seconds\": 1}");
-      await().until(() -> database.number(
-          "select count(*) from pg_stat_activity where wait_event_type = 'Lock' and datname = current_database()") == 1);
+      await().until(() -> database.waitingForLocks() == 1);
       // The lock is held for longer than the lease would last if it counted from before the wait.
       statement.execute("select pg_sleep(1.2)");
       long released = database.number("select (extract(epoch from clock_timestamp()) * 1000)::bigint");

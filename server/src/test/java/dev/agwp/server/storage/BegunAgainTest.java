@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.testing.Deadlocks;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,6 +29,21 @@ final class BegunAgainTest {
       assertThat(database.number("select last_value from commits")).isEqualTo(2);
       assertThat(api.get("/metrics").text().lines()).contains("agwp_job_waited_seconds_count{queue=\"q\"} 1");
       api.call("heartbeat", jobId, "first", "\"fencing_token\": 1").ok();
+    }
+  }
+
+  @Test
+  void a_completion_that_is_undone_at_its_commit_counts_once() {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      Api api = database.serve();
+      String jobId = api.aClaimedJob("w");
+      database.change("create sequence commits");
+      Deadlocks.when("false", "nextval('commits') = 1").forEach(database::change);
+
+      api.call("complete", jobId, "w").ok();
+
+      assertThat(database.number("select last_value from commits")).isEqualTo(2);
+      assertThat(api.get("/metrics").text().lines()).contains("agwp_job_held_seconds_count{queue=\"q\"} 1");
     }
   }
 }

@@ -73,8 +73,7 @@ final class HeldRowTest {
   }
 
   private static void assertOthersPass(TestDatabase database, Api api, String running, List<CompletableFuture<Api.Answer>> waiting) {
-    await().pollInterval(Duration.ofMillis(10))
-        .until(() -> database.number("select count(*) from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'") > 0);
+    await().pollInterval(Duration.ofMillis(10)).until(() -> database.waitingForLocks() > 0);
     for (int i = 0; i < 3; i++) {
       api.call("heartbeat", running, "w").ok();
       api.get("/v1/jobs?queue=q").ok();

@@ -260,6 +260,11 @@ public final class TestDatabase implements AutoCloseable {
     return Long.parseLong(rows(sql).get(0));
   }
 
+  /** How many sessions of PostgreSQL wait for a lock now. */
+  public long waitingForLocks() {
+    return number("select count(*) from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'");
+  }
+
   /** All that is stored of jobs, attestations, leases and integrations: a refused call must leave this as it was. */
   public List<String> everything() {
     List<String> all = new ArrayList<>(rows("select * from job order by seq"));

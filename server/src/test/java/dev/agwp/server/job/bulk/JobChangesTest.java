@@ -174,8 +174,7 @@ final class JobChangesTest {
       claim.setAutoCommit(false);
       sql.executeUpdate("update job set claimed_by = 'local|next', attempts = 2");
       String id = begin(api, "release", "\"worker\": \"gone\"").ok().get("job_change_id").asText();
-      await()
-          .until(() -> database.number("select count(*) from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'") > 0);
+      await().until(() -> database.waitingForLocks() > 0);
 
       claim.commit();
 
