@@ -10,6 +10,9 @@ public interface KeyMapper {
     return tx.mapper(KeyMapper.class);
   }
 
+  /** On PostgreSQL alone, where two who add at once would not count each other's key. */
+  int lockToAdd();
+
   int add(
       @Param("keyId") String keyId,
       @Param("principal") String principal,

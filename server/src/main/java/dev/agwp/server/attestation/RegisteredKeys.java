@@ -32,6 +32,9 @@ public final class RegisteredKeys {
       throw new IllegalArgumentException("the principal must be 1..256 printable ASCII characters without spaces");
     }
     int added = database.inTransaction(tx -> {
+      if (database.hasReplicas()) {
+        KeyMapper.of(tx).lockToAdd();
+      }
       int stored = KeyMapper.of(tx).add(key.id(), principal, key.der(), KEYS_OF_PRINCIPAL_MAX);
       if (stored == 1) {
         AuditLog.add(tx, Event.of(EventKind.KEY_ADDED, AuditMapper.of(tx).now())

@@ -1,7 +1,10 @@
 package dev.agwp.server.cli;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Function;
@@ -10,6 +13,9 @@ import picocli.CommandLine.ParameterException;
 
 /** A text file that an option names. */
 public final class TextFile {
+  private static final int MIB_MAX = 16;
+  private static final int BYTES_MAX = MIB_MAX * 1024 * 1024;
+
   private TextFile() {}
 
   /**
@@ -19,8 +25,12 @@ public final class TextFile {
    * @throws ParameterException when the file cannot be read or parsed; names the option and the file
    */
   public static <T> T read(CommandSpec command, String option, Path file, Function<String, T> parse) {
-    try {
-      return parse.apply(Files.readString(file).replaceFirst("\\A\\uFEFF", ""));
+    try (InputStream content = Files.newInputStream(file)) {
+      byte[] bytes = content.readNBytes(BYTES_MAX + 1);
+      if (bytes.length > BYTES_MAX) {
+        throw new IllegalArgumentException("has more than " + MIB_MAX + " MiB; is it the right file?");
+      }
+      return parse.apply(StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString().replaceFirst("\\A\\uFEFF", ""));
     } catch (CharacterCodingException binary) {
       throw new ParameterException(command.commandLine(), option + " " + file + " is not text in UTF-8; if it is a key, write it as PEM", binary);
     } catch (IOException unreadable) {

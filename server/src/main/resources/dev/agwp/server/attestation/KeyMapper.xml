@@ -2,6 +2,11 @@
 <!DOCTYPE mapper PUBLIC "-//mybatis.org//DTD Mapper 3.0//EN" "https://mybatis.org/dtd/mybatis-3-mapper.dtd">
 <mapper namespace="dev.agwp.server.attestation.KeyMapper">
 
+  <!-- The number is "agwpsign" in ASCII. -->
+  <select id="lockToAdd" resultType="int" affectData="true" flushCache="true" databaseId="postgresql">
+    select count(pg_advisory_xact_lock(7018709869136537454))
+  </select>
+
   <!-- 0 rows: the key is known already, or the principal has as many as it may. -->
   <insert id="add">
     insert into attestation_key (key_id, principal, public_key, created_at)

@@ -2,17 +2,24 @@ package dev.agwp.server.cli;
 
 import static dev.agwp.server.testing.AgwpCommand.here;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.testing.AgwpCommand.Ran;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.Signer;
 import dev.agwp.server.testing.TestDatabase;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -107,6 +114,36 @@ final class KeyCommandTest {
 
     first.revoke(database);
     assertThat(run(database, "key", "add", "--principal", "ci", "--public-key", ninth).status()).isZero();
+  }
+
+  @Test
+  void of_two_keys_that_are_added_at_once_only_one_is_the_eighth() throws IOException, SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Statement typed = prompt.createStatement()) {
+      Stream.generate(Signer::ed25519).limit(7).forEach(signer -> signer.addedFor("ci", database));
+      typed.execute("begin; lock table audit_segment");
+      List<FutureTask<Ran>> both = Stream.of(file(Signer.ed25519()), file(Signer.ed25519()))
+          .map(key -> new FutureTask<>(() -> run(database, "key", "add", "--principal", "ci", "--public-key", key))).toList();
+
+      both.forEach(add -> new Thread(add).start());
+      await().until(() -> database.waitingForLocks() == 2);
+      typed.execute("rollback");
+
+      assertThat(both).map(add -> add.get().status()).containsExactlyInAnyOrder(0, 1);
+      assertThat(keys(database)).hasSize(8);
+    }
+  }
+
+  @Test
+  void a_file_of_gigabytes_that_is_named_by_mistake_is_not_read() throws IOException {
+    Path huge = folder.resolve("backup");
+    try (RandomAccessFile sparse = new RandomAccessFile(huge.toFile(), "rw")) {
+      sparse.setLength(3L << 30);
+    }
+
+    Ran added = here("key", "add", "--principal", "ci", "--public-key", huge.toString());
+
+    assertThat(added.status()).isEqualTo(2);
+    assertThat(added.err()).contains("--public-key " + huge + ": has more than 16 MiB; is it the right file?");
   }
 
   @EveryDatabase
