@@ -27,8 +27,6 @@ public final class EventResource implements EventsApi {
   private static final int HEARTBEAT_SECONDS = 15;
   /** That a call looks through which does not wait, or may not. */
   private static final int WINDOWS_MAX = 10;
-  /** By so much may the order of events differ from that of their times: a call may take so long. */
-  private static final long DISORDER_MS = 10_000;
   private static final Pattern EVENT_ID = Pattern.compile("[0-9]{1,16}");
 
   private final Database database;
@@ -81,21 +79,9 @@ public final class EventResource implements EventsApi {
     return Long.valueOf(id);
   }
 
-  /** A place in the log before the first event of a job. By halves: the log has no index by time. */
+  /** A place in the log before the first event of a job. */
   private static long before(Transaction tx, Job job) {
-    long time = Timestamps.toMillis(job.getCreatedAt()) - DISORDER_MS;
-    AuditMapper log = AuditMapper.of(tx);
-    long low = log.cut().seq();
-    long high = log.head().seq();
-    while (low < high) {
-      long middle = low + (high - low) / 2;
-      if (log.events(middle, 1).stream().flatMap(row -> Event.read(row.preimage()).stream()).anyMatch(event -> event.atMs() < time)) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
+    return new LogSearch(AuditMapper.of(tx)).before(Timestamps.toMillis(job.getCreatedAt()));
   }
 
   private static WatchEventsResponse first(Transaction tx, EventFilter filter, long after, int windowsMax) {

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.AgwpDatabase;
+import dev.agwp.server.audit.AuditLog;
+import dev.agwp.server.audit.AuditMapper;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.Scope;
 import dev.agwp.server.storage.Database;
@@ -15,6 +17,8 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.spec.audit.Event;
+import dev.agwp.spec.audit.EventKind;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,6 +29,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpResponse.BodySubscribers;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
@@ -67,6 +72,23 @@ final class WatchEventsTest {
     awaitWaiting(api, 1);
     api.call("complete", jobId, "w").ok();
     assertThat(next.join().ok().findValuesAsText("kind")).containsExactly("job_completed");
+  }
+
+  /** Events get their time as they are written, and their place once they are committed. */
+  @EveryDatabase
+  void a_job_is_told_of_though_a_batch_that_began_long_before_it_was_committed_after_it(TestDatabase database) {
+    Api api = database.serve();
+    String jobId = api.aClaimedJob("w");
+    try (Database ofSlowReplica = AgwpDatabase.open(database.url())) {
+      ofSlowReplica.inTransaction(tx -> {
+        Event old = Event.of(EventKind.JOB_ENQUEUED, AuditMapper.of(tx).now() - Duration.ofHours(1).toMillis());
+        Collections.nCopies(1_000, old).forEach(event -> AuditLog.add(tx, event));
+        return null;
+      });
+    }
+    AuditRows.awaitSealed(database);
+
+    assertThat(api.get("/v1/events?job_id=" + jobId).ok().findValuesAsText("kind")).containsExactly("job_enqueued", "job_claimed");
   }
 
   @EveryDatabase
