@@ -1,7 +1,9 @@
 package dev.agwp.server.mutation;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 import static java.util.stream.Collectors.toMap;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.agwp.attestation.Sha256;
 import java.io.IOException;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** What all runs have found: a file for each slice with a line for each class, and a page. */
 final class Findings {
@@ -29,15 +32,21 @@ final class Findings {
    *
    * @param source the beginning of the SHA-256 of the source that was changed
    * @param timedOut changes that were noticed since a test did not end
+   * @param noticedBy the tests that failed with a change, of this source or an earlier one
    */
-  record Found(String name, String source, int changes, int timedOut, List<Mutant> survivors) {
+  record Found(String name, String source, int changes, int timedOut, List<Mutant> survivors, @JsonInclude(NON_EMPTY) List<String> noticedBy) {
+    Found {
+      noticedBy = noticedBy == null ? List.of() : noticedBy.stream().distinct().sorted().toList();
+    }
+
     /** With its survivors as they fared in a later run. Those that no test of that run came to stay as they were. */
     Found after(List<Mutant> later) {
       Map<String, Mutant> tried = later.stream().filter(mutant -> !mutant.status().equals("NO_COVERAGE"))
           .collect(toMap(Mutant::id, mutant -> mutant, (one, other) -> one.noticed() ? other : one));
       List<Mutant> now = survivors.stream().map(mutant -> tried.getOrDefault(mutant.id(), mutant)).toList();
       return new Found(name, source, changes, timedOut + (int) now.stream().filter(Mutant::timedOut).count(),
-          now.stream().filter(mutant -> !mutant.noticed()).toList());
+          now.stream().filter(mutant -> !mutant.noticed()).toList(),
+          Stream.concat(noticedBy.stream(), now.stream().filter(Mutant::killed).map(Mutant::noticedBy)).toList());
     }
   }
 
@@ -46,9 +55,14 @@ final class Findings {
     return Optional.ofNullable(read(name).get(name)).filter(found -> found.source().equals(source(name)));
   }
 
+  /** Whatever has become of its source since. */
+  List<String> noticedBy(String name) {
+    return Optional.ofNullable(read(name).get(name)).map(Found::noticedBy).orElse(List.of());
+  }
+
   void add(String name, List<Mutant> mutants) throws IOException {
     Map<String, Found> all = read(name);
-    all.put(name, of(name).orElse(new Found(name, source(name), mutants.size(), 0, mutants)).after(mutants));
+    all.put(name, of(name).orElse(new Found(name, source(name), mutants.size(), 0, mutants, noticedBy(name))).after(mutants));
     List<String> lines = new ArrayList<>();
     for (Found found : all.values()) {
       if (Files.exists(Slice.source("main", found.name()))) {

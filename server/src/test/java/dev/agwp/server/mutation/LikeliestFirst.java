@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.pitest.bytecode.analysis.ClassTree;
 import org.pitest.bytecode.analysis.MethodTree;
 import org.pitest.classinfo.ClassName;
@@ -26,11 +27,15 @@ import org.pitest.mutationtest.build.TestPrioritiserFactory;
 import org.pitest.mutationtest.engine.MutationDetails;
 
 /**
- * Tells PIT which tests to try against a change. Nearly all tests come to the lines that claim a job, so those go first that come to lines of the
- * class which few others do, for the time that they take. A change that is not wanted gets none.
+ * Tells PIT which tests to try against a change. Nearly all tests come to the lines that claim a job, so those go first that have noticed a change
+ * of the class before, and then those that come to lines of it which few others do, for the time that they take.
+ * A change that is not wanted gets none.
  */
 public final class LikeliestFirst implements TestPrioritiserFactory {
-  /** A system property: the file with a line for each class that is wanted whole, and for each single change its class and its id. */
+  /**
+   * A system property: the file with a line for each class that is wanted whole; for each single change its class and its id; and for each test that
+   * has noticed a change the class and its own name.
+   */
   static final String WANTED = "mutation.wanted";
   /** A system property: {@code --seconds}. */
   static final String SECONDS = "mutation.seconds";
@@ -46,9 +51,12 @@ public final class LikeliestFirst implements TestPrioritiserFactory {
       if (!isWanted(change, wanted)) {
         return List.of();
       }
-      Map<TestInfo, Double> share = shares.computeIfAbsent(change.getClassName(), name -> shares(name, code, coverage));
-      return within(Long.getLong(SECONDS) * 1000, covering.assignTests(change).stream()
-          .sorted(comparingDouble(test -> -share.getOrDefault(test, 0.0) / (test.getTime() + TEST_MS_MIN))).toList());
+      Map<TestInfo, Double> share = shares.computeIfAbsent(change.getClassName(), first -> shares(first, code, coverage));
+      String name = Pit.nameOf(change.getClassName().asJavaName());
+      List<TestInfo> likeliest = covering.assignTests(change).stream()
+          .sorted(comparingDouble(test -> -share.getOrDefault(test, 0.0) / (test.getTime() + TEST_MS_MIN))).toList();
+      return Stream.concat(likeliest.stream().filter(test -> wanted.contains(name + " " + test.getName())),
+          within(Long.getLong(SECONDS) * 1000, likeliest).stream()).distinct().toList();
     };
   }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -32,7 +33,7 @@ public final class Mutation implements Callable<Integer> {
   private Pattern tests;
 
   @Option(names = "--seconds", paramLabel = "N", defaultValue = "3600",
-      description = "Against each change only so many seconds of tests, the likeliest first (default: ${DEFAULT-VALUE}).")
+      description = "Against each change only so many seconds of tests, beside those that noticed one before (default: ${DEFAULT-VALUE}).")
   private int seconds;
 
   @Option(names = "--database", paramLabel = "NAME", split = ",", defaultValue = "sqlite,postgresql",
@@ -95,9 +96,7 @@ public final class Mutation implements Callable<Integer> {
     if (open.isEmpty()) {
       return;
     }
-    List<String> wanted = open.stream().flatMap(name -> findings.of(name)
-        .map(found -> slice.unexplained(name, found.survivors()).stream().map(mutant -> name + " " + mutant.id()).toList())
-        .orElse(List.of(name)).stream()).toList();
+    List<String> wanted = open.stream().flatMap(name -> wanted(name, slice, findings)).toList();
     List<String> notBuilt = open.stream().filter(name -> !Slice.isBuilt(name)).toList();
     if (!notBuilt.isEmpty()) {
       throw new ParameterException(spec.commandLine(), notBuilt + " have changed since they were built: run this without --built");
@@ -107,5 +106,12 @@ public final class Mutation implements Callable<Integer> {
     for (String name : open.stream().filter(Slice::isBuilt).toList()) {
       findings.add(name, mutants.getOrDefault(name, List.of()));
     }
+  }
+
+  /** Its lines of {@link LikeliestFirst#WANTED}. */
+  private static Stream<String> wanted(String name, Slice slice, Findings findings) {
+    Stream<String> changes = findings.of(name)
+        .map(found -> slice.unexplained(name, found.survivors()).stream().map(mutant -> name + " " + mutant.id())).orElse(Stream.of(name));
+    return Stream.concat(changes, findings.noticedBy(name).stream().map(test -> name + " " + Slice.PACKAGE + test));
   }
 }

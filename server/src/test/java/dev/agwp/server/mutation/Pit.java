@@ -86,8 +86,9 @@ record Pit(String database, Pattern tests, int seconds) {
       int number = Integer.parseInt(text(mutation, "lineNumber"));
       String line = Files.readAllLines(Slice.source("main", name)).stream().skip(number - 1).findFirst().orElse("").strip();
       String id = Mutant.id(number, text(mutation, "mutatedMethod"), Integer.parseInt(text(mutation, "index")), text(mutation, "mutator"));
+      String test = text(mutation, "killingTest").replace(Slice.PACKAGE, "");
       mutants.computeIfAbsent(name, first -> new ArrayList<>())
-          .add(new Mutant(id, number, line, text(mutation, "description"), mutation.getAttribute("status")));
+          .add(new Mutant(id, number, line, text(mutation, "description"), mutation.getAttribute("status"), test));
     }
     return mutants;
   }

@@ -60,8 +60,19 @@ final class SliceTest {
     Found found = findings.of(CLASS).orElseThrow();
     assertThat(found.changes()).isEqualTo(3);
     assertThat(found.survivors()).containsExactly(mutant("c", "SURVIVED"));
-    Files.writeString(folder.resolve("job.jsonl"), Files.readString(folder.resolve("job.jsonl")).replace(found.source(), "another"));
+    edit(found, folder);
     assertThat(findings.of(CLASS)).isEmpty();
+  }
+
+  @Test
+  void the_tests_that_noticed_a_change_are_remembered_when_the_source_is_another(@TempDir Path folder) throws IOException {
+    Findings findings = new Findings(folder);
+    findings.add(CLASS, List.of(mutant("b", "KILLED"), mutant("c", "SURVIVED"), mutant("d", "TIMED_OUT")));
+    edit(findings.of(CLASS).orElseThrow(), folder);
+
+    findings.add(CLASS, List.of(mutant("a", "KILLED")));
+
+    assertThat(findings.noticedBy(CLASS)).containsExactly("test of a", "test of b");
   }
 
   @Test
@@ -77,7 +88,11 @@ final class SliceTest {
     });
   }
 
+  private static void edit(Found found, Path folder) throws IOException {
+    Files.writeString(folder.resolve("job.jsonl"), Files.readString(folder.resolve("job.jsonl")).replace(found.source(), "another"));
+  }
+
   private static Mutant mutant(String change, String status) {
-    return new Mutant(change, 7, LINE, change, status);
+    return new Mutant(change, 7, LINE, change, status, status.equals("KILLED") ? "test of " + change : null);
   }
 }
