@@ -27,7 +27,7 @@ survivors:
     - line: getMapper(LeaseMapper.class).listen()
       change: with 0
       why: Nobody reads how many rows were changed.
-    - line: Tickets.drop(tx, List.of(waiter.ticket())));
+    - line: Tickets.drop(tx, tickets)
       change: with 0
       why: Nobody reads how many rows were changed.
     - line: Tickets.keep(tx, tickets)

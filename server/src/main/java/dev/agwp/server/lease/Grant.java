@@ -10,7 +10,6 @@ import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
@@ -24,15 +23,6 @@ final class Grant {
 
   private Grant() {}
 
-  /** The row of the repo could not be locked, so nothing was done. */
-  static final class RepoUnavailable extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
-    private RepoUnavailable(ApiException refusal) {
-      super(refusal.getMessage(), refusal);
-    }
-  }
-
   /** @param then part of the transaction */
   static Attempt attempt(Database database, Acquiring asked, BiConsumer<Transaction, Attempt> then) {
     return untilDecided(() -> database.inTurn(tx -> {
@@ -45,26 +35,20 @@ final class Grant {
   }
 
   /**
-   * For one that waits, whose ticket goes when it is given the lease. One thread tries for those of all repos: it waits for no turn, and not again
-   * and again for a row that somebody holds (ADR-0067).
+   * For one that waits, whose ticket goes when it is given the lease. Those are tried by one thread, which must not wait for a turn.
    *
-   * @throws RepoUnavailable when it may as well wait on
+   * @param locked is told that the row of the repo was had: until then nothing is done
    */
-  static Attempt attemptWithTicket(Database database, Acquiring asked, long ticket) {
-    AtomicBoolean wasLocked = new AtomicBoolean();
-    try {
-      return untilDecided(() -> database.inSharedTransaction(tx -> {
-        LeaseRepo repo = LeaseRepo.lock(tx, asked.repo());
-        wasLocked.set(true);
-        Attempt tried = attempt(tx, repo, asked, ticket);
-        if (tried.isGranted()) {
-          Tickets.drop(tx, List.of(ticket));
-        }
-        return tried;
-      }));
-    } catch (ApiException refusal) {
-      throw wasLocked.get() ? refusal : new RepoUnavailable(refusal);
-    }
+  static Attempt attemptWithTicket(Database database, Acquiring asked, long ticket, Runnable locked) {
+    return untilDecided(() -> database.inTransaction(tx -> {
+      LeaseRepo repo = LeaseRepo.lock(tx, asked.repo());
+      locked.run();
+      Attempt tried = attempt(tx, repo, asked, ticket);
+      if (tried.isGranted()) {
+        Tickets.drop(tx, List.of(ticket));
+      }
+      return tried;
+    }));
   }
 
   private static Attempt untilDecided(Supplier<Attempt> oneTransaction) {

@@ -3,7 +3,6 @@ package dev.agwp.server.lease;
 import static dev.agwp.server.problem.ErrorCode.RESOURCE_EXHAUSTED;
 import static dev.agwp.server.problem.ErrorCode.UNAVAILABLE;
 
-import dev.agwp.server.lease.Grant.RepoUnavailable;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.ReplicaSignals.Channel;
@@ -13,9 +12,11 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -38,6 +39,7 @@ public final class LeaseWaiters implements AutoCloseable {
   private static final int BYTES_MAX = 16 * 1024 * 1024;
 
   private final Database database;
+  private final HeldRepos held;
   private final Waiters<LeaseWaiter> waiters = Waiters.onOneThread("agwp-lease-waiters", this::letTry, this::look);
   private final AtomicInteger bytes = new AtomicInteger();
   /** The tickets of those who were refused. Where the database failed they are still there, and in the way of the caller's next try. */
@@ -45,6 +47,7 @@ public final class LeaseWaiters implements AutoCloseable {
 
   public LeaseWaiters(Database database) {
     this.database = database;
+    this.held = new HeldRepos(database);
   }
 
   /** The channel on which replicas hear of it. */
@@ -121,7 +124,7 @@ public final class LeaseWaiters implements AutoCloseable {
       blocked.addAll(blocked(repo, inOrder.stream().filter(waiter -> !blocked.contains(waiter.ticket())).toList(), LeaseWaiter::allRanges));
       blocked.removeAll(given(repo, inOrder));
       inOrder.stream().filter(waiter -> !blocked.contains(waiter.ticket())).forEach(this::tryNow);
-    } catch (ApiException | PersistenceException | RepoUnavailable databaseFailed) {
+    } catch (ApiException | PersistenceException databaseFailed) {
       LOG.debug("could not look for free paths, trying again: {}", databaseFailed.getMessage());
     }
   }
@@ -156,23 +159,26 @@ public final class LeaseWaiters implements AutoCloseable {
       giveUp(waiter);
       return;
     }
+    if (held.refusal(waiter.asked().repo()) != null) {
+      return;
+    }
+    AtomicBoolean wasLocked = new AtomicBoolean();
     try {
-      waiter.tried(Grant.attemptWithTicket(database, waiter.asked(), waiter.ticket()));
-    } catch (RepoUnavailable forAllOfRepo) {
-      throw forAllOfRepo;
+      waiter.tried(Grant.attemptWithTicket(database, waiter.asked(), waiter.ticket(), () -> wasLocked.set(true)));
     } catch (RuntimeException failed) {
-      waiter.answer().completeExceptionally(failed);
+      if (!wasLocked.get() && failed instanceof ApiException refusal) {
+        held.add(waiter.asked().repo(), refusal);
+      } else {
+        waiter.answer().completeExceptionally(failed);
+      }
     }
   }
 
   private void waitIsOver(LeaseWaiter waiter) {
-    try {
-      if (!waiter.answer().isDone()) {
-        tryNow(waiter);
-      }
-    } catch (RepoUnavailable toTheLast) {
-      waiter.answer().completeExceptionally(toTheLast.getCause());
+    if (!waiter.answer().isDone()) {
+      tryNow(waiter);
     }
+    Optional.ofNullable(held.refusal(waiter.asked().repo())).ifPresent(waiter::refuse);
     if (!waiter.answer().isDone()) {
       giveUp(waiter);
     }
@@ -197,7 +203,7 @@ public final class LeaseWaiters implements AutoCloseable {
 
   private boolean drop(List<Long> tickets) {
     try {
-      database.inSharedTransaction(tx -> Tickets.drop(tx, tickets));
+      database.inTransaction(tx -> Tickets.drop(tx, tickets));
       return true;
     } catch (ApiException | PersistenceException databaseFailed) {
       LOG.debug("could not drop {} tickets: {}", tickets.size(), databaseFailed.getMessage());
@@ -211,6 +217,7 @@ public final class LeaseWaiters implements AutoCloseable {
     if (!left.isEmpty() && drop(left)) {
       left.forEach(leftBehind::remove);
     }
+    held.look(waiters.names());
     List<Long> tickets = waiters.all().stream().map(LeaseWaiter::ticket).toList();
     if (tickets.isEmpty()) {
       return;

@@ -4,6 +4,7 @@ import static dev.agwp.server.lease.LeaseWaitTest.WAIT;
 import static dev.agwp.server.lease.LeaseWaitTest.awaitTickets;
 import static dev.agwp.server.lease.LeaseWaitTest.granted;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.server.testing.Api;
@@ -22,6 +23,8 @@ import org.junit.jupiter.api.Test;
 /** The paths that an acquire waits for come free, and the database does not let it have them. */
 @Timed
 final class FailingWaitTest {
+  private static final String HOLD = "begin; select from lease_repo where repo = 'r' for no key update";
+
   @Test
   void who_is_refused_for_a_fault_of_the_database_does_not_stand_in_the_way_of_its_own_next_try() {
     try (TestDatabase database = TestDatabase.postgresql()) {
@@ -56,7 +59,7 @@ final class FailingWaitTest {
       CompletableFuture<Api.Answer> hasty = leases.acquireLater("dave", List.of("a/4"), "\"wait_seconds\": 8");
       awaitTickets(database, 5);
 
-      typed.execute("begin; select from lease_repo where repo = 'r' for no key update");
+      typed.execute(HOLD);
       Leases.expire(database, held);
 
       hasty.join().refused(503, "unavailable");
@@ -67,6 +70,27 @@ final class FailingWaitTest {
       typed.execute("rollback");
       assertThat(patient).map(each -> granted(each).get("fencing_token").asLong()).containsExactly(2L, 3L, 4L);
       awaitTickets(database, 0);
+    }
+  }
+
+  /** In the minute after a lock was waited for in vain, each try asks only briefly (ADR-0067). */
+  @Test
+  void a_row_that_is_held_for_a_moment_as_a_wait_ends_does_not_change_its_answer() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Statement typed = prompt.createStatement()) {
+      Leases leases = Leases.of(database.serve());
+      leases.given("alice", "a");
+      typed.execute(HOLD);
+      leases.acquire("bob", List.of("a")).refused(503, "unavailable");
+      typed.execute("rollback");
+      CompletableFuture<Api.Answer> waiting = leases.acquireLater("bob", List.of("a"), "\"wait_seconds\": 4");
+      awaitTickets(database, 1);
+
+      typed.execute(HOLD);
+      await().pollInterval(Duration.ofMillis(10)).until(() -> database.waitingForLocks() == 1);
+      await().pollInterval(Duration.ofMillis(10)).until(() -> database.waitingForLocks() == 0);
+      typed.execute("rollback");
+
+      waiting.join().refused(409, "failed_precondition");
     }
   }
 }
