@@ -42,14 +42,12 @@ survivors:
       times: 2
       why: Only a delay under a second is told there, and the next look, within a second, finds the job as well.
   job.HolderCalls:
-    - line: if (call.next() == null) {
-      change: negated
-      why: Only two transactions at once come here, in a race that no test brings about at will.
     - line: calls.size() > 1 && calls.stream()
       change: boundary
       why: A batch of one call then has a transaction of its own, which costs time and changes no answer.
     - line: calls.size() > 1 && calls.stream()
       change: with true
+      times: 2
       why: A batch that claims nothing then has a transaction of its own, which costs time and changes no answer.
     - line: '!call.call().token().isGiven());'
       change: with true
@@ -138,11 +136,6 @@ survivors:
     - line: writes.mayBeClaimable(
       change: removed call
       why: Claims that wait find these jobs at their look of each second.
-  job.claim.ClaimJob:
-    - line: findClaimed(List.of(wanted))
-      change: emptyList
-      times: 2
-      why: Only two transactions at once come here, in a race that no test brings about at will.
   job.claim.ClaimWaiter:
     - line: return true;
       change: with true for

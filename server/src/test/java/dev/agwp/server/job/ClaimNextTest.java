@@ -119,7 +119,7 @@ final class ClaimNextTest {
         api.postLater("/v1/jobs/" + released + "/heartbeat", "{\"worker\": \"w\"}");
         await().until(() -> CoalescedCallsTest.metric(api, "agwp_calls_waiting") == 1);
         long before = database.waitingForLocks();
-        CompletableFuture<JsonNode> results = bothGoingOn(api, held, released);
+        CompletableFuture<JsonNode> results = bothGoingOn(api, held, released, "");
         await().until(() -> CoalescedCallsTest.metric(api, "agwp_calls_waiting") == 3 || database.waitingForLocks() > before);
         inTheWay.rollback();
 
@@ -139,7 +139,7 @@ final class ClaimNextTest {
       other.setAutoCommit(false);
       statement.execute("select * from job where job_id = '" + held + "' for update");
 
-      CompletableFuture<JsonNode> results = bothGoingOn(api, held, released);
+      CompletableFuture<JsonNode> results = bothGoingOn(api, held, released, "");
       await().until(() -> database.waitingForLocks() > 0);
       other.rollback();
 
@@ -149,11 +149,11 @@ final class ClaimNextTest {
   }
 
   /** Completions without tokens, of which each claims the next. */
-  private static CompletableFuture<JsonNode> bothGoingOn(Api api, String first, String second) {
+  private static CompletableFuture<JsonNode> bothGoingOn(Api api, String first, String second, String ofSecond) {
     String completion = """
-        {"job_id": "%s", "completion": {"worker": "w", "outcome": "passed", "claim_next": {"queues": ["q"]}}}""";
-    return api.postLater("/v1/jobs/complete", "{\"completions\": " + List.of(completion.formatted(first), completion.formatted(second)) + "}")
-        .thenApply(answer -> answer.ok().get("results"));
+        {"job_id": "%s", "completion": {"worker": "w", "outcome": "passed", "result": {"a": "%s"}, "claim_next": {"queues": ["q"]}}}""";
+    List<String> both = List.of(completion.formatted(first, ""), completion.formatted(second, ofSecond));
+    return api.postLater("/v1/jobs/complete", "{\"completions\": " + both + "}").thenApply(answer -> answer.ok().get("results"));
   }
 
   @EveryDatabase
@@ -167,6 +167,18 @@ final class ClaimNextTest {
 
     assertThat(results.at("/1/job/state").asText()).isEqualTo("succeeded");
     assertThat(results.at("/0/job").has("next_job")).as("nor is it given as the next job").isFalse();
+  }
+
+  @EveryDatabase
+  void so_it_is_where_each_call_claims_the_next(TestDatabase database) {
+    Api api = database.serve();
+    String held = api.aClaimedJob("w");
+    String late = api.aClaimedJob("w");
+    database.expireLease(late);
+
+    JsonNode results = bothGoingOn(api, held, late, LARGE).join();
+
+    assertThat(results.findValuesAsText("state")).containsExactly("succeeded", "succeeded");
   }
 
   /** Without tokens; the first claims the next. */
