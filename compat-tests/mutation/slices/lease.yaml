@@ -54,12 +54,12 @@ survivors:
     - line: giveUp(waiter);
       change: LeaseWaiters::giveUp
       why: Where a caller is found to be gone as it may try. The look of each second does the same, so it comes that much later.
-    - line: tryNow(waiter);
+    - line: return true;
+      change: with false
+      why: Tickets that are gone are then dropped again each second. That costs statements and memory, which no test counts.
+    - line: left.forEach(leftBehind::remove);
       change: removed call
-      why: The last try, for paths whose lease expired since the last look. No test can place that between a look and the end of a wait.
-    - line: if (!waiter.answer().isDone()) {
-      change: negated
-      why: That of the last try, as above.
+      why: As above.
   lease.RepoPath:
     - line: bytes > REQUEST_BYTES_MAX
       change: boundary

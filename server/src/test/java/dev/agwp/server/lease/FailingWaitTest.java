@@ -1,7 +1,9 @@
 package dev.agwp.server.lease;
 
+import static dev.agwp.server.lease.LeaseWaitTest.BEFORE_LOCK_TIMEOUT;
 import static dev.agwp.server.lease.LeaseWaitTest.WAIT;
 import static dev.agwp.server.lease.LeaseWaitTest.awaitTickets;
+import static dev.agwp.server.lease.LeaseWaitTest.awaitTwoLooks;
 import static dev.agwp.server.lease.LeaseWaitTest.granted;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -10,7 +12,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Timed;
-import dev.agwp.testing.Deadlocks;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -32,12 +33,13 @@ final class FailingWaitTest {
       ObjectNode held = leases.given("alice", "a");
       CompletableFuture<Api.Answer> waiting = leases.acquireLater("bob", List.of("a"), WAIT);
       awaitTickets(database, 1);
-      Deadlocks.when("false", "true").forEach(database::change);
+      // The first would give the lease, the second only drop the ticket.
+      database.change("create sequence tries; create function fail() returns trigger language plpgsql as $$ begin raise disk_full; end $$");
+      database.change("create trigger twice before delete on lease_ticket for each row when (nextval('tries') <= 2) execute function fail()");
 
       Leases.expire(database, held);
 
       assertThat(waiting).succeedsWithin(Duration.ofSeconds(20)).satisfies(answer -> answer.refused(503, "unavailable"));
-      Deadlocks.NO_MORE.forEach(database::change);
       awaitTickets(database, 0);
       leases.given("bob", "a");
     }
@@ -64,8 +66,9 @@ final class FailingWaitTest {
 
       hasty.join().refused(503, "unavailable");
       assertThat(hasty.join().text()).doesNotContain("may have been applied");
+      awaitTwoLooks(database);
       elsewhere.release(heldElsewhere).ok();
-      assertThat(other).succeedsWithin(Duration.ofSeconds(3)).satisfies(Api.Answer::ok);
+      assertThat(other).succeedsWithin(BEFORE_LOCK_TIMEOUT).satisfies(Api.Answer::ok);
       assertThat(patient).noneMatch(CompletableFuture::isDone);
       typed.execute("rollback");
       assertThat(patient).map(each -> granted(each).get("fencing_token").asLong()).containsExactly(2L, 3L, 4L);

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 @Timed
 final class LeaseWaitTest {
   static final String WAIT = "\"wait_seconds\": 60";
+  static final Duration BEFORE_LOCK_TIMEOUT = Duration.ofSeconds(4);
 
   @EveryDatabase
   void a_waiting_acquire_gets_the_paths_of_a_lease_that_expires(TestDatabase database) {
@@ -315,7 +316,7 @@ final class LeaseWaitTest {
     assertThat(granted(both).get("fencing_token").asLong()).isEqualTo(3);
   }
 
-  /** One thread looks for all that wait: it would stand at the lock of this repo, and then refuse the acquire for it. */
+  /** One thread looks for all that wait: it would stand at the lock of this repo. */
   @Test
   void who_waits_does_not_ask_for_the_lock_of_its_repo_while_any_of_its_paths_is_held() throws SQLException {
     try (TestDatabase database = TestDatabase.postgresql(); Connection other = database.connect()) {
@@ -327,10 +328,7 @@ final class LeaseWaitTest {
       other.createStatement().execute("begin; select from lease_repo for no key update");
 
       Leases.expire(database, first);
-      for (int looks = 0; looks < 2; looks++) {
-        long aliveUntil = database.number("select max(alive_until) from lease_ticket");
-        await().until(() -> database.number("select max(alive_until) from lease_ticket") > aliveUntil);
-      }
+      awaitTwoLooks(database);
 
       other.createStatement().execute("rollback");
       leases.release(second).ok();
@@ -354,6 +352,13 @@ final class LeaseWaitTest {
 
   static ObjectNode granted(CompletableFuture<Api.Answer> waiting) {
     return waiting.orTimeout(30, TimeUnit.SECONDS).join().ok();
+  }
+
+  static void awaitTwoLooks(TestDatabase database) {
+    for (int looks = 0; looks < 2; looks++) {
+      long aliveUntil = database.number("select max(alive_until) from lease_ticket");
+      await().atMost(BEFORE_LOCK_TIMEOUT).until(() -> database.number("select max(alive_until) from lease_ticket") > aliveUntil);
+    }
   }
 
   static void awaitTickets(TestDatabase database, int tickets) {
