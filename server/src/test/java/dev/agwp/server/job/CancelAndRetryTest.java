@@ -71,7 +71,9 @@ final class CancelAndRetryTest {
     List<String> before = database.everything();
 
     for (String jobId : List.of(succeeded, claimed, queued)) {
-      api.retry(jobId).refused(409, "failed_precondition");
+      Api.Answer refused = api.retry(jobId);
+      refused.refused(409, "failed_precondition");
+      assertThat(refused.json().path("reason").asText()).isEqualTo(jobId.equals(succeeded) ? "job_ended" : "");
     }
 
     assertThat(database.everything()).isEqualTo(before);
