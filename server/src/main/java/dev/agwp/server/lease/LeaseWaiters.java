@@ -203,7 +203,7 @@ public final class LeaseWaiters implements AutoCloseable {
 
   private boolean drop(List<Long> tickets) {
     try {
-      database.inTransaction(tx -> Tickets.drop(tx, tickets));
+      database.inSharedTransaction(tx -> Tickets.drop(tx, tickets));
       return true;
     } catch (ApiException | PersistenceException databaseFailed) {
       LOG.debug("could not drop {} tickets: {}", tickets.size(), databaseFailed.getMessage());

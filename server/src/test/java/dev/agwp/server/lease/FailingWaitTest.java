@@ -76,6 +76,22 @@ final class FailingWaitTest {
     }
   }
 
+  @Test
+  void a_ticket_that_cannot_be_dropped_since_somebody_holds_it_is_waited_for_once() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Statement typed = prompt.createStatement()) {
+      Leases leases = Leases.of(database.serve());
+      leases.given("alice", "a");
+      leases.acquireLater("bob", List.of("a"), WAIT);
+      CompletableFuture<Api.Answer> hasty = leases.acquireLater("carol", List.of("a"), "\"wait_seconds\": 4");
+      awaitTickets(database, 2);
+
+      typed.execute("begin; select from lease_ticket for key share");
+
+      hasty.join().refused(409, "failed_precondition");
+      awaitTwoLooks(database);
+    }
+  }
+
   /** In the minute after a lock was waited for in vain, each try asks only briefly (ADR-0067). */
   @Test
   void a_row_that_is_held_for_a_moment_as_a_wait_ends_does_not_change_its_answer() throws SQLException {
