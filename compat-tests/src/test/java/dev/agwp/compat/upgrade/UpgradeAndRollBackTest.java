@@ -18,6 +18,8 @@ import dev.agwp.testing.Command;
 import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -104,7 +106,8 @@ final class UpgradeAndRollBackTest {
       enqueue(i % 2 == 0 ? oldProducer : newProducer, replicas.get(i / 2 % 2).uri(), gate);
     }
     int before = jobs.size() - JOBS_A_SWITCH;
-    await("every worker has a job").atMost(WITHIN).until(() -> ran().size() == before + workers.size());
+    await("every worker has a job").atMost(WITHIN)
+        .untilAsserted(() -> assertThat(ran()).as("%s%n%s", workers, outputOfWorkers()).hasSize(before + workers.size()));
 
     URI address = replicas.get(replica).uri();
     replicas.get(replica).close();
@@ -133,6 +136,16 @@ final class UpgradeAndRollBackTest {
   private List<String> ran() throws IOException {
     Path log = folder.resolve("ran");
     return Files.exists(log) ? Files.readAllLines(log) : List.of();
+  }
+
+  private String outputOfWorkers() throws IOException {
+    StringBuilder all = new StringBuilder();
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*.out")) {
+      for (Path file : files) {
+        all.append(file.getFileName()).append(":\n").append(Files.readString(file, StandardCharsets.ISO_8859_1));
+      }
+    }
+    return all.toString();
   }
 
   private void startWorker(Path jar, String label, URI server) throws IOException {
