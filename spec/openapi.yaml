@@ -1222,7 +1222,8 @@ paths:
           description: |
             The `seq` after which to begin, 0 to 9007199254740991; 0 is before the oldest that is kept. Without it a job is told of from when it was
             enqueued, as far as that is kept, and all else from now on. A call that is repeated has a later now: to miss nothing, begin with one
-            that does not wait, and go on from its `last_seq`.
+            that does not wait, and go on from its `last_seq`. That also holds where the clock of the database was set back or many commits were
+            slow, since the first event of a job is looked for by its time.
           schema:
             type: integer
             format: int64
@@ -2628,7 +2629,8 @@ components:
           description: |
             Makes the call safe to repeat: while jobs claimed by this holder under this id are held, they are answered again. 1 to
             128 characters of `A-Z a-z 0-9 . _ : -`; use a new one for each new claim. Since 1.8.0 a repeat that says `wait_seconds` 0 also ends
-            the wait of the first: send one when you give up a claim that waits, since a proxy may hide that you have hung up.
+            the wait of the first: send one when you give up a claim that waits, since a proxy may hide that you have hung up. A repeat that
+            comes before the first is committed may find no job; those of the first then stay claimed until their leases run out.
           x-made-by-client: true
           x-protobuf-index: 6
       example:
