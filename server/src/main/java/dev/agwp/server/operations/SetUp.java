@@ -14,12 +14,13 @@ import org.slf4j.LoggerFactory;
 /**
  * How a database is set up, where that keeps a server from what it promises.
  *
+ * @param passesStandby whether there is a synchronous standby that commits do not wait for
  * @param countsArePublished whether logical replication has a table of ours that it cannot delete from
  * @param notGranted the tables and sequences to which this role lacks a right; null for none
  * @param withRowSecurity those of which it may not see all rows; null for none
  */
-public record SetUp(boolean readOnly, String encoding, boolean commitsWait, boolean vacuums, boolean countsArePublished, String notGranted,
-    String withRowSecurity) {
+public record SetUp(boolean readOnly, String encoding, boolean commitsWait, boolean passesStandby, boolean vacuums, boolean countsArePublished,
+    String notGranted, String withRowSecurity) {
   private static final Logger LOG = LoggerFactory.getLogger(SetUp.class);
   private static final Path MOUNTS = Path.of("/proc/self/mounts");
 
@@ -59,6 +60,9 @@ public record SetUp(boolean readOnly, String encoding, boolean commitsWait, bool
     }
     if (!commitsWait) {
       warnings.add("synchronous_commit is off, so a crash of the database undoes the last calls and can give a fencing token twice. Switch it on.");
+    }
+    if (passesStandby) {
+      warnings.add("synchronous_commit is local, so a standby that takes over lacks the last calls and can give a fencing token twice. Set it on.");
     }
     if (!vacuums) {
       warnings.add("autovacuum or track_counts is off, so tables grow and claims get slower with each job. Switch both on.");

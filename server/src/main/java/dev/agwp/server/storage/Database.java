@@ -6,11 +6,13 @@ import static dev.agwp.server.storage.Transaction.rollBack;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-import com.zaxxer.hikari.pool.HikariPool;
 import dev.agwp.server.allowance.Bulkhead;
 import dev.agwp.server.allowance.Deadline;
 import dev.agwp.server.background.RareWarning;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.storage.postgresql.CommitMapper;
+import dev.agwp.server.storage.postgresql.ConnectionWaits;
+import dev.agwp.server.storage.postgresql.HangingCommits;
 import dev.agwp.server.storage.postgresql.LockWaits;
 import dev.agwp.server.storage.sqlite.DiskReserve;
 import dev.agwp.server.storage.sqlite.FileMapper;
@@ -19,11 +21,10 @@ import dev.agwp.server.storage.sqlite.OpenFile;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.SQLTransientConnectionException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.apache.ibatis.exceptions.PersistenceException;
@@ -34,7 +35,6 @@ import org.apache.ibatis.session.SqlSessionFactory;
 public final class Database implements AutoCloseable {
   /** How often a transaction is begun again after the database broke it off to resolve a deadlock. */
   private static final int TRIES_MAX = 3;
-  private static final long AWAY_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final int SHRUNK_PAGES = 1_000;
 
   private final DatabaseKind kind;
@@ -55,14 +55,15 @@ public final class Database implements AutoCloseable {
   private final RareWarning noConnection = new RareWarning(Database.class);
   private final AtomicInteger renewals = new AtomicInteger();
   private final LockWaits lockWaits = new LockWaits(System::nanoTime);
+  private final ConnectionWaits connectionWaits;
+  private final HangingCommits hangingCommits = new HangingCommits();
   private final String url;
-  /** Until when nobody waits for a connection where none is free: somebody has just waited in vain, and nobody was given one since. */
-  private volatile long awayUntilNanos = System.nanoTime();
 
   private Database(DatabaseKind kind, String url, Tables tables, HikariDataSource writePool, HikariDataSource readPool,
       SqlSessionFactory sessions) {
     this.kind = kind;
     this.url = url;
+    this.connectionWaits = new ConnectionWaits(hasReplicas());
     this.reserve = file() == null ? null : new DiskReserve(file(), DiskReserve.BYTES, () -> read(tx -> tx.mapper(FileMapper.class).freeBytes()));
     this.writer = hasReplicas() ? null : new OneWriter(writePool.getConnectionTimeout());
     this.openFile = file() == null ? null : new OpenFile(file());
@@ -158,7 +159,13 @@ public final class Database implements AutoCloseable {
   }
 
   private <T> T written(LockWaits.Wait wait, Function<Transaction, T> work) {
-    return writer == null ? once(writePool, wait, work) : writer.afterOthers(() -> once(writePool, wait, work));
+    if (writer != null) {
+      return writer.afterOthers(() -> once(writePool, wait, work));
+    }
+    return once(writePool, wait, tx -> {
+      hangingCommits.check(() -> tx.mapper(CommitMapper.class));
+      return work.apply(tx);
+    });
   }
 
   private <T> T tries(LockWaits.Wait wait, Function<LockWaits.Wait, T> oneTry) {
@@ -290,11 +297,6 @@ public final class Database implements AutoCloseable {
       throw Deadline.refusal();
     }
     checkFile();
-    // Read before the clock: who is given a connection in between sets it to a later now, which would look like a time to come.
-    long awayUntil = awayUntilNanos;
-    if (hasReplicas() && System.nanoTime() - awayUntil < 0 && pool.getHikariPoolMXBean().getIdleConnections() == 0) {
-      throw new PersistenceException(new SQLTransientConnectionException("no connection is free, and none was for a while"));
-    }
     try {
       Connection connection = free(pool);
       try {
@@ -313,16 +315,8 @@ public final class Database implements AutoCloseable {
 
   private Connection free(HikariDataSource pool) throws SQLException {
     try {
-      // An interrupt alone would not keep the pool from trying one dead connection after the other.
-      long leftMs = Deadline.leftMs(pool.getConnectionTimeout());
-      Connection free = leftMs < pool.getConnectionTimeout() ? ((HikariPool) pool.getHikariPoolMXBean()).getConnection(leftMs) : pool.getConnection();
-      awayUntilNanos = System.nanoTime();
-      return free;
+      return connectionWaits.free(pool);
     } catch (SQLException inVain) {
-      // Who had to stop waiting has not waited long enough to know.
-      if (!Deadline.hasPassed()) {
-        awayUntilNanos = System.nanoTime() + AWAY_NANOS;
-      }
       Optional.ofNullable(inVain.getCause()).ifPresent(this::warnOfNoConnection);
       throw inVain;
     }
@@ -352,12 +346,16 @@ public final class Database implements AutoCloseable {
   }
 
   private void commit(Transaction transaction) {
+    long beganNanos = System.nanoTime();
     try {
       // The last statement may have the commit with it.
       transaction.beforeCommit();
       transaction.session().commit(true);
     } catch (PersistenceException failed) {
       SQLException cause = sqlCause(failed);
+      if (kind.mayHaveCommitted(cause)) {
+        hangingCommits.gaveUpAfter(Duration.ofNanos(System.nanoTime() - beganNanos));
+      }
       if (Deadline.hasPassed() || !kind.mayHaveCommitted(cause)) {
         throw failed;
       }

@@ -1,5 +1,6 @@
 package dev.agwp.server.storage;
 
+import dev.agwp.server.storage.postgresql.CommitMapper;
 import dev.agwp.server.storage.sqlite.FileMapper;
 import dev.agwp.server.storage.values.ColumnsInOrder;
 import dev.agwp.server.storage.values.JsonRows;
@@ -69,6 +70,7 @@ final class Mappers {
     configuration.getTypeHandlerRegistry().register(JsonRows.class, JsonRows.class);
     parse(configuration, DIALECT);
     parse(configuration, file(ReplicaMapper.class));
+    parse(configuration, file(CommitMapper.class));
     parse(configuration, file(FileMapper.class));
     what.mappers().forEach(mapper -> parse(configuration, file(mapper)));
     return new SqlSessionFactoryBuilder().build(configuration);

@@ -153,6 +153,7 @@
     select current_setting('transaction_read_only') = 'on' as read_only,
            current_setting('server_encoding') as encoding,
            current_setting('synchronous_commit') &lt;&gt; 'off' as commits_wait,
+           current_setting('synchronous_commit') = 'local' and current_setting('synchronous_standby_names') &lt;&gt; '' as passes_standby,
            current_setting('autovacuum') = 'on' and current_setting('track_counts') = 'on' as vacuums,
            exists (select from pg_publication_tables, pg_class
                     where schemaname = current_schema() and tablename = 'job_ended_change'

@@ -38,7 +38,7 @@ final class EveryPlanTest {
   /** The same ones, as far as SQLite has no key for them. */
   private static final List<String> ON_SQLITE = List.of("DatabaseMapper.writtenAhead job", "DependencyMapper.anyUnsettled job_dependency_unsettled",
       "DependencyMapper.takeUnsettled job_dependency_unsettled", "LeaseMapper.endAll lease", "LeaseMapper.endAllPaths lease_path_of_lease");
-  private static final String OF_THE_CATALOG = "(DatabaseMapper|ReplicaMapper)\\..*";
+  private static final String OF_THE_CATALOG = "(CommitMapper|DatabaseMapper|ReplicaMapper)\\..*";
   /** The queues of one claim, the webhooks that a server sends to at once, or one row. */
   private static final List<String> WITH_FEW_ROWS =
       List.of("JobMapper.claimLimited", "LeaseMapper.release", "LeaseMapper.renew", "WebhookMapper.takeTurns");

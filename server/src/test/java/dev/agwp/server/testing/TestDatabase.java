@@ -16,6 +16,7 @@ import dev.agwp.server.retention.Retention;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.webhook.Destinations;
 import dev.agwp.testing.Scratch;
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -75,6 +76,14 @@ public final class TestDatabase implements AutoCloseable {
   /** One without a schema, with more clauses of {@code create database}, as its encoding. */
   public static TestDatabase emptyPostgresql(String clauses) {
     return postgresql("template0 " + clauses);
+  }
+
+  /** One without a schema in a PostgreSQL of its own, with which it goes. Its commits are synchronous. */
+  public static TestDatabase emptyIn(EmbeddedPostgres own) {
+    TestDatabase first = new TestDatabase("PostgreSQL", own.getJdbcUrl("postgres", "postgres"));
+    first.change("create database own");
+    first.change("alter database own set synchronous_commit = on");
+    return new TestDatabase("PostgreSQL", own.getJdbcUrl("postgres", "own"));
   }
 
   /** Another of this kind, without a schema. */

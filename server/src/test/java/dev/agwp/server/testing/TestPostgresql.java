@@ -13,7 +13,7 @@ import java.sql.Statement;
 public final class TestPostgresql {
   /** A system property: the port of one that another JVM has started, to take instead. */
   public static final String PORT = "postgresql.port";
-  private static final int LISTENS_AT = System.getProperty(PORT) == null ? start() : Integer.getInteger(PORT);
+  private static final int LISTENS_AT = System.getProperty(PORT) == null ? start().getPort() : Integer.getInteger(PORT);
 
   private TestPostgresql() {}
 
@@ -33,7 +33,8 @@ public final class TestPostgresql {
     }
   }
 
-  private static int start() {
+  /** Another one, which its caller closes. */
+  public static EmbeddedPostgres start() {
     try {
       return EmbeddedPostgres.builder()
           .setDataDirectory(Scratch.folder("agwp-postgresql"))
@@ -42,7 +43,7 @@ public final class TestPostgresql {
           // No test pulls the plug, so nothing need wait for the disk.
           .setServerConfig("fsync", "off")
           .setServerConfig("full_page_writes", "off")
-          .start().getPort();
+          .start();
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }

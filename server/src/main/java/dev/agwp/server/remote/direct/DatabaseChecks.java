@@ -12,6 +12,7 @@ import dev.agwp.server.remote.Finding;
 import dev.agwp.server.storage.CannotOpenDatabase;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.DatabaseKind;
+import dev.agwp.server.storage.postgresql.CommitMapper;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,7 @@ final class DatabaseChecks {
   private static final long DEAD_ROWS_MAX = 1_000_000;
   private static final Duration TRANSACTION_MAX = Duration.ofMinutes(10);
   private static final Duration HELD_MAX = Duration.ofSeconds(5);
+  private static final Duration HANGS_AFTER = Duration.ofSeconds(1);
   private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
   private static final Duration AHEAD_MAX = Duration.ofMinutes(1);
   private static final int NEWEST_JOBS = 100_000;
@@ -40,8 +42,7 @@ final class DatabaseChecks {
       List<String> blockers = database.kind() == DatabaseKind.POSTGRESQL ? blockers(database) : List.of();
       if (!blockers.isEmpty()) {
         // The other checks might wait for them too.
-        return List.of(Finding.fault("locks", "calls must wait for the session " + Table.printable(String.join(", ", blockers))
-            + ". End its transaction, or it by pg_terminate_backend; 0 is one of pg_prepared_xacts."));
+        return List.of(inTheWay(database, blockers));
       }
       List<SizeRow> tables = database.read(tx -> tx.mapper(DatabaseMapper.class).sizes());
       Double oldest = database.read(tx -> tx.mapper(DatabaseMapper.class).oldestTransactionAgeSeconds());
@@ -66,6 +67,13 @@ final class DatabaseChecks {
       holders.retainAll(database.read(tx -> tx.mapper(DatabaseMapper.class).holdersOfRows()));
     }
     return database.read(tx -> tx.mapper(DatabaseMapper.class).blockers(holders.toArray(String[]::new)));
+  }
+
+  private static JsonNode inTheWay(Database database, List<String> blockers) {
+    return database.read(tx -> tx.mapper(CommitMapper.class).awaited(HANGS_AFTER.toMillis()))
+        .map(awaited -> Finding.fault("commits", awaited.fault() + ". End no session: see \"When commits hang\" in recovery.md."))
+        .orElse(Finding.fault("locks", "calls must wait for the session " + Table.printable(String.join(", ", blockers))
+            + ". End its transaction, or it by pg_terminate_backend; 0 is one of pg_prepared_xacts."));
   }
 
   private static JsonNode schema(Database database) {
