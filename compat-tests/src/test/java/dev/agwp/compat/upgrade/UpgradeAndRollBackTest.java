@@ -129,6 +129,7 @@ final class UpgradeAndRollBackTest {
     Operation enqueue = Operation.of(Releases.contract(Releases.CURRENT)).stream().filter(each -> each.id().equals("enqueueJob"))
         .findFirst().orElseThrow();
     JsonNode answer = producer.ask(new Operation.Call(enqueue, Map.of(), request).order(server.toString(), "json", request));
+    assertThat(answer.at("/body/job_id").asText()).as("the job in %s", answer).isNotEmpty();
     jobs.add(answer.at("/body/job_id").asText());
   }
 
