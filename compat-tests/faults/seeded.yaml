@@ -457,3 +457,13 @@
       to: |-
         JobWrites.Claimed[] before = {null};
         claimed = database.inTransaction(tx -> before[0] != null && wanted.requestId() == null ? before[0] : (before[0] = writes.claim(tx, List.of(wanted))));
+
+- fault: a commit does not wait for the standby
+  on: postgresql
+  meanwhile: [PARTITIONED_DATABASE]
+  patches:
+    - file: dev/agwp/server/storage/DatabaseKind.java
+      from: |-
+        "jit=off",
+      to: |-
+        "jit=off", "synchronous_commit=local",

@@ -21,7 +21,9 @@ public record Fault(long beginsMs, long forMs, Kind kind, int whom) {
     STOPPED_REPLICA, STOPPED_AFTER_UPDATE, STOPPED_BEFORE_COMMIT, STOPPED_AFTER_COMMIT, STOPPED_BEFORE_REPLY,
     KILLED_REPLICA, KILLED_AFTER_UPDATE, KILLED_BEFORE_COMMIT, KILLED_AFTER_COMMIT, KILLED_BEFORE_REPLY, STOPPED_WORKER,
     KILLED_WORKER, ENDED_CONNECTIONS, FROZEN_DATABASE, KILLED_DATABASE, FAILED_OVER_DATABASE,
-    HELD_SNAPSHOT, LOCKED_JOBS, FULL_DISK, EXHAUSTED_POOL, DEADLOCKS,
+    HELD_SNAPSHOT, LOCKED_JOBS, FULL_DISK, EXHAUSTED_POOL, DEADLOCKS, SLOW_COMMITS,
+    /** Its commits wait for a standby that it no longer reaches, and which takes over in the end. */
+    PARTITIONED_DATABASE,
     /** No commit waited for the standby: the last of them are lost. */
     FAILED_OVER_TO_OLDER_DATABASE;
 
@@ -40,14 +42,16 @@ public record Fault(long beginsMs, long forMs, Kind kind, int whom) {
 
     /** Whether it needs PostgreSQL. */
     public boolean isOfPostgres() {
-      return name().endsWith("DATABASE") || List.of(ENDED_CONNECTIONS, HELD_SNAPSHOT, LOCKED_JOBS, EXHAUSTED_POOL, DEADLOCKS).contains(this);
+      return name().endsWith("DATABASE")
+          || List.of(ENDED_CONNECTIONS, HELD_SNAPSHOT, LOCKED_JOBS, EXHAUSTED_POOL, DEADLOCKS, SLOW_COMMITS).contains(this);
     }
 
     /** How long it must last before it shows: a worker or a change sleeps longer than a lease lasts, a call gives up waiting for a connection. */
     private int showsAfterMs() {
       return switch (this) {
         case STOPPED_WORKER -> DrivenWorkers.LEASE_SECONDS * 1_000;
-        case STOPPED_AFTER_UPDATE, STOPPED_BEFORE_COMMIT, STOPPED_AFTER_COMMIT, STOPPED_BEFORE_REPLY -> 2 * JobCalls.LEASE_SECONDS * 1_000;
+        case STOPPED_AFTER_UPDATE, STOPPED_BEFORE_COMMIT, STOPPED_AFTER_COMMIT, STOPPED_BEFORE_REPLY, SLOW_COMMITS ->
+            2 * JobCalls.LEASE_SECONDS * 1_000;
         case EXHAUSTED_POOL -> 5_000;
         default -> 0;
       };

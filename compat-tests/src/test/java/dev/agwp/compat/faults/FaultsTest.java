@@ -39,7 +39,8 @@ final class FaultsTest {
   /** Those that take long have tests of their own. */
   private static final List<Kind> OF_EACH_SORT = List.of(Kind.SLOW_CALLERS, Kind.CUT_CALLERS, Kind.RESET_CALLERS, Kind.HALF_CLOSED_CALLERS,
       Kind.LOST_CALLERS, Kind.CUT_DATABASE, Kind.RESET_DATABASE, Kind.LOST_DATABASE, Kind.HELD_SNAPSHOT, Kind.STOPPED_WORKER, Kind.STOPPED_REPLICA,
-      Kind.FROZEN_DATABASE, Kind.KILLED_WORKER, Kind.DEADLOCKS, Kind.ENDED_CONNECTIONS, Kind.KILLED_AFTER_COMMIT, Kind.KILLED_DATABASE);
+      Kind.FROZEN_DATABASE, Kind.KILLED_WORKER, Kind.DEADLOCKS, Kind.SLOW_COMMITS, Kind.ENDED_CONNECTIONS, Kind.KILLED_AFTER_COMMIT,
+      Kind.KILLED_DATABASE);
 
   @Test
   void replicas_keep_what_they_told_their_callers_whatever_fails_around_them() throws IOException, InterruptedException {
@@ -184,6 +185,7 @@ final class FaultsTest {
   @Thorough
   void a_standby_that_commits_wait_for_takes_over_with_all_that_was_acknowledged() throws IOException, InterruptedException {
     assertThat(failOver(Kind.FAILED_OVER_DATABASE)).isEmpty();
+    assertThat(failOver(Kind.PARTITIONED_DATABASE)).isEmpty();
   }
 
   @Test

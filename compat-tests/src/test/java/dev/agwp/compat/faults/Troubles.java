@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Instant;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -110,8 +111,7 @@ final class Troubles implements AutoCloseable {
         cluster.postgres().thaw();
       }
       case KILLED_DATABASE -> cluster.postgres().crash();
-      case FAILED_OVER_DATABASE -> failOver(fault, true);
-      case FAILED_OVER_TO_OLDER_DATABASE -> failOver(fault, false);
+      case FAILED_OVER_DATABASE, PARTITIONED_DATABASE, FAILED_OVER_TO_OLDER_DATABASE -> failOver(fault);
       case HELD_SNAPSHOT -> during(fault, "begin isolation level repeatable read; select count(*) from job");
       case LOCKED_JOBS -> during(fault, "begin; select seq from job order by seq desc limit 5 for update");
       case FULL_DISK -> {
@@ -125,6 +125,7 @@ final class Troubles implements AutoCloseable {
         last(fault);
         Deadlocks.NO_MORE.forEach(cluster.postgres()::run);
       }
+      case SLOW_COMMITS -> slowCommits(fault);
       default -> {
         Link link = fault.kind().isOfPostgres() ? replica.database() : replica.callers();
         link.trouble(trouble(fault));
@@ -139,13 +140,23 @@ final class Troubles implements AutoCloseable {
     over.await(fault.forMs(), TimeUnit.MILLISECONDS);
   }
 
-  private void failOver(Fault fault, boolean isStandbyWaitedFor) throws InterruptedException, SQLException {
-    cluster.postgres().addStandby(isStandbyWaitedFor);
-    if (!isStandbyWaitedFor) {
+  private void failOver(Fault fault) throws InterruptedException, SQLException {
+    cluster.postgres().addStandby(fault.kind() != Fault.Kind.FAILED_OVER_TO_OLDER_DATABASE);
+    if (fault.kind() != Fault.Kind.FAILED_OVER_DATABASE) {
       cluster.postgres().cutOffStandby();
     }
     last(fault);
     cluster.failOver();
+  }
+
+  /** Two commits take as long as the fault lasts, and keep their locks; all others overtake them. */
+  private void slowCommits(Fault fault) throws InterruptedException {
+    cluster.postgres().run("""
+        create function slow() returns trigger language plpgsql as $$ begin perform pg_sleep_until('%s'); return null; end $$;
+        create constraint trigger slow after insert on audit_segment initially deferred for each row
+          when (pg_try_advisory_xact_lock(round(random())::int)) execute function slow()""".formatted(Instant.now().plusMillis(fault.forMs())));
+    last(fault);
+    cluster.postgres().run("drop function slow cascade");
   }
 
   private void during(Fault fault, String transaction) throws InterruptedException, SQLException {

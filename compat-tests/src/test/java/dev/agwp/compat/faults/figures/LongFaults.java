@@ -24,7 +24,8 @@ import java.util.List;
  */
 final class LongFaults {
   private static final List<Kind> KINDS = List.of(Kind.FROZEN_DATABASE, Kind.LOST_DATABASE, Kind.LOCKED_JOBS, Kind.FULL_DISK, Kind.STOPPED_REPLICA,
-      Kind.STOPPED_AFTER_UPDATE, Kind.STOPPED_BEFORE_COMMIT, Kind.STOPPED_AFTER_COMMIT, Kind.STOPPED_BEFORE_REPLY);
+      Kind.STOPPED_AFTER_UPDATE, Kind.STOPPED_BEFORE_COMMIT, Kind.STOPPED_AFTER_COMMIT, Kind.STOPPED_BEFORE_REPLY, Kind.SLOW_COMMITS,
+      Kind.PARTITIONED_DATABASE);
   /** Before a fault, so that it meets calls; and after it, so that what the server gave up has the time to be applied late. */
   private static final long CALM_MS = 2_000;
   private static final int TEAMS = 4;
