@@ -43,6 +43,7 @@ import org.glassfish.grizzly.asyncqueue.AsyncQueueWriter;
 import org.glassfish.grizzly.filterchain.FilterChainBuilder;
 import org.glassfish.grizzly.filterchain.TransportFilter;
 import org.glassfish.grizzly.http.HttpServerFilter;
+import org.glassfish.grizzly.http.server.HttpHandlerChain;
 import org.glassfish.grizzly.http.server.HttpHandlerRegistration;
 import org.glassfish.grizzly.http.server.HttpServer;
 import org.glassfish.grizzly.http.server.NetworkListener;
@@ -124,7 +125,8 @@ public final class HttpListener {
     }
     server.addListener(listener);
     ServerConfiguration configuration = server.getServerConfiguration();
-    configuration.addHttpHandler(front, HttpHandlerRegistration.ROOT);
+    // Not by the configuration, whose handlers Grizzly takes up only once the port is open: a call in between would be refused as malformed.
+    ((HttpHandlerChain) server.getHttpHandler()).addHandler(front, new HttpHandlerRegistration[] {HttpHandlerRegistration.ROOT});
     configuration.setDefaultErrorPageGenerator(front.errorPages());
     // Every method comes to FrontHandler, which refuses what the contract does not have.
     configuration.setPassTraceRequest(true);
