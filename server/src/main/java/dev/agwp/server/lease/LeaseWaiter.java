@@ -52,8 +52,13 @@ final class LeaseWaiter extends Waiter<Attempt> {
     }
   }
 
+  /** For what was last in its way. */
+  ApiException refusal() {
+    return blocker.refusal(asked);
+  }
+
   void refuse() {
-    refuse(blocker.refusal(asked));
+    refuse(refusal());
   }
 
   void refuse(ApiException refusal) {

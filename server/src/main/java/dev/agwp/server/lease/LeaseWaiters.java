@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -37,13 +38,15 @@ public final class LeaseWaiters implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LeaseWaiters.class);
   /** What all waiting acquires may ask for together; it also goes into one statement each time something comes free. */
   private static final int BYTES_MAX = 16 * 1024 * 1024;
+  private static final long KEEP_AFTER_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final Database database;
   private final HeldRepos held;
   private final Waiters<LeaseWaiter> waiters = Waiters.onOneThread("agwp-lease-waiters", this::letTry, this::look);
   private final AtomicInteger bytes = new AtomicInteger();
-  /** The tickets of those who were refused. Where the database failed they are still there, and in the way of the caller's next try. */
+  /** The tickets of those who were refused. Where they had gone or the database failed these are still there, and in the way of others. */
   private final Set<Long> leftBehind = ConcurrentHashMap.newKeySet();
+  private long keptNanos = System.nanoTime();
 
   public LeaseWaiters(Database database) {
     this.database = database;
@@ -72,7 +75,10 @@ public final class LeaseWaiters implements AutoCloseable {
       wake(asked.repo());
     }
     if (waiters.isClosing()) {
-      stop(waiter);
+      // Not during a try, which the thread of all may have begun.
+      synchronized (waiter) {
+        stop(List.of(waiter));
+      }
     }
     return waiter.answer();
   }
@@ -148,6 +154,10 @@ public final class LeaseWaiters implements AutoCloseable {
   }
 
   private void tryNow(LeaseWaiter waiter) {
+    // Each try may take seconds, and the next look comes after them all.
+    if (System.nanoTime() - keptNanos > KEEP_AFTER_NANOS) {
+      keepTickets();
+    }
     synchronized (waiter) {
       grantOrGiveUp(waiter);
     }
@@ -164,7 +174,13 @@ public final class LeaseWaiters implements AutoCloseable {
     }
     AtomicBoolean wasLocked = new AtomicBoolean();
     try {
-      waiter.tried(Grant.attemptWithTicket(database, waiter.asked(), waiter.ticket(), () -> wasLocked.set(true)));
+      waiter.tried(Grant.attemptWithTicket(database, waiter.asked(), waiter.ticket(), () -> {
+        wasLocked.set(true);
+        // The lock may have taken seconds.
+        if (waiter.callerIsGone()) {
+          throw waiter.refusal();
+        }
+      }));
     } catch (RuntimeException failed) {
       if (!wasLocked.get() && failed instanceof ApiException refusal) {
         held.add(waiter.asked().repo(), refusal);
@@ -190,15 +206,14 @@ public final class LeaseWaiters implements AutoCloseable {
     wake(waiter.asked().repo());
   }
 
-  /** Its wait is not over, but must go on at another server or at the next one here. */
-  private void stop(LeaseWaiter waiter) {
-    // Not during a try: the thread of its call comes here too.
-    synchronized (waiter) {
-      if (!waiter.answer().isDone()) {
-        drop(List.of(waiter.ticket()));
-        waiter.refuse(new ApiException(UNAVAILABLE, "this server is stopping and lets nobody wait; nothing was leased, send the request again"));
-      }
+  /** Their wait is not over, but must go on at another server or at the next one here. */
+  private void stop(List<LeaseWaiter> some) {
+    List<Long> tickets = some.stream().filter(waiter -> !waiter.answer().isDone()).map(LeaseWaiter::ticket).toList();
+    if (!tickets.isEmpty()) {
+      drop(tickets);
     }
+    some.forEach(waiter -> waiter.refuse(
+        new ApiException(UNAVAILABLE, "this server is stopping and lets nobody wait; nothing was leased, send the request again")));
   }
 
   private boolean drop(List<Long> tickets) {
@@ -212,27 +227,31 @@ public final class LeaseWaiters implements AutoCloseable {
   }
 
   private void look() {
-    waiters.all().stream().filter(LeaseWaiter::callerIsGone).forEach(this::giveUp);
+    waiters.all().stream().filter(LeaseWaiter::callerIsGone).forEach(LeaseWaiter::refuse);
     List<Long> left = List.copyOf(leftBehind);
     if (!left.isEmpty() && drop(left)) {
       left.forEach(leftBehind::remove);
     }
     held.look(waiters.names());
+    keepTickets();
+    waiters.names().forEach(this::letTry);
+  }
+
+  private void keepTickets() {
     List<Long> tickets = waiters.all().stream().map(LeaseWaiter::ticket).toList();
-    if (tickets.isEmpty()) {
-      return;
-    }
     try {
-      database.inTransaction(tx -> Tickets.keep(tx, tickets));
+      if (!tickets.isEmpty()) {
+        database.inTransaction(tx -> Tickets.keep(tx, tickets));
+      }
     } catch (ApiException | PersistenceException databaseFailed) {
       LOG.debug("could not keep {} tickets, trying again: {}", tickets.size(), databaseFailed.getMessage());
     }
-    waiters.names().forEach(this::letTry);
+    keptNanos = System.nanoTime();
   }
 
   /** Refuses every acquire that waits; later ones do not wait. Again it does nothing. */
   @Override
   public void close() {
-    waiters.close(this::stop);
+    waiters.close(any -> stop(waiters.all()));
   }
 }

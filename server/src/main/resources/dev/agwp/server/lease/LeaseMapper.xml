@@ -345,7 +345,14 @@
       from <include refid="dialect.rows"/>
   </insert>
 
-  <update id="keepTickets">
+  <!-- One that somebody holds must not cost all others their places. -->
+  <update id="keepTickets" databaseId="postgresql">
+    update lease_ticket
+       set alive_until = <include refid="dialect.now_ms"/> + #{aliveMs}
+     where seq = any (array(select seq from lease_ticket where seq in <include refid="tickets"/> for no key update skip locked))
+  </update>
+
+  <update id="keepTickets" databaseId="sqlite">
     update lease_ticket
        set alive_until = <include refid="dialect.now_ms"/> + #{aliveMs}
      where seq in <include refid="tickets"/>

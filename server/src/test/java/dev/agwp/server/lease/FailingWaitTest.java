@@ -5,6 +5,7 @@ import static dev.agwp.server.lease.LeaseWaitTest.WAIT;
 import static dev.agwp.server.lease.LeaseWaitTest.awaitTickets;
 import static dev.agwp.server.lease.LeaseWaitTest.awaitTwoLooks;
 import static dev.agwp.server.lease.LeaseWaitTest.granted;
+import static dev.agwp.server.lease.LeaseWaitTest.waitOnSocket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,6 +13,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Timed;
+import java.io.IOException;
+import java.net.Socket;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -19,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The paths that an acquire waits for come free, and the database does not let it have them. */
@@ -89,6 +93,79 @@ final class FailingWaitTest {
 
       hasty.join().refused(409, "failed_precondition");
       awaitTwoLooks(database);
+    }
+  }
+
+  @Test
+  void a_ticket_that_somebody_holds_keeps_no_other_from_being_kept() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Statement typed = prompt.createStatement()) {
+      Leases leases = Leases.of(database.serve());
+      leases.given("alice", "a");
+      List.of("bob", "carol").forEach(holder -> leases.acquireLater(holder, List.of("a"), WAIT));
+      awaitTickets(database, 2);
+
+      typed.execute("begin; select from lease_ticket where holder = 'local|bob' for update");
+
+      awaitTwoLooks(database);
+    }
+  }
+
+  @Test
+  void nobody_loses_its_place_while_one_held_repo_after_the_other_is_waited_for() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Statement typed = prompt.createStatement()) {
+      Leases leases = Leases.of(database.serve());
+      for (String repo : List.of("r", "held1", "held2", "held3")) {
+        new Leases(leases.api(), repo).given("alice", "a");
+        new Leases(leases.api(), repo).acquireLater("bob", List.of("a", "b"), WAIT);
+      }
+      awaitTickets(database, 4);
+
+      typed.execute("begin; select from lease_repo where repo <> 'r' for no key update");
+      database.change("update lease set expires_at = 1 where repo <> 'r'");
+
+      await().during(Duration.ofSeconds(14)).atMost(Duration.ofSeconds(20)).pollInterval(Duration.ofMillis(500))
+          .untilAsserted(() -> leases.acquire("late", List.of("b")).refused(409, "failed_precondition"));
+    }
+  }
+
+  @Test
+  void who_hangs_up_while_its_try_waits_for_the_repo_gets_no_lease() throws SQLException, IOException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Statement typed = prompt.createStatement()) {
+      Leases leases = Leases.of(database.serve());
+      ObjectNode held = leases.given("alice", "a");
+      try (Socket socket = waitOnSocket(leases, List.of("a"))) {
+        awaitTickets(database, 1);
+        typed.execute(HOLD);
+        Leases.expire(database, held);
+        await().until(() -> database.waitingForLocks() == 1);
+      }
+      // Time for the server to see it, of which it gives no sign.
+      await().until(() -> database.number("select count(*) from pg_stat_activity where datname = current_database() "
+          + "and wait_event_type = 'Lock' and query_start > now() - interval '2 s'") == 0);
+
+      typed.execute("rollback");
+
+      awaitTickets(database, 0);
+      leases.given("carol", "a");
+    }
+  }
+
+  @Test
+  void a_server_that_stops_drops_all_tickets_at_once_so_that_a_slow_database_leaves_none_unanswered() {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      Leases leases = Leases.of(database.serve());
+      leases.given("alice", "a");
+      List<CompletableFuture<Api.Answer>> waiting = Stream.generate(() -> leases.acquireLater("bob", List.of("a"), WAIT)).limit(5).toList();
+      await().until(() -> leases.api().get("/metrics").text().contains("agwp_leases_waiting 5.0"));
+      database.change("create sequence drops; create function noop() returns trigger language plpgsql as $$ begin return null; end $$");
+      database.change("create trigger counted after delete on lease_ticket when (nextval('drops') = 0) execute function noop()");
+
+      leases.api().server().close();
+
+      waiting.forEach(each -> each.join().refused(503, "unavailable"));
+      assertThat(database.number("select count(*) from lease_ticket")).isZero();
+      // A last look may drop them again.
+      assertThat(database.number("select last_value from drops")).isLessThanOrEqualTo(2);
     }
   }
 

@@ -102,10 +102,7 @@ final class LeaseWaitTest {
   void a_client_that_hangs_up_gives_up_its_place(TestDatabase database) throws IOException {
     Leases leases = Leases.of(database.serve());
     ObjectNode held = leases.given("alice", "a");
-    String body = leases.acquireRequest("gone", List.of("a", "b"), WAIT);
-    try (Socket socket = new Socket(leases.api().base().getHost(), leases.api().base().getPort())) {
-      socket.getOutputStream().write(("POST /v1/leases HTTP/1.1\r\nHost: agwp\r\nContent-Type: application/json\r\n"
-          + "Content-Length: " + body.length() + "\r\n\r\n" + body).getBytes(StandardCharsets.US_ASCII));
+    try (Socket socket = waitOnSocket(leases, List.of("a", "b"))) {
       awaitTickets(database, 1);
     }
     CompletableFuture<Api.Answer> next = leases.acquireLater("bob", List.of("b"), WAIT);
@@ -359,6 +356,14 @@ final class LeaseWaitTest {
       long aliveUntil = database.number("select max(alive_until) from lease_ticket");
       await().atMost(BEFORE_LOCK_TIMEOUT).until(() -> database.number("select max(alive_until) from lease_ticket") > aliveUntil);
     }
+  }
+
+  static Socket waitOnSocket(Leases leases, List<String> paths) throws IOException {
+    String body = leases.acquireRequest("gone", paths, WAIT);
+    Socket socket = new Socket(leases.api().base().getHost(), leases.api().base().getPort());
+    socket.getOutputStream().write(("POST /v1/leases HTTP/1.1\r\nHost: agwp\r\nContent-Type: application/json\r\n"
+        + "Content-Length: " + body.length() + "\r\n\r\n" + body).getBytes(StandardCharsets.US_ASCII));
+    return socket;
   }
 
   static void awaitTickets(TestDatabase database, int tickets) {
