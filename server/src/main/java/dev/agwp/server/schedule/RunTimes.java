@@ -85,6 +85,11 @@ final class RunTimes {
     return after(own != null && own - run == HOUR_MS ? own : run);
   }
 
+  /** A run of other times, moved by a millisecond where {@link #afterRun} would take the next of the new ones for the same. */
+  static long apart(long run, long next) {
+    return next - run == HOUR_MS ? run + 1 : run;
+  }
+
   /** When the clocks first show one of its times, or are put forward over it. */
   private Optional<Instant> once(Instant after, LocalDateTime shown) {
     return next(shown).flatMap(next -> {

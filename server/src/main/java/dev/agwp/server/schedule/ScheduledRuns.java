@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.ibatis.exceptions.PersistenceException;
 import org.slf4j.Logger;
@@ -39,14 +40,16 @@ public final class ScheduledRuns implements AutoCloseable {
   private final EnqueueJob enqueue;
   private final Traces traces;
   private final Set<String> unknownZones = new HashSet<>();
-  /** By name, for one look: until the next they may have been mended, or what they wait for be free. */
+  /** By name, until the next look, or for as long as that would take: by then they may have been mended, or what they wait for be free. */
   private final Set<String> leftOut = new HashSet<>();
-  /** For one look too, which goes on until all have caught up. */
+  /** For one look, which goes on until all have caught up. */
   private final Set<String> toldMissed = new HashSet<>();
   private final Set<String> toldUnreadable = new HashSet<>();
   private final RepeatedWork repeated = new RepeatedWork("agwp-schedules", LOOK_EVERY_MS, last -> runDue());
   /** The name of the one whose job is being stored; null for none. */
   private String running;
+  /** When the last was left out. */
+  private long leftOutNanos;
 
   /** Begins the trace of a run. */
   public interface Traces {
@@ -73,6 +76,9 @@ public final class ScheduledRuns implements AutoCloseable {
         // Without room they stay due, and are missed as if no server ran.
         database.checkRoom();
         mayBeMore = runSome();
+        if (System.nanoTime() - leftOutNanos > TimeUnit.MILLISECONDS.toNanos(LOOK_EVERY_MS)) {
+          leftOut.clear();
+        }
       }
     } catch (ApiException | PersistenceException databaseFailed) {
       failure.log(databaseFailed);
@@ -92,8 +98,13 @@ public final class ScheduledRuns implements AutoCloseable {
         throw failed;
       }
       failure.log(failed);
-      return leftOut.add(running);
+      return leaveOut(running);
     }
+  }
+
+  private boolean leaveOut(String name) {
+    leftOutNanos = System.nanoTime();
+    return leftOut.add(name);
   }
 
   /** One run of each of the first that are due; false when none was. */
@@ -132,7 +143,7 @@ public final class ScheduledRuns implements AutoCloseable {
     }
     Optional<EnqueueJobRequest> job = schedule.nextJob();
     if (job.isEmpty()) {
-      leftOut.add(schedule.name());
+      leaveOut(schedule.name());
       if (toldUnreadable.add(schedule.name())) {
         LOG.warn("the job of schedule {} cannot be read, so it does not run; set its job anew, or remove it", schedule.name());
       }

@@ -117,7 +117,7 @@ final class Schedules {
     }
     if (before != null && before.nextAt() != null && before.nextAt() <= now) {
       // Its time has come, and no server has looked yet. But new times must not be made up for from then on.
-      next = !sameTimes && missedRuns.equals("all") ? now : before.nextAt();
+      next = sameTimes ? before.nextAt() : missedRuns.equals("all") ? now : RunTimes.apart(before.nextAt(), next);
     }
     return new ScheduleRow(name, cron, timeZone, job == null ? before.queue() : request.getJob().getQueue(), orElse(job, before == null ? null
         : before.job()), caller.principal(), missedRuns, paused, paused ? null : next, before == null ? null : before.lastRunAt(),

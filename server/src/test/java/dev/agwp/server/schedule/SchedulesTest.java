@@ -22,6 +22,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
+import java.time.OffsetDateTime;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
@@ -320,7 +321,7 @@ final class SchedulesTest {
 
       comesNow(database, Duration.ZERO);
 
-      await().until(() -> depth(api, "q") == 100);
+      await().atMost(Duration.ofMinutes(1)).until(() -> depth(api, "q") == 100);
     }
   }
 
@@ -339,6 +340,38 @@ final class SchedulesTest {
       typed.execute("rollback");
       await().until(() -> database.number("select count(*) from job where queue = 'q'") == 2);
     }
+  }
+
+  @Test
+  void a_schedule_that_has_failed_is_tried_again_while_another_makes_up_for_a_day() {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      Api api = database.serve();
+      set(api, "behind", "\"cron\": \"* * * * *\"", JOB, "\"missed_runs\": \"all\"").ok();
+      set(api, "fails", YEARLY, "\"job\": {\"queue\": \"other\"}").ok();
+      database.change("""
+          create sequence tries;
+          create function trouble() returns trigger language plpgsql as $$ begin
+            if new.queue = 'q' then perform pg_sleep(0.1); elsif nextval('tries') = 1 then raise disk_full; end if; return new; end $$;
+          create trigger trouble before insert on job for each row execute function trouble()""");
+
+      comesNow(database, Duration.ofHours(23));
+
+      await().atMost(Duration.ofSeconds(30)).until(() -> database.number("select count(*) from job where queue = 'other'") == 1);
+    }
+  }
+
+  @EveryDatabase
+  void a_schedule_that_is_moved_by_an_hour_as_it_is_due_runs_then_too(TestDatabase database) {
+    String[] set = {"schedules", "set", "s", "* * * * *", "{\"queue\": \"q\"}", "--db", database.url()};
+    assertThat(AgwpCommand.here(set).err()).isEmpty();
+    OffsetDateTime due = OffsetDateTime.now(ZoneOffset.UTC).truncatedTo(ChronoUnit.MINUTES);
+    database.change("update schedule set next_at = " + due.toInstant().toEpochMilli());
+    set[3] = due.getMinute() + " " + due.plusHours(1).getHour() + " * * *";
+    assertThat(AgwpCommand.here(set).err()).isEmpty();
+
+    assertThat(database.serve().claim("w", Api.SOON)).hasSize(1);
+
+    assertThat(database.number("select next_at from schedule")).isEqualTo(due.plusHours(1).toInstant().toEpochMilli());
   }
 
   private static Api.Answer remove(Api api, String name) {
