@@ -39,7 +39,15 @@
        and revoked_at is null
   </update>
 
-  <update id="used">
+  <!-- Reads come here too, so it waits neither for the row nor for a standby. Nothing else may be in its transaction. -->
+  <update id="used" databaseId="postgresql">
+    update access_token
+       set last_used_at = <include refid="dialect.now_ms"/>
+     where id = (select id from access_token where id = #{id} for no key update skip locked)
+       and set_config('synchronous_commit', 'off', true) = 'off'
+  </update>
+
+  <update id="used" databaseId="sqlite">
     update access_token
        set last_used_at = <include refid="dialect.now_ms"/>
      where id = #{id}

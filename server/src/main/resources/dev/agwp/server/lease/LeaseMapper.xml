@@ -363,7 +363,13 @@
      where ticket in <include refid="tickets"/>
   </delete>
 
-  <delete id="dropTickets">
+  <!-- One that somebody holds goes when it is stale. Without its paths it is in nobody's way. -->
+  <delete id="dropTickets" databaseId="postgresql">
+    delete from lease_ticket
+     where seq = any (array(select seq from lease_ticket where seq in <include refid="tickets"/> for update skip locked))
+  </delete>
+
+  <delete id="dropTickets" databaseId="sqlite">
     delete from lease_ticket
      where seq in <include refid="tickets"/>
   </delete>

@@ -81,17 +81,18 @@ final class FailingWaitTest {
   }
 
   @Test
-  void a_ticket_that_cannot_be_dropped_since_somebody_holds_it_is_waited_for_once() throws SQLException {
+  void a_ticket_that_cannot_be_dropped_since_somebody_holds_it_is_in_the_way_of_nobody() throws SQLException {
     try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Statement typed = prompt.createStatement()) {
       Leases leases = Leases.of(database.serve());
       leases.given("alice", "a");
       leases.acquireLater("bob", List.of("a"), WAIT);
-      CompletableFuture<Api.Answer> hasty = leases.acquireLater("carol", List.of("a"), "\"wait_seconds\": 4");
+      CompletableFuture<Api.Answer> hasty = leases.acquireLater("carol", List.of("a", "b"), "\"wait_seconds\": 4");
       awaitTickets(database, 2);
 
       typed.execute("begin; select from lease_ticket for key share");
 
       hasty.join().refused(409, "failed_precondition");
+      leases.given("dave", "b");
       awaitTwoLooks(database);
     }
   }

@@ -2,10 +2,14 @@ package dev.agwp.server.storage;
 
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.AgwpDatabase;
+import dev.agwp.server.caller.Scope;
 import dev.agwp.server.http.CallLimits;
+import dev.agwp.server.storage.postgresql.CommitMapper;
+import dev.agwp.server.storage.postgresql.HangingCommits;
 import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;
@@ -15,6 +19,7 @@ import dev.agwp.server.testing.Timed;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -55,14 +60,49 @@ final class SilentStandbyTest {
   @Test
   void the_doctor_names_the_standby_and_does_not_have_sessions_ended_whose_commits_it_lacks() {
     AgwpDatabase.open(database.url()).close();
+    database.change("create role other login");
     waitForStandby("gone");
     assertThat(doctor("&options=-c%20synchronous_commit=local")).contains("synchronous_commit is local");
     assertThat(doctor("")).doesNotContain("synchronous_commit");
 
-    new Thread(() -> database.change("update audit_head set seq = seq")).start();
-    await().atMost(WITHIN).until(() -> database.number("select count(*) from pg_stat_activity where wait_event = 'SyncRep'") > 0);
+    hang("update audit_head set seq = seq");
 
     assertThat(doctor("")).containsPattern("fault +commits +" + FAULT).doesNotContain("pg_terminate_backend");
+    assertThat(doctor("&user=other")).contains("end none of a server");
+  }
+
+  @Test
+  void a_read_with_a_token_waits_neither_for_the_standby_nor_for_who_holds_the_row_of_that_token() {
+    List<String> tokens = Stream.of("free", "held").map(principal -> database.aToken(principal, Scope.READ)).toList();
+    Api api = database.serve(CallLimits.ofTime(ofSeconds(4)));
+    waitForStandby("gone");
+    hang("update access_token set last_used_at = 1 where principal = 'held'");
+
+    tokens.forEach(token -> api.as(token).get("/v1/queues").ok());
+
+    assertThat(database.rows("select principal from access_token where last_used_at is not null")).containsExactly("free");
+  }
+
+  @Test
+  void a_commit_that_was_given_up_is_forgotten_once_it_is_over_though_later_ones_of_others_are_slow() {
+    HangingCommits commits = new HangingCommits();
+    try (Database opened = AgwpDatabase.open(database.url())) {
+      commits.gaveUpAfter(ofSeconds(1));
+      waitForStandby("gone");
+      hang("update audit_head set seq = seq");
+
+      commits.check(() -> forMs -> opened.read(tx -> tx.mapper(CommitMapper.class).awaited(forMs)));
+
+      commits.gaveUpAfter(Duration.ofMillis(100));
+      commits.check(() -> fail("the database is asked for a commit that is over, or was only late for its call"));
+    }
+  }
+
+  /** As a statement of another server, until it has hung for a second. */
+  private void hang(String statement) {
+    new Thread(() -> database.change("set application_name = 'agwp-server';" + statement)).start();
+    await().atMost(WITHIN).until(() -> database.number("select count(*) from pg_stat_activity "
+        + "where wait_event = 'SyncRep' and query_start < now() - interval '1 s' and query like 'update %'") > 0);
   }
 
   private static Api.Answer enqueue(Api api, String queue) {
@@ -77,5 +117,7 @@ final class SilentStandbyTest {
     database.change("alter system set synchronous_standby_names = '" + name + "'");
     database.rows("select pg_reload_conf()");
     await().atMost(WITHIN).until(() -> database.rows("show synchronous_standby_names").contains(name));
+    // It is the checkpointer that tells commits of it.
+    database.change("checkpoint");
   }
 }

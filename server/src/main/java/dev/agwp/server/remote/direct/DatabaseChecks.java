@@ -70,10 +70,13 @@ final class DatabaseChecks {
   }
 
   private static JsonNode inTheWay(Database database, List<String> blockers) {
+    // What a session waits for is told to its own role alone.
+    String caution = blockers.stream().noneMatch(blocker -> blocker.endsWith("(agwp-server)")) ? ""
+        : " But end none of a server before you have run this as the role of the servers: it may wait for a standby.";
     return database.read(tx -> tx.mapper(CommitMapper.class).awaited(HANGS_AFTER.toMillis()))
         .map(awaited -> Finding.fault("commits", awaited.fault() + ". End no session: see \"When commits hang\" in recovery.md."))
         .orElse(Finding.fault("locks", "calls must wait for the session " + Table.printable(String.join(", ", blockers))
-            + ". End its transaction, or it by pg_terminate_backend; 0 is one of pg_prepared_xacts."));
+            + ". End its transaction, or it by pg_terminate_backend; 0 is one of pg_prepared_xacts." + caution));
   }
 
   private static JsonNode schema(Database database) {

@@ -17,13 +17,14 @@ public final class HangingCommits {
   private static final Duration HANGS_AFTER = Duration.ofMillis(500);
 
   private final RareWarning warning = new RareWarning(HangingCommits.class);
-  /** How long the last was waited for; null once it is over. */
-  private final AtomicReference<Duration> givenUp = new AtomicReference<>();
+  /** By {@link System#nanoTime}, when the last that was given up hung already; null once it is over. */
+  private final AtomicReference<Long> hungNanos = new AtomicReference<>();
 
   /** Says that nobody waits any more for a commit, which may go on. */
   public void gaveUpAfter(Duration waited) {
     if (waited.compareTo(HANGS_AFTER) >= 0) {
-      givenUp.set(waited);
+      // Half, since the database has got the statement later than the wait began.
+      hungNanos.set(System.nanoTime() - waited.toNanos() / 2);
     }
   }
 
@@ -33,15 +34,14 @@ public final class HangingCommits {
    * @throws ApiException {@code unavailable} while such a commit hangs
    */
   public void check(Supplier<CommitMapper> commits) {
-    Duration waited = givenUp.get();
-    if (waited == null) {
+    Long since = hungNanos.get();
+    if (since == null) {
       return;
     }
-    // Half, since the database has got the statement later than the wait began.
-    commits.get().awaited(waited.toMillis() / 2).ifPresent(awaited -> {
+    commits.get().awaited(Duration.ofNanos(System.nanoTime() - since).toMillis()).ifPresent(awaited -> {
       warning.log("{}: calls that write are refused. See \"When commits hang\" in recovery.md", awaited.fault());
       throw new ApiException(UNAVAILABLE, awaited.fault() + "; try again");
     });
-    givenUp.compareAndSet(waited, null);
+    hungNanos.compareAndSet(since, null);
   }
 }
