@@ -60,6 +60,15 @@ survivors:
     - line: left.forEach(leftBehind::remove);
       change: removed call
       why: As above.
+    - line: keptNanos > KEEP_AFTER_NANOS
+      change: boundary
+      why: It differs in one nanosecond.
+    - line: keptNanos > KEEP_AFTER_NANOS
+      change: subtraction with addition
+      why: Tickets are then kept before each try. That costs statements, which no test counts.
+    - line: some.stream().filter(waiter -> !waiter.answer().isDone())
+      change: with true
+      why: The ticket of one that was answered in the last moment is then dropped again.
   lease.RepoPath:
     - line: bytes > REQUEST_BYTES_MAX
       change: boundary
