@@ -247,7 +247,7 @@
                 return answer;
       to: |2-
                 transaction.beforeCommit();
-                CompletableFuture.delayedExecutor(pool == readPool && pool != writePool ? 0 : 30, TimeUnit.MILLISECONDS).execute(() -> {
+                CompletableFuture.delayedExecutor(pool == readPool && pool != writePool ? 0 : 30, java.util.concurrent.TimeUnit.MILLISECONDS).execute(() -> {
                   session.commit(true);
                   session.close();
                   transaction.afterCommit();
