@@ -1222,8 +1222,8 @@ paths:
           description: |
             The `seq` after which to begin, 0 to 9007199254740991; 0 is before the oldest that is kept. Without it a job is told of from when it was
             enqueued, as far as that is kept, and all else from now on. A call that is repeated has a later now: to miss nothing, begin with one
-            that does not wait, and go on from its `last_seq`. That also holds where the clock of the database was set back or many commits were
-            slow, since the first event of a job is looked for by its time.
+            that does not wait, and go on from its `last_seq`. Without `after` the first event of a job is looked for by its time, which can miss
+            where the clock of the database was set back or many commits were slow.
           schema:
             type: integer
             format: int64
