@@ -1,7 +1,7 @@
 package dev.agwp.server.cli;
 
-import dev.agwp.server.http.CallLimits;
 import dev.agwp.server.http.connection.Limits;
+import dev.agwp.server.http.entrance.CallLimits;
 import dev.agwp.server.http.entrance.Shedding;
 import java.time.Duration;
 import picocli.CommandLine.Model.CommandSpec;

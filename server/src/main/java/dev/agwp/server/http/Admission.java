@@ -6,6 +6,7 @@ import static dev.agwp.server.problem.ErrorCode.UNAVAILABLE;
 import dev.agwp.server.background.Background;
 import dev.agwp.server.http.connection.OpenConnection;
 import dev.agwp.server.http.connection.WholeRequests;
+import dev.agwp.server.http.entrance.CallLimits;
 import dev.agwp.server.http.entrance.Seen;
 import dev.agwp.server.http.entrance.Turns;
 import dev.agwp.server.http.entrance.Turns.Turn;

@@ -9,6 +9,7 @@ import dev.agwp.server.http.connection.OpenConnections;
 import dev.agwp.server.http.connection.StrictHttpCodec;
 import dev.agwp.server.http.connection.UpgradesIgnored;
 import dev.agwp.server.http.connection.WholeRequests;
+import dev.agwp.server.http.entrance.CallLimits;
 import dev.agwp.server.http.entrance.Entrance;
 import dev.agwp.server.http.entrance.FirstBytes;
 import dev.agwp.server.http.entrance.LastingSelectors;

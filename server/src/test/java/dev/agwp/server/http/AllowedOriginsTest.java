@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.agwp.server.caller.Scope;
+import dev.agwp.server.http.entrance.CallLimits;
 import dev.agwp.server.http.entrance.Shedding;
 import dev.agwp.server.testing.RawHttp;
 import dev.agwp.server.testing.TestDatabase;

@@ -3,6 +3,7 @@ package dev.agwp.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.agwp.server.http.entrance.CallLimits;
 import dev.agwp.server.http.entrance.Shedding;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.http.connection.Limits;
+import dev.agwp.server.http.entrance.CallLimits;
 import dev.agwp.server.http.entrance.Shedding;
 import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.AgwpCommand.Running;

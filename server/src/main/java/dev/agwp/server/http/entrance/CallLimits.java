@@ -1,6 +1,5 @@
-package dev.agwp.server.http;
+package dev.agwp.server.http.entrance;
 
-import dev.agwp.server.http.entrance.Shedding;
 import java.time.Duration;
 
 /**
