@@ -39,7 +39,7 @@ survivors:
     - line: waiters.wakeAll();
       change: removed call
       why: The look of each second does the same, so it comes that much later.
-    - line: wake(waiter.asked().repo());
+    - line: byRepo(some).keySet().forEach(this::wake);
       change: removed call
       why: The look of each second does the same, so it comes that much later.
     - line: bytes.addAndGet(more) > BYTES_MAX
@@ -51,7 +51,7 @@ survivors:
     - line: waiter.asked().requestId() != null
       change: with true
       why: A request without an id is then looked up too, and never found.
-    - line: giveUp(waiter);
+    - line: giveUp(List.of(waiter));
       change: LeaseWaiters::giveUp
       why: Where a caller is found to be gone as it may try. The look of each second does the same, so it comes that much later.
     - line: return true;

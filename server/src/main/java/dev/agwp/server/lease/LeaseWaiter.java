@@ -2,13 +2,16 @@ package dev.agwp.server.lease;
 
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.waiting.Waiter;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /** One acquire that waits; its ticket is its place in the order of arrival. */
 final class LeaseWaiter extends Waiter<Attempt> {
   private final Acquiring asked;
   private long ticket;
+  private long endNanos;
   private Blocker blocker;
   private String lastInTheWay;
 
@@ -40,6 +43,15 @@ final class LeaseWaiter extends Waiter<Attempt> {
 
   void hasTicket(long number) {
     ticket = number;
+  }
+
+  void waitsFor(int seconds) {
+    endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+  }
+
+  /** Whether its wait was to end that long ago, or before. */
+  boolean isOverFor(Duration time) {
+    return System.nanoTime() - endNanos >= time.toNanos();
   }
 
   /** Answers with the lease, or remembers what stands in its way. */

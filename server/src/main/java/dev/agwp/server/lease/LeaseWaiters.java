@@ -7,6 +7,7 @@ import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.ReplicaSignals.Channel;
 import dev.agwp.server.waiting.Waiters;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -39,6 +40,7 @@ public final class LeaseWaiters implements AutoCloseable {
   /** What all waiting acquires may ask for together; it also goes into one statement each time something comes free. */
   private static final int BYTES_MAX = 16 * 1024 * 1024;
   private static final long KEEP_AFTER_NANOS = TimeUnit.SECONDS.toNanos(2);
+  private static final Duration LATE = Duration.ofSeconds(1);
 
   private final Database database;
   private final HeldRepos held;
@@ -65,6 +67,7 @@ public final class LeaseWaiters implements AutoCloseable {
     waiter.answer().whenComplete((attempt, failure) -> bytes.addAndGet(-asked.bytes()));
     tryFirst(waiter);
     if (!waiter.answer().isDone()) {
+      waiter.waitsFor(waitSeconds);
       waiters.add(waiter);
       waiter.answer().exceptionally(refusal -> {
         leftBehind.add(waiter.ticket());
@@ -120,10 +123,12 @@ public final class LeaseWaiters implements AutoCloseable {
   }
 
   private void letTry(String repo) {
+    letTry(repo, List.of());
+  }
+
+  /** @param over those try also where the database does not say who can, so that they are told of its trouble */
+  private void letTry(String repo, List<LeaseWaiter> over) {
     List<LeaseWaiter> inOrder = waiters.of(repo).stream().sorted(Comparator.comparing(LeaseWaiter::ticket)).toList();
-    if (inOrder.isEmpty()) {
-      return;
-    }
     try {
       // Mostly what was in the way still is, and a thousand paths before it need not be looked at each second.
       Set<Long> blocked = new HashSet<>(blocked(repo, inOrder, LeaseWaiter::lastInTheWay));
@@ -132,6 +137,7 @@ public final class LeaseWaiters implements AutoCloseable {
       inOrder.stream().filter(waiter -> !blocked.contains(waiter.ticket())).forEach(this::tryNow);
     } catch (ApiException | PersistenceException databaseFailed) {
       LOG.debug("could not look for free paths, trying again: {}", databaseFailed.getMessage());
+      over.forEach(this::tryNow);
     }
   }
 
@@ -166,7 +172,7 @@ public final class LeaseWaiters implements AutoCloseable {
   private void grantOrGiveUp(LeaseWaiter waiter) {
     if (waiter.callerIsGone()) {
       // Nobody would read the answer: what is leased now would be held by nobody until it expires.
-      giveUp(waiter);
+      giveUp(List.of(waiter));
       return;
     }
     if (held.refusal(waiter.asked().repo()) != null) {
@@ -191,29 +197,40 @@ public final class LeaseWaiters implements AutoCloseable {
   }
 
   private void waitIsOver(LeaseWaiter waiter) {
-    if (!waiter.answer().isDone()) {
+    List<LeaseWaiter> over = List.of(waiter);
+    if (waiter.isOverFor(LATE)) {
+      // With two transactions for each the last of many would not be answered in time: those alone try in whose way nothing stands.
+      over = waiters.all().stream().filter(each -> each.isOverFor(Duration.ZERO)).toList();
+      byRepo(over).forEach(this::letTry);
+    } else {
       tryNow(waiter);
     }
-    Optional.ofNullable(held.refusal(waiter.asked().repo())).ifPresent(waiter::refuse);
-    if (!waiter.answer().isDone()) {
-      giveUp(waiter);
-    }
+    over.forEach(each -> Optional.ofNullable(held.refusal(each.asked().repo())).ifPresent(each::refuse));
+    giveUp(over);
   }
 
-  private void giveUp(LeaseWaiter waiter) {
-    drop(List.of(waiter.ticket()));
-    waiter.refuse();
-    wake(waiter.asked().repo());
+  private static Map<String, List<LeaseWaiter>> byRepo(List<LeaseWaiter> some) {
+    return some.stream().collect(Collectors.groupingBy(waiter -> waiter.asked().repo()));
+  }
+
+  private void giveUp(List<LeaseWaiter> some) {
+    dropOfUnanswered(some);
+    some.forEach(LeaseWaiter::refuse);
+    byRepo(some).keySet().forEach(this::wake);
   }
 
   /** Their wait is not over, but must go on at another server or at the next one here. */
   private void stop(List<LeaseWaiter> some) {
+    dropOfUnanswered(some);
+    some.forEach(waiter -> waiter.refuse(
+        new ApiException(UNAVAILABLE, "this server is stopping and lets nobody wait; nothing was leased, send the request again")));
+  }
+
+  private void dropOfUnanswered(List<LeaseWaiter> some) {
     List<Long> tickets = some.stream().filter(waiter -> !waiter.answer().isDone()).map(LeaseWaiter::ticket).toList();
     if (!tickets.isEmpty()) {
       drop(tickets);
     }
-    some.forEach(waiter -> waiter.refuse(
-        new ApiException(UNAVAILABLE, "this server is stopping and lets nobody wait; nothing was leased, send the request again")));
   }
 
   private boolean drop(List<Long> tickets) {

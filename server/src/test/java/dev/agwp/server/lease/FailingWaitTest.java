@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -167,6 +168,53 @@ final class FailingWaitTest {
       assertThat(database.number("select count(*) from lease_ticket")).isZero();
       // A last look may drop them again.
       assertThat(database.number("select last_value from drops")).isLessThanOrEqualTo(2);
+    }
+  }
+
+  @Test
+  void many_waits_that_end_at_once_on_a_slow_database_are_told_who_is_in_their_way() {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      Leases leases = Leases.of(database.serve());
+      leases.given("alice", "a");
+      database.change("create function slow() returns trigger language plpgsql as $$ begin perform pg_sleep(0.5); return null; end $$");
+      database.change("create trigger slow after delete on lease_ticket execute function slow()");
+
+      CompletableFuture<Api.Answer> patient = leases.acquireLater("carol", List.of("a"), WAIT);
+      List<CompletableFuture<Api.Answer>> waiting =
+          Stream.generate(() -> leases.acquireLater("bob", List.of("a"), "\"wait_seconds\": 2")).limit(40).toList();
+
+      waiting.forEach(each -> each.join().refused(409, "failed_precondition"));
+      assertThat(database.rows("select holder from lease_ticket")).containsExactly("local|carol");
+      assertThat(patient).isNotDone();
+    }
+  }
+
+  @Test
+  void a_wait_that_is_ended_late_gets_what_has_come_free_by_then() throws SQLException {
+    endedLateAfter(Leases::expire).ok();
+  }
+
+  @Test
+  void a_wait_that_is_ended_late_is_not_told_of_a_holder_that_nobody_could_look_for() throws SQLException {
+    endedLateAfter((database, held) -> database.goAway()).refused(503, "unavailable");
+  }
+
+  /** The answer to one whose time is over while the last try of another waits for its repo. */
+  private static Api.Answer endedLateAfter(BiConsumer<TestDatabase, ObjectNode> withLeaseInItsWay) throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Statement typed = prompt.createStatement()) {
+      Leases leases = Leases.of(database.serve());
+      Leases elsewhere = new Leases(leases.api(), "other");
+      leases.given("alice", "a");
+      ObjectNode held = elsewhere.given("alice", "a");
+      leases.acquireLater("bob", List.of("a"), "\"wait_seconds\": 4");
+      awaitTickets(database, 1);
+      CompletableFuture<Api.Answer> late = elsewhere.acquireLater("carol", List.of("a"), "\"wait_seconds\": 4");
+      awaitTickets(database, 2);
+      typed.execute(HOLD);
+      await().atMost(Duration.ofSeconds(20)).until(() -> database.number("select count(*) from pg_stat_activity where datname = current_database() "
+          + "and wait_event_type = 'Lock' and query_start < now() - interval '2 s'") == 1);
+      withLeaseInItsWay.accept(database, held);
+      return late.join();
     }
   }
 
