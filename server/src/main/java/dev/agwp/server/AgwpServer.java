@@ -76,6 +76,7 @@ import java.util.function.Supplier;
 public final class AgwpServer implements RunningServer {
   /** Requests in flight get this long to be answered when the server stops. */
   private static final long STOP_GRACE_MS = 10_000;
+  private static final long LAST_REFUSALS_MS = 2_000;
 
   private final Database database;
   private final ClaimWaiters waiters;
@@ -301,11 +302,12 @@ public final class AgwpServer implements RunningServer {
   /** Answers what is in flight, waiting claims with no jobs and waiting acquires with a refusal, then lets go of the database. */
   @Override
   public void close() {
+    http.refuseAllIn(STOP_GRACE_MS);
     waiters.close();
     jobWaiters.close();
     leaseWaiters.close();
     eventWaiters.close();
-    http.stop(STOP_GRACE_MS);
+    http.stop(STOP_GRACE_MS + LAST_REFUSALS_MS);
     health.close();
     scheduledRuns.close();
     jobChanges.close();

@@ -7,8 +7,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -27,10 +25,10 @@ public final class Deadline {
   private static final long STUCK_AFTER_NANOS = TimeUnit.MILLISECONDS.toNanos(700);
 
   private final Thread thread = Thread.currentThread();
-  private final long endNanos;
-  private final ScheduledExecutorService clock;
+  private final Deadlines all;
   private final Executor aborts;
   private final BiConsumer<ApiException, StackTraceElement> answerInstead;
+  private volatile long endNanos;
   private Connection waitsFor;
   private Connection aborted;
   private boolean passed;
@@ -38,16 +36,15 @@ public final class Deadline {
   private boolean ended;
   private volatile boolean stuck;
 
-  private Deadline(long endNanos, ScheduledExecutorService clock, Executor aborts, BiConsumer<ApiException, StackTraceElement> answerInstead) {
+  private Deadline(long endNanos, Deadlines all, Executor aborts, BiConsumer<ApiException, StackTraceElement> answerInstead) {
     this.endNanos = endNanos;
-    this.clock = clock;
+    this.all = all;
     this.aborts = aborts;
     this.answerInstead = answerInstead;
   }
 
-  static Deadline ofThread(long endNanos, ScheduledExecutorService clock, Executor aborts,
-      BiConsumer<ApiException, StackTraceElement> answerInstead) {
-    Deadline deadline = new Deadline(endNanos, clock, aborts, answerInstead);
+  static Deadline ofThread(long endNanos, Deadlines all, Executor aborts, BiConsumer<ApiException, StackTraceElement> answerInstead) {
+    Deadline deadline = new Deadline(endNanos, all, aborts, answerInstead);
     OF_THREAD.set(deadline);
     return deadline;
   }
@@ -60,11 +57,16 @@ public final class Deadline {
     }
   }
 
+  /** It is now, whatever time was left. */
+  void cutShort() {
+    endNanos = System.nanoTime();
+  }
+
   /** Now and then, by another thread. */
   void watch() {
     if (turnsOutStuck(System.nanoTime())) {
       // A task of its own: one that failed here would end the watch over all.
-      clock.execute(() -> answerInstead.accept(tooLate(), Stream.of(thread.getStackTrace()).findFirst().orElse(null)));
+      all.execute(() -> answerInstead.accept(tooLate(), Stream.of(thread.getStackTrace()).findFirst().orElse(null)));
     }
   }
 
@@ -130,9 +132,7 @@ public final class Deadline {
   public static <A> CompletableFuture<A> afterWaiting(int seconds, CompletableFuture<A> answer) {
     Deadline deadline = OF_THREAD.get();
     if (deadline != null) {
-      long nanos = deadline.endNanos + TimeUnit.SECONDS.toNanos(seconds) - System.nanoTime();
-      Future<?> later = deadline.clock.schedule(() -> answer.completeExceptionally(tooLate()), nanos, TimeUnit.NANOSECONDS);
-      answer.whenComplete((answered, failure) -> later.cancel(false));
+      deadline.all.refuseAt(deadline.endNanos + TimeUnit.SECONDS.toNanos(seconds), answer);
     }
     return answer;
   }
@@ -144,7 +144,7 @@ public final class Deadline {
     return tooLate();
   }
 
-  private static ApiException tooLate() {
+  static ApiException tooLate() {
     return new ApiException(UNAVAILABLE, "the call could not be answered in time and may have been applied; repeat it where that is safe");
   }
 

@@ -84,6 +84,10 @@ final class FrontHandler extends HttpHandler {
     return admission;
   }
 
+  Deadlines deadlines() {
+    return deadlines;
+  }
+
   @Override
   public void destroy() {
     admission.close();

@@ -244,6 +244,11 @@ public final class HttpListener {
     return listener.getPort();
   }
 
+  /** Calls that are not answered in so many milliseconds are refused then, as when their own time is over. */
+  public void refuseAllIn(long ms) {
+    front.deadlines().cutShortIn(ms);
+  }
+
   /** Takes no new connections and gives the requests in flight this long to be answered. */
   public void stop(long graceMs) {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(graceMs);

@@ -172,7 +172,7 @@ public final class Waiters<W extends Waiter<?>> {
     try {
       ended.get(STOP_WITHIN_MS, TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException stuck) {
-      LOG.warn("{} waiting calls were not answered: {}", waiting(), stuck.toString());
+      LOG.warn("{} waiting calls are not answered yet: {}", waiting(), stuck.toString());
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }

@@ -18,6 +18,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -90,6 +91,33 @@ final class DeadlinesTest {
       List<String> details = calls.stream().map(call -> call.isUnavailableWithin(SHORT.time().plusSeconds(seconds))).toList();
       // The statement of the claim was on its way. The others may have found no connection before their time was over, and so have done nothing.
       assertThat(details.get(0)).contains(OPEN);
+    }
+  }
+
+  @Test
+  void a_server_that_stops_on_a_frozen_database_answers_every_call_however_long_that_may_take() throws IOException {
+    try (TestDatabase database = TestDatabase.postgresql(); DatabaseLine line = new DatabaseLine(database)) {
+      Api api = line.serve(LONG);
+      String jobId = api.aClaimedJob("w");
+      api.post("/v1/leases", lease("first", 0)).ok();
+      List<CompletableFuture<Api.Answer>> calls = new ArrayList<>();
+      for (int i = 0; i < 20; i++) {
+        calls.add(api.postLater("/v1/leases", lease("second", 60)));
+        calls.add(api.getLater("/v1/jobs/" + jobId + "?wait_seconds=60"));
+      }
+      await().untilAsserted(() -> assertThat(api.get("/metrics").text()).contains("agwp_leases_waiting 20.0", "agwp_jobs_waited 20.0"));
+      line.freezeAt("state = 'cancelled'");
+      calls.add(api.postLater("/v1/jobs/" + jobId + "/cancel", ""));
+      await().until(line::isFrozen);
+
+      Duration grace = inTable("a call when its server stops");
+      List<Waited> sinceStop = calls.stream().map(call -> Waited.of(() -> call)).toList();
+      CompletableFuture<Void> stopped = CompletableFuture.runAsync(api.server()::close, stop -> new Thread(stop).start());
+
+      List<String> details = sinceStop.stream().map(call -> call.isUnavailableWithin(grace)).toList();
+      assertThat(details).last().asString().contains(OPEN);
+      line.mend();
+      stopped.join();
     }
   }
 

@@ -86,6 +86,10 @@ public final class DatabaseLine implements AutoCloseable {
     }
   }
 
+  public boolean isFrozen() {
+    return !thawed.isDone();
+  }
+
   /** Freezes when a server sends this text. */
   public void freezeAt(String text) {
     freezesAt = text;
