@@ -169,14 +169,24 @@ final class FaultsTest {
   @Test
   @Thorough
   void a_server_whose_connections_are_all_taken_tells_nothing_untrue() throws IOException, InterruptedException {
+    // The tenth of its pool listens to other replicas.
+    assertKeptWhileSessionsWait(Kind.EXHAUSTED_POOL, 9, "relation");
+  }
+
+  @Test
+  @Thorough
+  void a_server_whose_commits_are_slow_tells_nothing_untrue() throws IOException, InterruptedException {
+    assertKeptWhileSessionsWait(Kind.SLOW_COMMITS, 1, "PgSleep");
+  }
+
+  private static void assertKeptWhileSessionsWait(Kind kind, int sessions, String waitEvent) throws IOException, InterruptedException {
     try (Cluster cluster = Cluster.onPostgres(List.of(SERVER), SEED)) {
-      // The tenth of its pool listens to other replicas.
-      CompletableFuture<Void> allTaken = CompletableFuture.runAsync(() -> await().atMost(Duration.ofMinutes(1))
-          .until(() -> cluster.postgres().count("select count(*) from pg_stat_activity where wait_event = 'relation'") >= 9));
+      CompletableFuture<Void> struck = CompletableFuture.runAsync(() -> await().atMost(Duration.ofMinutes(1))
+          .until(() -> cluster.postgres().count("select count(*) from pg_stat_activity where wait_event = '" + waitEvent + "'") >= sessions));
 
-      FaultRun.Result run = new FaultRun(cluster, SEED).run(List.of(new Fault(1_000, 6_000, Kind.EXHAUSTED_POOL, 0)), SHORT, List.of());
+      FaultRun.Result run = new FaultRun(cluster, SEED).run(List.of(new Fault(1_000, 6_000, kind, 0)), SHORT, List.of());
 
-      allTaken.join();
+      struck.join();
       assertThat(run.faults()).isEmpty();
     }
   }
