@@ -47,6 +47,8 @@ public final class Deliveries implements AutoCloseable {
   private final Semaphore reading = new Semaphore(READING_MAX, true);
   private final ExecutorService threads = Executors.newCachedThreadPool(task -> new Thread(task, "agwp-webhook"));
   private final RepeatedWork repeated = new RepeatedWork("agwp-webhooks", LOOK_EVERY_MS, last -> takeTurns());
+  /** What fails from then on is not the fault of its receiver. */
+  private volatile boolean brokenOff;
 
   /** Without destinations it does nothing, and leaves webhooks to the replicas that have some. */
   public Deliveries(Database database, Destinations destinations, MeterRegistry metrics) {
@@ -124,7 +126,7 @@ public final class Deliveries implements AutoCloseable {
   private void turn(WebhookRow webhook, EventWindow first) {
     try {
       Failure failure = sendForAWhile(webhook, first);
-      if (failure == null || repeated.isStopping() || !endsWith(failure, webhook)) {
+      if (failure == null || brokenOff || !endsWith(failure, webhook)) {
         database.inTransaction(tx -> WebhookMapper.of(tx).endTurn(webhook));
       }
     } catch (ApiException | PersistenceException databaseFailed) {
@@ -160,7 +162,11 @@ public final class Deliveries implements AutoCloseable {
       }
       for (EventWindow window = first == null ? after(webhook, seq, end) : first; window.lastSeq() > seq; window = after(webhook, seq, end)) {
         for (AuditEvent event : window.events()) {
-          Failure failure = send(webhook, event);
+          Long nowMs = database.read(tx -> WebhookMapper.of(tx).nowInTurn(webhook));
+          if (nowMs == null) {
+            return null;
+          }
+          Failure failure = send(webhook, event, nowMs);
           if (failure != null || !goesOn(webhook, event.getSeq(), end)) {
             return failure;
           }
@@ -199,9 +205,9 @@ public final class Deliveries implements AutoCloseable {
     }
   }
 
-  private Failure send(WebhookRow webhook, AuditEvent event) {
+  private Failure send(WebhookRow webhook, AuditEvent event, long nowMs) {
     try {
-      Sender.Answer answer = sender.send(webhook, event, database.read(tx -> AuditMapper.of(tx).now()));
+      Sender.Answer answer = sender.send(webhook, event, nowMs);
       if (Response.Status.Family.familyOf(answer.status()) != Response.Status.Family.SUCCESSFUL) {
         return new Failure("event " + event.getSeq() + " was answered with " + answer.status(), answer.status() == GONE,
             (int) Math.min(answer.retryAfterSeconds(), WAIT_SECONDS_MAX) * 1000);
@@ -229,6 +235,7 @@ public final class Deliveries implements AutoCloseable {
       Thread.currentThread().interrupt();
     }
     if (sender != null) {
+      brokenOff = true;
       sender.close();
     }
   }

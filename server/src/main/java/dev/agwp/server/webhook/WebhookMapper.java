@@ -31,6 +31,9 @@ public interface WebhookMapper {
 
   List<WebhookRow> takeTurns(@Param("turn") String turn, @Param("turnMs") long turnMs, @Param("rowsMax") int rowsMax);
 
+  /** The database's clock in milliseconds; null where the turn is lost, or the webhook was changed. */
+  Long nowInTurn(@Param("webhook") WebhookRow webhook);
+
   // Of who has taken a turn: 0 when it has lost that.
 
   int moveOn(@Param("webhook") WebhookRow webhook, @Param("afterSeq") long afterSeq);

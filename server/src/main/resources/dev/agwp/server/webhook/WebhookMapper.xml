@@ -88,6 +88,13 @@
     returning <include refid="columns"/>
   </select>
 
+  <select id="nowInTurn" resultType="java.lang.Long">
+    select <include refid="dialect.now_ms"/>
+      from webhook
+     where name = #{webhook.name}
+       and turn = #{webhook.turn}
+  </select>
+
   <update id="moveOn">
     update webhook
        set after_seq = #{afterSeq},

@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Events are sent to a receiver that runs, and verified as its users would. */
 @Execution(ExecutionMode.CONCURRENT)
 final class WebhooksTest {
-  private static final String PATH = "/v1/webhooks/ci";
+  static final String PATH = "/v1/webhooks/ci";
 
   private final List<Received> received = new CopyOnWriteArrayList<>();
   /** What the receiver answers before it answers 204. */
@@ -296,18 +296,18 @@ final class WebhooksTest {
     }
   }
 
-  private static ServerSocket listening() throws IOException {
+  static ServerSocket listening() throws IOException {
     ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     socket.setSoTimeout(20_000);
     return socket;
   }
 
   /** Up to the end of its body. */
-  private static String readRequest(Socket call) throws IOException {
+  static String readRequest(Socket call) throws IOException {
     return new Scanner(call.getInputStream(), StandardCharsets.UTF_8).findWithinHorizon("\\{.*?}}", 0);
   }
 
-  private static void answer(Socket call, String... statuses) throws IOException {
+  static void answer(Socket call, String... statuses) throws IOException {
     String answers = Stream.of(statuses).map("HTTP/1.1 %s\r\nContent-Length: 0\r\n\r\n"::formatted).collect(Collectors.joining());
     call.getOutputStream().write(answers.getBytes(StandardCharsets.US_ASCII));
   }
@@ -365,7 +365,7 @@ final class WebhooksTest {
     return scheme + "://" + host + ":" + receiver.getAddress().getPort() + "/hook?key=1";
   }
 
-  private static Api.Answer make(Api api, String url) {
+  static Api.Answer make(Api api, String url) {
     return api.patch(PATH, "{\"url\": \"" + url + "\", \"secret\": \"" + Webhooks.SECRET + "\", \"queue\": \"q\", \"kinds\": \"job_enqueued\"}");
   }
 }
