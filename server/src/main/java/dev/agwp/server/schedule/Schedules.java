@@ -115,8 +115,9 @@ final class Schedules {
     if (next == null && !keepsNext) {
       throw new ApiException(INVALID_ARGUMENT, "cron must name a day that there is, got " + cron).at("cron");
     }
-    if (before != null && before.nextAt() != null && before.nextAt() <= now) {
-      // Its time has come, and no server has looked yet. But new times must not be made up for from then on.
+    boolean isDue = before != null && before.nextAt() != null && before.nextAt() <= now;
+    if (isDue && (sameTimes || job == null || job.equals(before.job()))) {
+      // No server has looked yet, and the run stays, but not for another job at other times. New times must not be made up for from then on.
       next = sameTimes ? before.nextAt() : missedRuns.equals("all") ? now : RunTimes.apart(before.nextAt(), next);
     }
     return new ScheduleRow(name, cron, timeZone, job == null ? before.queue() : request.getJob().getQueue(), orElse(job, before == null ? null

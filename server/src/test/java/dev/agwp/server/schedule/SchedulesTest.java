@@ -22,8 +22,6 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
-import java.time.OffsetDateTime;
-import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -109,34 +107,6 @@ final class SchedulesTest {
   }
 
   @EveryDatabase
-  void a_run_that_is_due_is_lost_neither_by_a_change_nor_for_being_days_ago(TestDatabase database) {
-    Api api = database.serve();
-    String farAway = " 1 " + YearMonth.now(ZoneOffset.UTC).plusMonths(6).getMonthValue() + " *\"";
-    set(api, "s", "\"cron\": \"0 0" + farAway, "\"job\": {\"queue\": \"q\"}", "\"missed_runs\": \"all\"").ok();
-
-    comesNow(database, Duration.ofDays(3));
-    set(api, "s", "\"cron\": \"0 1" + farAway).ok();
-
-    await().until(() -> depth(api, "q") == 1);
-  }
-
-  @EveryDatabase
-  void new_times_are_not_made_up_for_while_old_ones_are_missed(TestDatabase database) {
-    String far = "0 0 1 " + YearMonth.now(ZoneOffset.UTC).plusMonths(6).getMonthValue() + " *";
-    String[] set = {"schedules", "set", "s", far, "{\"queue\": \"q\"}", "--missed-runs", "all", "--db", database.url()};
-    assertThat(AgwpCommand.here(set).err()).isEmpty();
-    comesNow(database, Duration.ofHours(8));
-    set[3] = "0 * * * *";
-    assertThat(AgwpCommand.here(set).err()).isEmpty();
-
-    Api api = database.serve();
-
-    await().until(() -> database.number("select next_at from schedule") > Instant.now().toEpochMilli());
-    // An hour is full at most once while the test runs.
-    assertThat(depth(api, "q")).isBetween(1L, 2L);
-  }
-
-  @EveryDatabase
   void a_run_that_other_rules_of_its_zone_have_set_an_hour_earlier_is_not_enqueued_again(TestDatabase database) {
     Api api = database.serve();
     Instant byOwnRules = Instant.now().truncatedTo(ChronoUnit.HOURS).minus(Duration.ofHours(1));
@@ -148,7 +118,7 @@ final class SchedulesTest {
     assertThat(depth(api, "q")).isEqualTo(1);
   }
 
-  private static long depth(Api api, String queue) {
+  static long depth(Api api, String queue) {
     Api.Answer answer = api.get("/v1/queues/" + queue);
     return answer.status() == 404 ? 0 : answer.ok().at("/depth/queued").asLong();
   }
@@ -360,30 +330,16 @@ final class SchedulesTest {
     }
   }
 
-  @EveryDatabase
-  void a_schedule_that_is_moved_by_an_hour_as_it_is_due_runs_then_too(TestDatabase database) {
-    String[] set = {"schedules", "set", "s", "* * * * *", "{\"queue\": \"q\"}", "--db", database.url()};
-    assertThat(AgwpCommand.here(set).err()).isEmpty();
-    OffsetDateTime due = OffsetDateTime.now(ZoneOffset.UTC).truncatedTo(ChronoUnit.MINUTES);
-    database.change("update schedule set next_at = " + due.toInstant().toEpochMilli());
-    set[3] = due.getMinute() + " " + due.plusHours(1).getHour() + " * * *";
-    assertThat(AgwpCommand.here(set).err()).isEmpty();
-
-    assertThat(database.serve().claim("w", Api.SOON)).hasSize(1);
-
-    assertThat(database.number("select next_at from schedule")).isEqualTo(due.plusHours(1).toInstant().toEpochMilli());
-  }
-
   private static Api.Answer remove(Api api, String name) {
     return api.send(api.request("/v1/schedules/" + name + "/remove").POST(BodyPublishers.noBody()).build());
   }
 
-  private static Api.Answer set(Api api, String name, String... fields) {
+  static Api.Answer set(Api api, String name, String... fields) {
     return api.patch("/v1/schedules/" + name, "{" + String.join(", ", fields) + "}");
   }
 
   /** As if the next time of all schedules had been so long ago. */
-  private static Instant comesNow(TestDatabase database, Duration ago) {
+  static Instant comesNow(TestDatabase database, Duration ago) {
     Instant at = Instant.ofEpochMilli(Instant.now().minus(ago).toEpochMilli());
     database.change("update schedule set next_at = " + at.toEpochMilli());
     return at;
