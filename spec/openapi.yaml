@@ -820,6 +820,7 @@ paths:
         whom that would hit. What a queue requires of attestations holds for the completions that come from then on; `attestation_faults` tells
         before whose would be refused (since 1.6.0). What calls must carry can be said before the first job of a queue, which it makes (since 1.4.0).
 
+        A pause or a limit is answered once the claims that were under way have ended, or after 3 seconds, so that `depth` counts their jobs (since 1.8.0).
       x-error-codes:
         unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
         permission_denied: The credential is without the scope `operate`, or is not for a queue that the call names (since 1.4.0).

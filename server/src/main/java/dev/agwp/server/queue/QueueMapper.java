@@ -4,6 +4,7 @@ import dev.agwp.server.message.UpdateQueueRequest;
 import dev.agwp.server.storage.Transaction;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import org.apache.ibatis.annotations.Param;
 
 /** The statements of QueueMapper.xml. */
@@ -60,6 +61,9 @@ public interface QueueMapper {
   int forgetUnfenced(@Param("queue") String queue, @Param("keptMs") long keptMs);
 
   List<UnfencedRow> unfenced(@Param("queue") String queue, @Param("keptMs") long keptMs, @Param("callersMax") int callersMax);
+
+  /** The transactions that have begun to write to jobs, each by an id that no later one has. On PostgreSQL alone. */
+  Set<String> writersOfJobs();
 
   int listen();
 }

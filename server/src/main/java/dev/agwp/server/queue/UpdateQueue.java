@@ -13,12 +13,18 @@ import dev.agwp.server.storage.Database;
 import dev.agwp.spec.audit.Event;
 import dev.agwp.spec.audit.Event.Field;
 import dev.agwp.spec.audit.EventKind;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.ibatis.exceptions.PersistenceException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** updateQueue: pauses or resumes a queue, says what calls for its jobs must carry, and how long they are kept once they ended. */
 public final class UpdateQueue {
+  private static final Logger LOG = LoggerFactory.getLogger(UpdateQueue.class);
+
   private final Database database;
   private final QueueSignals signals;
   private final LimitedQueues limited;
@@ -62,7 +68,20 @@ public final class UpdateQueue {
     if (!queue.getPaused()) {
       signals.mayBeClaimable(name);
     }
-    return queue;
+    boolean holdsBack = limits || Boolean.TRUE.equals(request.getPaused());
+    return holdsBack && database.hasReplicas() ? countedAfterClaims(queue) : queue;
+  }
+
+  private Queue countedAfterClaims(Queue queue) {
+    try {
+      ClaimsUnderWay.await(database);
+      QueueLoad load = database.browse(tx -> QueueLoad.of(tx, List.of(queue.getQueue()))).get(0);
+      return queue.depth(load.depth()).oldestClaimableAgeSeconds(load.oldestClaimableAgeSeconds());
+    } catch (ApiException | PersistenceException databaseFailed) {
+      // The change is stored, which a refusal would deny.
+      LOG.warn("queue {} is changed, but claims from before could not be waited for: {}", queue.getQueue(), databaseFailed.getMessage());
+      return queue;
+    }
   }
 
   private static void checkDeadLetterQueue(Caller caller, String name, String other) {

@@ -260,6 +260,16 @@
      limit #{callersMax}
   </select>
 
+  <!-- A statement has this lock before it reads anything. -->
+  <select id="writersOfJobs" resultType="string" databaseId="postgresql">
+    select virtualtransaction
+      from pg_locks
+     where database = (select oid from pg_database where datname = current_database())
+       and relation = cast('job' as regclass)
+       and mode = 'RowExclusiveLock'
+       and granted
+  </select>
+
   <!-- Tells every replica that a queue has something to claim. Only PostgreSQL has replicas. -->
   <update id="listen" databaseId="postgresql">
     listen agwp_claimable
