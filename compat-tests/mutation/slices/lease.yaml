@@ -88,6 +88,9 @@ survivors:
       change: boundary
       why: Of a range that came before an empty one is left, in which nothing is found.
   lease.LeaseWaiter:
+    - line: endNanos >= time.toNanos()
+      change: boundary
+      why: It differs in one nanosecond.
     - line: hasInItsWay(blocker.path());
       change: removed call
       why: The first look then goes through all its paths, which costs time and finds the same.
