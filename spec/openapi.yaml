@@ -820,7 +820,8 @@ paths:
         whom that would hit. What a queue requires of attestations holds for the completions that come from then on; `attestation_faults` tells
         before whose would be refused (since 1.6.0). What calls must carry can be said before the first job of a queue, which it makes (since 1.4.0).
 
-        A pause or a limit is answered once the claims that were under way have ended, or after 3 seconds, so that `depth` counts their jobs (since 1.8.0).
+        A pause or a limit is answered once the claims that were under way have ended, so that `depth` counts their jobs. That wait takes
+        3 seconds at most (since 1.8.0).
       x-error-codes:
         unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
         permission_denied: The credential is without the scope `operate`, or is not for a queue that the call names (since 1.4.0).
@@ -1124,7 +1125,7 @@ paths:
       description: |
         Makes a schedule, or changes what the request names of one and leaves the rest. At each time of `cron` one job like `job` is enqueued, once
         however many servers share the database; its `run_at` is that time. With a `unique_key` in it no job is enqueued while the one before has not ended.
-        A run that is due and not enqueued yet is left out where both the job and its times are changed (since 1.8.0).
+        A run that is due and not enqueued yet is left out where `job` is changed and the new times do not have it (since 1.8.0).
       x-error-codes:
         unauthenticated: The call carries no credential where one is required, or one that is not valid.
         permission_denied: The credential is without the scope `enqueue`, or is not for a queue that the call names.

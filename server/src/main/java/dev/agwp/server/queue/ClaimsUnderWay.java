@@ -1,9 +1,11 @@
 package dev.agwp.server.queue;
 
 import dev.agwp.server.allowance.Deadline;
+import dev.agwp.server.background.RareWarning;
 import dev.agwp.server.storage.Database;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -11,21 +13,41 @@ import java.util.concurrent.locks.LockSupport;
 /** Claims read the settings of a queue without a lock, so on PostgreSQL one may commit after a change of them that it has not seen (ADR-0073). */
 final class ClaimsUnderWay {
   private static final Duration WAIT_MAX = Duration.ofSeconds(3);
-  private static final Duration LOOK_AGAIN = Duration.ofMillis(20);
+  private static final Duration LOOK_AGAIN = Duration.ofMillis(50);
 
-  private ClaimsUnderWay() {}
+  private final Database database;
+  private final RareWarning warning = new RareWarning(ClaimsUnderWay.class);
+  /** By transaction, until when it is waited for. That is counted from its first sight, so one that stays open does not delay call after call. */
+  private final Map<String, Long> untilNanos = new HashMap<>();
+
+  ClaimsUnderWay(Database database) {
+    this.database = database;
+  }
 
   /** Until the transactions that write to jobs now have ended; some seconds at most, and half of what the call has left. */
-  static void await(Database database) {
-    long untilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Deadline.leftMs(2 * WAIT_MAX.toMillis()) / 2);
-    Set<String> writers = new HashSet<>(writers(database));
-    while (!writers.isEmpty() && System.nanoTime() - untilNanos < 0) {
+  void await(String queue) {
+    long lastNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Deadline.leftMs(2 * WAIT_MAX.toMillis()) / 2);
+    Map<String, Long> open = waitedUntil(writers());
+    while (isAhead(lastNanos) && open.values().stream().anyMatch(ClaimsUnderWay::isAhead)) {
       LockSupport.parkNanos(LOOK_AGAIN.toNanos());
-      writers.retainAll(writers(database));
+      open.keySet().retainAll(writers());
+    }
+    if (!open.isEmpty()) {
+      warning.log("a transaction from before the change of queue {} is still open; if it is a claim, it may yet be given jobs", queue);
     }
   }
 
-  private static Set<String> writers(Database database) {
+  private Set<String> writers() {
     return database.read(tx -> QueueMapper.of(tx).writersOfJobs());
+  }
+
+  private synchronized Map<String, Long> waitedUntil(Set<String> writers) {
+    untilNanos.keySet().retainAll(writers);
+    writers.forEach(writer -> untilNanos.putIfAbsent(writer, System.nanoTime() + WAIT_MAX.toNanos()));
+    return new HashMap<>(untilNanos);
+  }
+
+  private static boolean isAhead(long nanos) {
+    return nanos - System.nanoTime() > 0;
   }
 }

@@ -28,11 +28,13 @@ public final class UpdateQueue {
   private final Database database;
   private final QueueSignals signals;
   private final LimitedQueues limited;
+  private final ClaimsUnderWay claims;
 
   public UpdateQueue(Database database, QueueSignals signals, LimitedQueues limited) {
     this.database = database;
     this.signals = signals;
     this.limited = limited;
+    this.claims = new ClaimsUnderWay(database);
   }
 
   Queue run(Caller caller, String name, UpdateQueueRequest request) {
@@ -74,7 +76,7 @@ public final class UpdateQueue {
 
   private Queue countedAfterClaims(Queue queue) {
     try {
-      ClaimsUnderWay.await(database);
+      claims.await(queue.getQueue());
       QueueLoad load = database.browse(tx -> QueueLoad.of(tx, List.of(queue.getQueue()))).get(0);
       return queue.depth(load.depth()).oldestClaimableAgeSeconds(load.oldestClaimableAgeSeconds());
     } catch (ApiException | PersistenceException databaseFailed) {

@@ -21,6 +21,7 @@ import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRulesProvider;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -77,6 +78,10 @@ final class RunTimes {
     Instant after = Instant.ofEpochMilli(time);
     return (ofSetHours ? once(after, LocalDateTime.ofInstant(after, zone)) : wheneverShown(after, zone.getRules().getOffset(after)))
         .map(Instant::toEpochMilli).orElse(null);
+  }
+
+  boolean has(long time) {
+    return Objects.equals(after(time - 1), time);
   }
 
   /** As {@link #after}, but not the same run again, which a Java with other rules for the zone may have set an hour before this one would. */

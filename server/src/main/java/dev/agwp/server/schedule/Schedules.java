@@ -5,6 +5,7 @@ import static dev.agwp.server.problem.ErrorCode.NOT_FOUND;
 import static dev.agwp.server.problem.ErrorCode.PERMISSION_DENIED;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.allowance.AnswerShare;
 import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.audit.AuditMapper;
@@ -116,13 +117,17 @@ final class Schedules {
       throw new ApiException(INVALID_ARGUMENT, "cron must name a day that there is, got " + cron).at("cron");
     }
     boolean isDue = before != null && before.nextAt() != null && before.nextAt() <= now;
-    if (isDue && (sameTimes || job == null || job.equals(before.job()))) {
-      // No server has looked yet, and the run stays, but not for another job at other times. New times must not be made up for from then on.
+    if (isDue && (sameTimes || isSameJob(job, before) || RunTimes.of(cron, timeZone).has(before.nextAt()))) {
+      // No server has looked yet, and the run stays, but not for another job that is not for then. New times must not be made up for from then on.
       next = sameTimes ? before.nextAt() : missedRuns.equals("all") ? now : RunTimes.apart(before.nextAt(), next);
     }
     return new ScheduleRow(name, cron, timeZone, job == null ? before.queue() : request.getJob().getQueue(), orElse(job, before == null ? null
         : before.job()), caller.principal(), missedRuns, paused, paused ? null : next, before == null ? null : before.lastRunAt(),
         before == null ? null : before.lastJobId());
+  }
+
+  private static boolean isSameJob(String job, ScheduleRow before) {
+    return job == null || ScheduleRow.read(job, JsonNode.class).equals(ScheduleRow.read(before.job(), JsonNode.class));
   }
 
   private static <T> T orElse(T said, T before) {

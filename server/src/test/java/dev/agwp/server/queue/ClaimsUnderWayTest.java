@@ -8,11 +8,15 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.http.entrance.CallLimits;
 import dev.agwp.server.testing.Api;
+import dev.agwp.server.testing.LogLines;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Timed;
+import dev.agwp.server.testing.faults.DatabaseLine;
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ClaimsUnderWayTest {
   private static final String PAUSED = "\"paused\": true";
   private static final String HOLD = "begin; update job set priority = 1";
+  private static final Duration WAIT = ofSeconds(3);
 
   @ParameterizedTest
   @ValueSource(strings = {PAUSED, "\"concurrency_limit\": 1", "\"rate_limit\": 1"})
@@ -37,7 +42,7 @@ final class ClaimsUnderWayTest {
       await().until(() -> database.waitingForLocks() == 1);
 
       CompletableFuture<JsonNode> changed = changeLater(api, setting);
-      awaitStored(database);
+      await().until(() -> database.number("select count(*) from queue where paused or limited") == 1);
 
       await().during(ofMillis(300)).until(() -> !changed.isDone());
       typed.execute("rollback");
@@ -47,38 +52,51 @@ final class ClaimsUnderWayTest {
   }
 
   @Test
-  void a_transaction_that_stays_open_delays_a_pause_by_seconds_and_nothing_else() throws SQLException {
-    try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Statement typed = prompt.createStatement()) {
+  void a_transaction_that_stays_open_delays_the_first_pause_alone_and_is_told_of_in_the_log() throws SQLException {
+    try (LogLines log = LogLines.of(ClaimsUnderWay.class); TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect();
+        Statement typed = prompt.createStatement()) {
       Api api = database.serve(CallLimits.ofTime(ofSeconds(60)));
       api.aQueuedJob();
       typed.execute(HOLD);
 
-      assertThat(changeLater(api, PAUSED)).succeedsWithin(ofSeconds(8));
-      assertThat(changeLater(api, "\"paused\": false, \"max_attempts\": 2")).succeedsWithin(ofMillis(2_500));
+      assertThat(timeToChange(api, "\"paused\": false, \"max_attempts\": 2")).isLessThan(WAIT);
+      assertThat(timeToChange(api, PAUSED)).isBetween(WAIT, WAIT.multipliedBy(3));
+      assertThat(timeToChange(api, PAUSED)).isLessThan(WAIT);
+      assertThat(log.lines()).singleElement().asString().contains("before the change of queue q is still open");
     }
   }
 
   @Test
-  void a_pause_that_is_stored_is_told_so_though_the_database_goes_away_before_the_answer() throws SQLException {
+  void a_call_with_little_time_waits_for_half_of_it() throws SQLException {
     try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Statement typed = prompt.createStatement()) {
-      Api api = database.serve();
-      api.aQueuedJob();
+      database.serve().aQueuedJob();
+      Api api = database.serve(CallLimits.ofTime(WAIT));
       typed.execute(HOLD);
-      CompletableFuture<JsonNode> changed = changeLater(api, PAUSED);
-      awaitStored(database);
 
-      database.goAway();
-
-      assertThat(changed.join().get("paused").asBoolean()).isTrue();
-      database.comeBack();
+      assertThat(timeToChange(api, PAUSED)).isBetween(WAIT.dividedBy(2), WAIT);
     }
+  }
+
+  @Test
+  void a_pause_that_is_stored_is_told_so_though_the_database_does_not_say_what_is_under_way() throws IOException {
+    try (LogLines log = LogLines.of(UpdateQueue.class); TestDatabase database = TestDatabase.postgresql();
+        DatabaseLine line = new DatabaseLine(database)) {
+      database.serve().aQueuedJob();
+      Api api = line.serve(CallLimits.DEFAULT);
+      database.change("revoke select on pg_locks from public, postgres");
+
+      assertThat(changeLater(api, PAUSED).join().get("paused").asBoolean()).isTrue();
+      assertThat(log.lines()).singleElement().asString().contains("could not be waited for", "pg_locks");
+    }
+  }
+
+  private static Duration timeToChange(Api api, String settings) {
+    long beganNanos = System.nanoTime();
+    changeLater(api, settings).join();
+    return Duration.ofNanos(System.nanoTime() - beganNanos);
   }
 
   private static CompletableFuture<JsonNode> changeLater(Api api, String settings) {
     return CompletableFuture.supplyAsync(() -> api.patch("/v1/queues/q", "{" + settings + "}").ok(), call -> new Thread(call).start());
-  }
-
-  private static void awaitStored(TestDatabase database) {
-    await().until(() -> database.number("select count(*) from queue where paused or limited") == 1);
   }
 }

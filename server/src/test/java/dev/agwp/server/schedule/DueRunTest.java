@@ -12,6 +12,7 @@ import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.Month;
 import java.time.OffsetDateTime;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
@@ -22,6 +23,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** A schedule is changed when its time has come, and no server has looked yet. */
 @Execution(ExecutionMode.CONCURRENT)
 final class DueRunTest {
+  private static final Instant NEW_YEAR = Instant.parse("2020-01-01T00:00:00Z");
+
   @EveryDatabase
   void a_run_that_is_due_is_lost_neither_by_a_change_nor_for_being_days_ago(TestDatabase database) {
     Api api = database.serve();
@@ -66,12 +69,24 @@ final class DueRunTest {
 
   @EveryDatabase
   void another_job_for_other_times_is_not_enqueued_at_the_old_time(TestDatabase database) {
-    assertThat(AgwpCommand.here("schedules", "set", "s", "* * * * *", "{\"queue\": \"old\"}", "--db", database.url()).err()).isEmpty();
-    comesNow(database, Duration.ZERO);
-    YearMonth far = YearMonth.now(ZoneOffset.UTC).plusMonths(6);
+    assertThat(nextOfDueAfter(database, "0 0 1 7 *", "{}").atZone(ZoneOffset.UTC).getMonth()).isEqualTo(Month.JULY);
+  }
 
-    AgwpCommand.here("schedules", "set", "s", "0 0 1 " + far.getMonthValue() + " *", "{\"queue\": \"new\"}", "--db", database.url());
+  @EveryDatabase
+  void the_run_stays_where_the_new_times_have_it_too_or_the_job_is_the_same(TestDatabase database) {
+    assertThat(nextOfDueAfter(database, "0 0 1 1,7 *", "{}")).isEqualTo(NEW_YEAR);
+    assertThat(nextOfDueAfter(database, "0 0 1 7 *", "{\"b\": 2, \"a\": 1}")).isEqualTo(NEW_YEAR);
+  }
 
-    assertThat(database.number("select next_at from schedule")).isEqualTo(far.atDay(1).atStartOfDay(ZoneOffset.UTC).toInstant().toEpochMilli());
+  private static Instant nextOfDueAfter(TestDatabase database, String cron, String payload) {
+    setWithoutServer(database, "0 0 1 1 *", "{\"a\": 1, \"b\": 2}");
+    database.change("update schedule set next_at = " + NEW_YEAR.toEpochMilli());
+    setWithoutServer(database, cron, payload);
+    return Instant.ofEpochMilli(database.number("select next_at from schedule"));
+  }
+
+  private static void setWithoutServer(TestDatabase database, String cron, String payload) {
+    String job = "{\"queue\": \"q\", \"payload\": " + payload + "}";
+    assertThat(AgwpCommand.here("schedules", "set", "s", cron, job, "--db", database.url()).err()).isEmpty();
   }
 }
