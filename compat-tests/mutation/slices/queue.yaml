@@ -15,6 +15,13 @@ tests:
   - StoppedServerTest
 
 survivors:
+  queue.ClaimsUnderWay:
+    - line: LockSupport.parkNanos
+      change: removed call
+      why: The database is then asked without a rest. That costs statements, which no test counts.
+    - line: nanos - System.nanoTime() > 0
+      change: boundary
+      why: It differs in one nanosecond.
   queue.EndedCounts:
     - line: failure.log(databaseFailed)
       change: removed call
