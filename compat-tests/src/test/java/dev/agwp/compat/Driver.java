@@ -36,6 +36,7 @@ public final class Driver implements AutoCloseable {
   private static final Path SDKS = Path.of("../sdk-generated").toAbsolutePath().normalize();
   private static final Duration WITHIN = Duration.ofSeconds(30);
 
+  private final List<String> commandLine;
   private final Process process;
   private final Writer orders;
   private final List<JsonNode> events = new ArrayList<>();
@@ -45,6 +46,7 @@ public final class Driver implements AutoCloseable {
   private volatile Consumer<JsonNode> listener;
 
   public Driver(ProcessBuilder command) {
+    commandLine = command.command();
     try {
       process = command.redirectError(ProcessBuilder.Redirect.INHERIT).start();
     } catch (IOException failed) {
@@ -148,7 +150,7 @@ public final class Driver implements AutoCloseable {
       orders.write(order + "\n");
       orders.flush();
     } catch (IOException ended) {
-      throw new UncheckedIOException(ended);
+      throw new UncheckedIOException(commandLine + (process.isAlive() ? " takes no orders" : " has ended with " + process.exitValue()), ended);
     }
   }
 
