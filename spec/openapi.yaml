@@ -821,7 +821,7 @@ paths:
         before whose would be refused (since 1.6.0). What calls must carry can be said before the first job of a queue, which it makes (since 1.4.0).
 
         A pause or a limit is answered once the claims that were under way have ended, so that `depth` counts their jobs. That wait takes
-        3 seconds at most (since 1.8.0).
+        3 seconds at most, and a claim that outlasts it may still be given jobs (since 1.8.0).
       x-error-codes:
         unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
         permission_denied: The credential is without the scope `operate`, or is not for a queue that the call names (since 1.4.0).

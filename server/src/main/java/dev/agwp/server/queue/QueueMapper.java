@@ -62,7 +62,7 @@ public interface QueueMapper {
 
   List<UnfencedRow> unfenced(@Param("queue") String queue, @Param("keptMs") long keptMs, @Param("callersMax") int callersMax);
 
-  /** The transactions that have begun to write to jobs, each by an id that no later one has. On PostgreSQL alone. */
+  /** The transactions that have begun to write to jobs, each by its virtual id. On PostgreSQL alone. */
   Set<String> writersOfJobs();
 
   int listen();
