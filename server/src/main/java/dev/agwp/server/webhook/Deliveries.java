@@ -31,6 +31,7 @@ public final class Deliveries implements AutoCloseable {
   /** After so long another server takes over: more than it takes to send for {@link #SENDING} and wait for the last answer. */
   static final Duration TURN = Duration.ofSeconds(30);
   private static final Duration SENDING = Duration.ofSeconds(5);
+  private static final Duration ENDING = Duration.ofSeconds(1);
   /** What a turn holds while it waits for its receiver. */
   private static final int EVENTS_MAX = 50;
   /** Each has a connection to the database meanwhile, and many that are far behind would leave none for calls. */
@@ -229,14 +230,20 @@ public final class Deliveries implements AutoCloseable {
   public void close() {
     repeated.close();
     threads.shutdown();
-    try {
-      threads.awaitTermination(SENDING.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    awaitTurns(SENDING);
     if (sender != null) {
       brokenOff = true;
       sender.close();
+      // A turn that finds the database closed would keep the next server waiting until its time is over.
+      awaitTurns(ENDING);
+    }
+  }
+
+  private void awaitTurns(Duration most) {
+    try {
+      threads.awaitTermination(most.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
     }
   }
 }

@@ -49,6 +49,22 @@ final class LastDeliveryTest {
   }
 
   @Test
+  void a_send_that_a_stop_breaks_off_is_no_failure_of_its_receiver_and_the_next_server_may_repeat_it_at_once() throws IOException {
+    try (TestDatabase database = TestDatabase.sqlite(); ServerSocket receiver = listening()) {
+      Api api = database.serve(Webhooks.LOOPBACK);
+      make(api, "http://127.0.0.1:" + receiver.getLocalPort()).ok();
+      api.aQueuedJob();
+
+      try (Socket call = receiver.accept()) {
+        readRequest(call);
+        api.server().close();
+      }
+
+      assertThat(database.rows("select after_seq from webhook where last_error is null and turn is null")).containsExactly("1");
+    }
+  }
+
+  @Test
   void an_event_that_is_still_being_read_when_its_webhook_is_paused_is_not_sent() throws IOException, SQLException {
     try (TestDatabase database = TestDatabase.postgresql(); ServerSocket receiver = listening(); Connection prompt = database.connect();
         Statement typed = prompt.createStatement()) {
