@@ -24,10 +24,10 @@ public interface LeaseMapper {
   Blocker blocker(@Param("repo") String repo, @Param("rows") List<AskedRange> ranges, @Param("nowMs") long nowMs);
 
   /** One for each of those in whose way something stands. */
-  List<InTheWay> blocked(@Param("repo") String repo, @Param("rows") List<WaitingRanges> waiting);
+  List<InTheWay> blocked(@Param("rows") List<WaitingRanges> waiting);
 
   /** The tickets of those whose request was given its lease meanwhile. */
-  List<Long> given(@Param("repo") String repo, @Param("rows") List<WaitingRequest> requests);
+  List<Long> given(@Param("rows") List<WaitingRequest> requests);
 
   List<Long> overlapping(@Param("repo") String repo, @Param("rows") List<PathRange> ranges);
 

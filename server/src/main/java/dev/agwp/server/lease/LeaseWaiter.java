@@ -29,12 +29,12 @@ final class LeaseWaiter extends Waiter<Attempt> {
   }
 
   WaitingRanges allRanges() {
-    return new WaitingRanges(ticket, asked.ranges());
+    return new WaitingRanges(ticket, asked.repo(), asked.ranges());
   }
 
   /** The path that was last found in its way. */
   WaitingRanges lastInTheWay() {
-    return new WaitingRanges(ticket, List.of(PathRange.only(0, lastInTheWay)));
+    return new WaitingRanges(ticket, asked.repo(), List.of(PathRange.only(0, lastInTheWay)));
   }
 
   void hasInItsWay(String path) {

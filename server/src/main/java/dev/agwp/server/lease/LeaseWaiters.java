@@ -123,17 +123,21 @@ public final class LeaseWaiters implements AutoCloseable {
   }
 
   private void letTry(String repo) {
-    letTry(repo, List.of());
+    letTry(waiters.withOthersWoken(repo), List.of());
   }
 
-  /** @param over those try also where the database does not say who can, so that they are told of its trouble */
-  private void letTry(String repo, List<LeaseWaiter> over) {
-    List<LeaseWaiter> inOrder = waiters.of(repo).stream().sorted(Comparator.comparing(LeaseWaiter::ticket)).toList();
+  /**
+   * Finds who can by three statements at most, however many repos there are.
+   *
+   * @param over those try also where the database does not say who can, so that they are told of its trouble
+   */
+  private void letTry(Collection<String> repos, List<LeaseWaiter> over) {
+    List<LeaseWaiter> inOrder = repos.stream().flatMap(repo -> waiters.of(repo).stream()).sorted(Comparator.comparing(LeaseWaiter::ticket)).toList();
     try {
       // Mostly what was in the way still is, and a thousand paths before it need not be looked at each second.
-      Set<Long> blocked = new HashSet<>(blocked(repo, inOrder, LeaseWaiter::lastInTheWay));
-      blocked.addAll(blocked(repo, inOrder.stream().filter(waiter -> !blocked.contains(waiter.ticket())).toList(), LeaseWaiter::allRanges));
-      blocked.removeAll(given(repo, inOrder));
+      Set<Long> blocked = new HashSet<>(blocked(inOrder, LeaseWaiter::lastInTheWay));
+      blocked.addAll(blocked(inOrder.stream().filter(waiter -> !blocked.contains(waiter.ticket())).toList(), LeaseWaiter::allRanges));
+      blocked.removeAll(given(inOrder));
       inOrder.stream().filter(waiter -> !blocked.contains(waiter.ticket())).forEach(this::tryNow);
     } catch (ApiException | PersistenceException databaseFailed) {
       LOG.debug("could not look for free paths, trying again: {}", databaseFailed.getMessage());
@@ -142,21 +146,21 @@ public final class LeaseWaiters implements AutoCloseable {
   }
 
   /** The tickets of those in whose way something stands there, which each remembers. */
-  private List<Long> blocked(String repo, List<LeaseWaiter> some, Function<LeaseWaiter, WaitingRanges> where) {
+  private List<Long> blocked(List<LeaseWaiter> some, Function<LeaseWaiter, WaitingRanges> where) {
     List<WaitingRanges> asked = some.stream().map(where).toList();
-    List<InTheWay> found = asked.isEmpty() ? List.of() : database.read(tx -> LeaseMapper.of(tx).blocked(repo, asked));
+    List<InTheWay> found = asked.isEmpty() ? List.of() : database.read(tx -> LeaseMapper.of(tx).blocked(asked));
     Map<Long, String> paths = found.stream().collect(Collectors.toMap(InTheWay::ticket, InTheWay::path));
     some.stream().filter(waiter -> paths.containsKey(waiter.ticket())).forEach(waiter -> waiter.hasInItsWay(paths.get(waiter.ticket())));
     return List.copyOf(paths.keySet());
   }
 
   /** A client that lost its connection asks again: its own lease, given to its first call, must not stand in its way. */
-  private List<Long> given(String repo, Collection<LeaseWaiter> asking) {
+  private List<Long> given(Collection<LeaseWaiter> asking) {
     List<WaitingRequest> requests = asking.stream()
         .filter(waiter -> waiter.asked().requestId() != null)
-        .map(waiter -> new WaitingRequest(waiter.ticket(), waiter.asked().holder(), waiter.asked().requestId()))
+        .map(waiter -> new WaitingRequest(waiter.ticket(), waiter.asked().repo(), waiter.asked().holder(), waiter.asked().requestId()))
         .toList();
-    return requests.isEmpty() ? List.of() : database.read(tx -> LeaseMapper.of(tx).given(repo, requests));
+    return requests.isEmpty() ? List.of() : database.read(tx -> LeaseMapper.of(tx).given(requests));
   }
 
   private void tryNow(LeaseWaiter waiter) {
@@ -201,7 +205,7 @@ public final class LeaseWaiters implements AutoCloseable {
     if (waiter.isOverFor(LATE)) {
       // With two transactions for each the last of many would not be answered in time: those alone try in whose way nothing stands.
       over = waiters.all().stream().filter(each -> each.isOverFor(Duration.ZERO)).toList();
-      byRepo(over).forEach(this::letTry);
+      letTry(repos(over), over);
     } else {
       tryNow(waiter);
     }
@@ -209,14 +213,14 @@ public final class LeaseWaiters implements AutoCloseable {
     giveUp(over);
   }
 
-  private static Map<String, List<LeaseWaiter>> byRepo(List<LeaseWaiter> some) {
-    return some.stream().collect(Collectors.groupingBy(waiter -> waiter.asked().repo()));
+  private static Set<String> repos(List<LeaseWaiter> some) {
+    return some.stream().map(waiter -> waiter.asked().repo()).collect(Collectors.toSet());
   }
 
   private void giveUp(List<LeaseWaiter> some) {
     dropOfUnanswered(some);
     some.forEach(LeaseWaiter::refuse);
-    byRepo(some).keySet().forEach(this::wake);
+    repos(some).forEach(this::wake);
   }
 
   /** Their wait is not over, but must go on at another server or at the next one here. */
@@ -251,7 +255,7 @@ public final class LeaseWaiters implements AutoCloseable {
     }
     held.look(waiters.names());
     keepTickets();
-    waiters.names().forEach(this::letTry);
+    letTry(waiters.names(), List.of());
   }
 
   private void keepTickets() {

@@ -5,6 +5,7 @@ import dev.agwp.server.background.Background;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -110,9 +111,18 @@ public final class Waiters<W extends Waiter<?>> {
       return;
     }
     threads.execute(() -> {
-      woken.remove(name);
-      letTry.accept(name);
+      if (woken.remove(name)) {
+        letTry.accept(name);
+      }
     });
+  }
+
+  /** This name and those that were woken and have not had their turn. They get none of their own: the caller lets all of them try. */
+  public Set<String> withOthersWoken(String name) {
+    Set<String> names = new HashSet<>(woken);
+    woken.removeAll(names);
+    names.add(name);
+    return names;
   }
 
   /** Lets all of them try: signals may have been missed. */

@@ -15,7 +15,8 @@
   <!-- The ranges that overlap what a request names. -->
   <sql id="ranges">
     asked as materialized (
-      select cast(value->>'place' as integer) as place,
+      select cast(#{repo} as text) as asked_repo,
+             cast(value->>'place' as integer) as place,
              cast(value->>'ticket' as bigint) as ticket,
              value->>'from_path' as from_path,
              value->>'before_path' as before_path
@@ -62,7 +63,7 @@
     The ranges that are asked for, each with the paths that are held in it. Once its statistics were taken while none was held, PostgreSQL finds all
     indexes of held paths alike, and reads all of the repo: the order names the index, and has it looked into for each range (ADR-0023).
   -->
-  <sql id="is_held_in_range">repo = #{repo} and held and path &gt;= from_path and path &lt; before_path</sql>
+  <sql id="is_held_in_range">repo = asked_repo and held and path &gt;= from_path and path &lt; before_path</sql>
   <sql id="with_held_paths" databaseId="postgresql">
     asked, lateral (select path, fencing_token from lease_path where <include refid="is_held_in_range"/> order by path) as lease_path
   </sql>
@@ -75,13 +76,13 @@
   <sql id="of_first_held">
     from lease_path
    where <include refid="is_held_in_range"/>
-     and (select expires_at from lease where repo = #{repo} and fencing_token = lease_path.fencing_token) &gt; (select now_ms from clock)
+     and (select expires_at from lease where repo = asked_repo and fencing_token = lease_path.fencing_token) &gt; (select now_ms from clock)
    order by path
    limit 1
   </sql>
   <sql id="of_first_wanted">
     from lease_ticket_path as wanted
-   where repo = #{repo}
+   where repo = asked_repo
      and path &gt;= from_path
      and path &lt; before_path
      and wanted.ticket &lt; coalesce(asked.ticket, 9223372036854775807)
@@ -98,13 +99,13 @@
     with clock as materialized (select cast(#{nowMs} as bigint) as now_ms),
     <include refid="ranges"/>,
     in_the_way as materialized (
-      select place, ticket, before_path,
+      select asked_repo, place, ticket, before_path,
              (select path <include refid="of_first_held"/>) as held_path,
              (select path <include refid="of_first_wanted"/>) as wanted_path
         from asked
     ),
     foremost as materialized (
-      select place, ticket, coalesce(held_path, wanted_path) as from_path, before_path, held_path is not null as is_held
+      select asked_repo, place, ticket, coalesce(held_path, wanted_path) as from_path, before_path, held_path is not null as is_held
         from in_the_way
        where coalesce(held_path, wanted_path) is not null
        order by place, is_held desc, from_path
@@ -136,7 +137,7 @@
   <select id="blocked" resultType="dev.agwp.server.lease.InTheWay">
     with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms),
     waiting as materialized (
-      select cast(value->>'ticket' as bigint) as ticket, value->'ranges' as ranges
+      select cast(value->>'ticket' as bigint) as ticket, value->>'repo' as asked_repo, value->'ranges' as ranges
         from <include refid="dialect.rows"/>
     ),
     found as materialized (
@@ -157,6 +158,7 @@
   <select id="given" resultType="java.lang.Long">
     with asked as materialized (
       select cast(value->>'ticket' as bigint) as ticket,
+             value->>'repo' as asked_repo,
              value->>'holder' as asked_holder,
              value->>'request_id' as asked_request_id
         from <include refid="dialect.rows"/>
@@ -165,7 +167,7 @@
       from asked
      where (select max(expires_at)
               from lease
-             where repo = #{repo}
+             where repo = asked_repo
                and holder = asked_holder
                and request_id = asked_request_id
                and state = 'held') &gt; <include refid="dialect.now_ms"/>

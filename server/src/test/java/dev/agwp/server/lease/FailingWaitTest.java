@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -186,6 +187,24 @@ final class FailingWaitTest {
       waiting.forEach(each -> each.join().refused(409, "failed_precondition"));
       assertThat(database.rows("select holder from lease_ticket")).containsExactly("local|carol");
       assertThat(patient).isNotDone();
+    }
+  }
+
+  @Test
+  void on_a_slow_database_waits_in_a_hundred_repos_end_in_time_each_by_what_is_held_in_its_own() {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      Api api = database.serve();
+      List<Leases> repos = IntStream.range(0, 100).mapToObj(i -> new Leases(api, "r" + i)).toList();
+      List<ObjectNode> held = repos.stream().map(repo -> repo.given("alice", "a")).toList();
+      List<CompletableFuture<Api.Answer>> waiting =
+          repos.stream().map(repo -> repo.acquireLater("bob", List.of("a"), "\"wait_seconds\": 8")).toList();
+      awaitTickets(database, repos.size());
+
+      database.change("alter table lease_path rename to fast; create view lease_path as select * from fast where (select true from pg_sleep(0.1))");
+      Leases.expire(database, held.get(0));
+
+      waiting.get(0).join().ok();
+      waiting.stream().skip(1).forEach(each -> each.join().refused(409, "failed_precondition"));
     }
   }
 

@@ -20,13 +20,13 @@ public final class HotLeaseStatements {
     long token = middle(leases);
     List<String> paths = paths(leases);
     Acquiring asked = new Acquiring("r", paths, PathRange.overlapping(paths), "local|w", 60, "request", "call");
-    List<WaitingRanges> waiting = List.of(new WaitingRanges(leases - 1L, asked.ranges()), new WaitingRanges(leases, asked.ranges()));
+    List<WaitingRanges> waiting = List.of(new WaitingRanges(leases - 1L, "r", asked.ranges()), new WaitingRanges(leases, "r", asked.ranges()));
     Map<String, Map<String, Object>> statements = new LinkedHashMap<>();
     statements.put("lock", Map.of("repo", "r"));
     statements.put("findRepeated", Map.of("repo", "r", "holder", "local|w", "requestId", "request", "nowMs", 1_000L));
     statements.put("blocker", Map.of("repo", "r", "rows", AskedRange.list(asked, null), "nowMs", 1_000L));
-    statements.put("blocked", Map.of("repo", "r", "rows", waiting));
-    statements.put("given", Map.of("repo", "r", "rows", List.of(new WaitingRequest(1, "local|w", "request"))));
+    statements.put("blocked", Map.of("rows", waiting));
+    statements.put("given", Map.of("rows", List.of(new WaitingRequest(1, "r", "local|w", "request"))));
     statements.put("overlapping", Map.of("repo", "r", "rows", asked.ranges()));
     statements.put("endExpired", Map.of("repo", "r", "tokens", List.of(token, token + 2), "nowMs", 1_000L));
     statements.put("endPaths", Map.of("repo", "r", "tokens", LongStream.range(token, token + 30).boxed().toList()));
@@ -46,7 +46,7 @@ public final class HotLeaseStatements {
   /** The parameters of {@link LeaseMapper#blocked} where the tickets from 1 to the last wait for the same paths. */
   public static Map<String, Object> ofThoseWhoWaitFor(List<String> paths, int lastTicket) {
     List<PathRange> ranges = PathRange.overlapping(paths);
-    return Map.of("repo", "r", "rows", LongStream.rangeClosed(1, lastTicket).mapToObj(ticket -> new WaitingRanges(ticket, ranges)).toList());
+    return Map.of("rows", LongStream.rangeClosed(1, lastTicket).mapToObj(ticket -> new WaitingRanges(ticket, "r", ranges)).toList());
   }
 
   /** The parameters of {@link LeaseMapper#blocker} for an acquire that has just come. */

@@ -255,9 +255,9 @@ final class LeaseWaitTest {
     try (Database database = AgwpDatabase.open(file.url())) {
       List<Long> tickets = database.inTransaction(tx -> Stream.generate(() -> Tickets.take(tx, asked)).limit(640).toList());
       file.change("update lease_ticket set alive_until = alive_until + 600000");
-      List<WaitingRanges> waiting = tickets.stream().map(ticket -> new WaitingRanges(ticket, asked.ranges())).toList();
+      List<WaitingRanges> waiting = tickets.stream().map(ticket -> new WaitingRanges(ticket, "r", asked.ranges())).toList();
 
-      List<InTheWay> blocked = assertTimeout(Duration.ofSeconds(5), () -> database.read(tx -> LeaseMapper.of(tx).blocked("r", waiting)));
+      List<InTheWay> blocked = assertTimeout(Duration.ofSeconds(5), () -> database.read(tx -> LeaseMapper.of(tx).blocked(waiting)));
 
       assertThat(blocked).map(InTheWay::ticket).containsExactlyInAnyOrderElementsOf(tickets.subList(1, tickets.size()));
     }
@@ -271,11 +271,11 @@ final class LeaseWaitTest {
     try (Database database = AgwpDatabase.open(file.url())) {
       List<WaitingRanges> waiting = inOrder.stream()
           .map(paths -> new Acquiring("r", paths, PathRange.overlapping(paths), "local|bob", 60, null, "call"))
-          .map(asked -> new WaitingRanges(database.inTransaction(tx -> Tickets.take(tx, asked)), asked.ranges()))
+          .map(asked -> new WaitingRanges(database.inTransaction(tx -> Tickets.take(tx, asked)), "r", asked.ranges()))
           .toList();
       file.change("update lease_ticket set alive_until = alive_until + 600000");
 
-      List<InTheWay> blocked = database.read(tx -> LeaseMapper.of(tx).blocked("r", waiting));
+      List<InTheWay> blocked = database.read(tx -> LeaseMapper.of(tx).blocked(waiting));
 
       assertThat(blocked).containsExactlyInAnyOrder(new InTheWay(waiting.get(1).ticket(), "held"), new InTheWay(waiting.get(2).ticket(), "b/"),
           new InTheWay(waiting.get(4).ticket(), "c"));
