@@ -5,6 +5,7 @@ import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.ext.WriterInterceptor;
 import jakarta.ws.rs.ext.WriterInterceptorContext;
 import java.io.IOException;
@@ -21,6 +22,11 @@ public final class Answer implements ContainerResponseFilter, WriterInterceptor 
 
   public static void mediaType(ContainerRequestContext request, String mediaType) {
     request.setProperty(MEDIA_TYPE, mediaType);
+  }
+
+  /** Jersey counts only what fits its buffer, and Grizzly sends all else in chunks, also in HTTP/1.0, which has none (RFC 9112, 6.1). */
+  static void length(MultivaluedMap<String, Object> headers, byte[] body) {
+    headers.putSingle(HttpHeaders.CONTENT_LENGTH, body.length);
   }
 
   @Override
@@ -43,6 +49,9 @@ public final class Answer implements ContainerResponseFilter, WriterInterceptor 
   public void aroundWriteTo(WriterInterceptorContext body) throws IOException {
     if (body.getEntity() instanceof byte[] && body.getProperty(MEDIA_TYPE) != null) {
       body.setMediaType(MediaType.APPLICATION_OCTET_STREAM_TYPE);
+    }
+    if (body.getEntity() instanceof byte[] bytes) {
+      length(body.getHeaders(), bytes);
     }
     body.proceed();
   }

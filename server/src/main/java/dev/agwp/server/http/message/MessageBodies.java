@@ -88,7 +88,9 @@ public final class MessageBodies implements MessageBodyReader<Object>, MessageBo
   @Override
   public void writeTo(Object message, Class<?> type, Type genericType, Annotation[] annotations, MediaType mediaType,
       MultivaluedMap<String, Object> headers, OutputStream body) throws IOException {
-    body.write(bytes(message, Format.PROTOBUF.is(mediaType) ? Format.PROTOBUF : Format.JSON));
+    byte[] bytes = bytes(message, Format.PROTOBUF.is(mediaType) ? Format.PROTOBUF : Format.JSON);
+    Answer.length(headers, bytes);
+    body.write(bytes);
   }
 
   byte[] bytes(Object message, Format format) throws JsonProcessingException {

@@ -79,6 +79,21 @@ final class TakenRequestsTest {
     assertThat(raw.send(request)).startsWith("HTTP/1.1 " + status);
   }
 
+  /** RFC 9112, 6.1. */
+  @Test
+  void a_long_answer_has_its_length_since_http_1_0_knows_no_chunks() {
+    String much = "abcd".repeat(5_000);
+    String jobId = api.post("/v1/jobs", "{\"queue\": \"long\", \"payload\": {\"a\": \"" + much + "\"}}").ok().get("job_id").asText();
+    api.post("/v1/jobs/claim", "{\"queues\": [\"long\"], \"worker\": \"w\"}").ok();
+    api.call("complete", jobId, "w", "\"attestation\": {\"media_type\": \"text/plain\", \"body\": \"" + much + "\"}").ok();
+
+    assertThat(List.of("/v1/jobs/" + jobId, "/v1/jobs/" + jobId + "/attestation", "/metrics", "/openapi.yaml", "/ui/operate.js")).allSatisfy(path -> {
+      String[] headAndBody = raw.send("GET " + path + " HTTP/1.0\r\n\r\n").split("\r\n\r\n", 2);
+      assertThat(headAndBody[0]).startsWith("HTTP/1.1 200").doesNotContain("chunked")
+          .containsOnlyOnce("Content-Length: " + headAndBody[1].getBytes(StandardCharsets.UTF_8).length);
+    });
+  }
+
   @Test
   void a_browser_may_bring_cookies_of_15_kib() {
     assertThat(raw.send(WHOLE.replace("\r\nHost", "\r\nCookie: a=" + "b".repeat(15 * 1024) + "\r\nHost"))).startsWith("HTTP/1.1 201");
