@@ -41,26 +41,39 @@
     select null
   </select>
 
-  <!-- Not those that wait themselves, nor autovacuum, which has no user and gives way. A prepared transaction has the process id 0. -->
+  <sql id="locks_on_our_tables">
+    from pg_locks
+    join pg_class on pg_class.oid = relation
+   where database = (select oid from pg_database where datname = current_database())
+     and relnamespace = (select oid from pg_namespace where nspname = current_schema())
+     and relkind = 'r'
+     and <include refid="is_ours"/>
+  </sql>
+
+  <!--
+    In place of one that waits itself, whom it waits for. Not autovacuum, which has no user and gives way.
+    A prepared transaction has the process id 0. Who waits for a row has a lock on its table.
+  -->
   <select id="blockers" resultType="string" databaseId="postgresql">
-    select distinct blocker || coalesce(' (' || nullif(application_name, '') || ')', '')
-      from (select unnest(pg_blocking_pids(pid)) as blocker
-              from pg_stat_activity
-             where datname = current_database()
-               and wait_event_type = 'Lock'
-               and query_start &lt; clock_timestamp() - interval '1 second'
-             union
-            select coalesce(pid, 0)
-              from pg_locks
-              join pg_class on pg_class.oid = relation
-             where database = (select oid from pg_database where datname = current_database())
-               and relnamespace = (select oid from pg_namespace where nspname = current_schema())
-               and relkind = 'r'
-               and <include refid="is_ours"/>
-               and locktype = 'relation'
-               and granted
-               and (mode in ('ShareLock', 'ShareRowExclusiveLock', 'ExclusiveLock', 'AccessExclusiveLock')
-                    or virtualtransaction <include refid="dialect.is_among_names"/>)) as in_the_way
+    with recursive in_the_way (blocker) as (
+      select unnest(pg_blocking_pids(pid))
+        from pg_stat_activity
+       where datname = current_database()
+         and wait_event_type = 'Lock'
+         and query_start &lt; clock_timestamp() - interval '1 second'
+         and (pid in (select pid <include refid="locks_on_our_tables"/>) or wait_event = 'advisory' and application_name = 'agwp-server')
+       union
+      select coalesce(pid, 0)
+      <include refid="locks_on_our_tables"/>
+         and locktype = 'relation'
+         and granted
+         and (mode in ('ShareLock', 'ShareRowExclusiveLock', 'ExclusiveLock', 'AccessExclusiveLock')
+              or virtualtransaction <include refid="dialect.is_among_names"/>)
+       union
+      select unnest(pg_blocking_pids(blocker)) from in_the_way
+    )
+    select blocker || coalesce(' (' || nullif(application_name, '') || ')', '')
+      from in_the_way
       left join pg_stat_activity on pid = blocker
      where cardinality(pg_blocking_pids(blocker)) = 0
        and (blocker = 0 or usesysid is not null)
@@ -69,12 +82,7 @@
   <!-- Which rows is not told. One whose statement has found none has no id of a transaction yet. -->
   <select id="holdersOfRows" resultType="string" databaseId="postgresql">
     select distinct virtualtransaction
-      from pg_locks
-      join pg_class on pg_class.oid = relation
-     where database = (select oid from pg_database where datname = current_database())
-       and relnamespace = (select oid from pg_namespace where nspname = current_schema())
-       and relkind = 'r'
-       and <include refid="is_ours"/>
+    <include refid="locks_on_our_tables"/>
        and granted
        and mode in ('RowShareLock', 'RowExclusiveLock')
        and virtualtransaction in (select virtualtransaction from pg_locks where locktype = 'transactionid' and mode = 'ExclusiveLock')

@@ -97,6 +97,27 @@ final class CausesTest {
     }
   }
 
+  @Test
+  void the_doctor_names_who_holds_up_another_program_only_where_that_has_a_lock_of_ours() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection shop = database.connect()) {
+      database.change("create table invoice (n int); create table customer (n int)");
+      shop.createStatement().execute("set application_name = 'shop'; begin; lock table invoice");
+
+      beginToWait(database, "customer, invoice");
+      assertThat(doctor(database)).contains("is that of this release").doesNotContain("calls must wait");
+
+      beginToWait(database, "job, customer");
+      assertThat(doctor(database)).containsPattern("fault +locks +calls must wait for the session \\d+ \\(shop\\)\\.");
+    }
+  }
+
+  /** Until a session that locks these tables has waited for a second. */
+  private static void beginToWait(TestDatabase database, String tables) {
+    new Thread(() -> database.change("begin; lock table " + tables + "; commit")).start();
+    await().atMost(WITHIN).until(() -> database.number("select count(*) from pg_stat_activity where datname = current_database() "
+        + "and wait_event_type = 'Lock' and query like '%" + tables + "' and query_start < now() - interval '1 s'") == 1);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"lock table job", "select from job for update", "update queue set paused = false"})
   void the_doctor_names_the_session_that_calls_wait_for(String lock) throws SQLException {
