@@ -109,8 +109,8 @@ public enum DatabaseKind {
 
     @Override
     boolean mayHaveCommitted(SQLException cause) {
-      // 08 the connection broke, 57P the database ended it.
-      return state(cause).startsWith("08") || state(cause).startsWith("57P");
+      // 08 the connection broke, 57P the database ended it, 25P04 its transaction_timeout did.
+      return state(cause).startsWith("08") || state(cause).startsWith("57P") || state(cause).equals("25P04");
     }
 
     @Override
@@ -129,7 +129,7 @@ public enum DatabaseKind {
       String state = state(cause);
       // 08 connection, 53 resources, 57 operator intervention (shutdown, time-outs), 55P03 lock_not_available.
       return super.isUnavailable(cause) || mayBeTriedAgain(cause) || state.startsWith("08") || state.startsWith("53")
-          || state.startsWith("57") || state.equals("55P03") || isReadOnly(cause) || state.equals("25P03");
+          || state.startsWith("57") || state.equals("55P03") || isReadOnly(cause) || state.equals("25P03") || state.equals("25P04");
     }
   };
 

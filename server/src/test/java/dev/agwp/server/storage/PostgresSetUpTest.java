@@ -56,6 +56,18 @@ final class PostgresSetUpTest {
   }
 
   @Test
+  void a_call_that_is_ended_by_the_transaction_timeout_of_its_database_is_unavailable() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Statement typed = prompt.createStatement()) {
+      set(database, "transaction_timeout = '4s'");
+      Api api = database.serve();
+      String jobId = api.aQueuedJob();
+      typed.execute("begin; select from job for update");
+
+      api.post("/v1/jobs/" + jobId + "/cancel", "{}").refused(503, "unavailable");
+    }
+  }
+
+  @Test
   void a_token_lists_only_its_own_queues_whatever_a_backslash_means() {
     try (TestDatabase database = TestDatabase.postgresql()) {
       set(database, "standard_conforming_strings = off");

@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** ADR-0072: the commits of a PostgreSQL wait for a standby that is not there. That is set for all its databases, so each test has its own. */
 @Timed
@@ -40,8 +42,10 @@ final class SilentStandbyTest {
     }
   }
 
-  @Test
-  void nothing_is_written_behind_a_commit_that_hangs_while_reads_go_on_and_all_is_well_once_it_is_over() {
+  @ParameterizedTest(name = "track_activities {0}")
+  @ValueSource(strings = {"on", "off"})
+  void nothing_is_written_behind_a_commit_that_hangs_while_reads_go_on_and_all_is_well_once_it_is_over(String tracked) {
+    database.change("alter role current_user set track_activities = " + tracked);
     Api api = database.serve(CallLimits.ofTime(ofSeconds(3)));
     await().atMost(WITHIN).until(() -> enqueue(api, "before").status() == 201);
     AuditRows.awaitSealed(database);

@@ -21,6 +21,6 @@ public interface CommitMapper {
     }
   }
 
-  /** By a statement that began so many milliseconds ago or more; empty where none does, or this role may not see it. */
+  /** By a statement that began so many milliseconds ago or more, or nobody knows when; empty where none does, or this role may not see it. */
   Optional<Awaited> awaited(@Param("forMs") long forMs);
 }
