@@ -1186,8 +1186,8 @@ paths:
         With `Accept: text/event-stream` the answer is a stream of server-sent events that stays open: each has its `seq` as `id` and an AuditEvent in
         JSON as `data`. The header `Last-Event-ID` goes before `after`. A comment is sent whenever nothing else was for `wait_seconds`, or for 15
         seconds where that is 0. A reader gets no more until it has taken what it was sent, and is cut off when that takes a minute. The stream ends
-        with its credential, and when the server stops: connect again. Give an EventSource `after` from the start: some, as that of Firefox, keep no
-        id before their first event, and would miss what happens while they are away.
+        with its credential, and when the server stops or loses its database: connect again. Give an EventSource `after` from the start: some, as
+        that of Firefox, keep no id before their first event, and would miss what happens while they are away.
       x-error-codes:
         unauthenticated: The call carries no credential where one is required, or one that is not valid.
         permission_denied: The credential is without the scope `read`, or is not for a queue that the call names.

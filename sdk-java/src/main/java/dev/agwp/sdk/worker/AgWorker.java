@@ -45,7 +45,7 @@ import picocli.CommandLine.Spec;
             + "characters of its output become the summary.",
         "A job with a subject_digest is completed with an in-toto Statement about that digest, which --key signs.",
         "Whatever COMMAND left running is killed when it ends, when the claim is lost, and on SIGTERM or SIGINT, when the claim is "
-            + "handed back. Once ag-worker itself is killed, COMMAND goes on, and another worker may get its job.",
+            + "handed back. Once ag-worker itself is killed, and while it is stopped, COMMAND goes on, and another worker may get its job.",
         ""},
     footer = {
         "",
