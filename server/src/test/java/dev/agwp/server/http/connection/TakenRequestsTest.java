@@ -82,7 +82,7 @@ final class TakenRequestsTest {
   /** RFC 9112, 6.1. */
   @Test
   void a_long_answer_has_its_length_since_http_1_0_knows_no_chunks() {
-    String much = "abcd".repeat(5_000);
+    String much = "YWJj".repeat(5_000);
     String jobId = api.post("/v1/jobs", "{\"queue\": \"long\", \"payload\": {\"a\": \"" + much + "\"}}").ok().get("job_id").asText();
     api.post("/v1/jobs/claim", "{\"queues\": [\"long\"], \"worker\": \"w\"}").ok();
     api.call("complete", jobId, "w", "\"attestation\": {\"media_type\": \"text/plain\", \"body\": \"" + much + "\"}").ok();
