@@ -52,7 +52,7 @@
 
   <!--
     In place of one that waits itself, whom it waits for. Not autovacuum, which has no user and gives way.
-    A prepared transaction has the process id 0. Who waits for a row has a lock on its table.
+    A prepared transaction has the process id 0. Who waits for a row has a lock on its table; our advisory locks are all of one class.
   -->
   <select id="blockers" resultType="string" databaseId="postgresql">
     with recursive in_the_way (blocker) as (
@@ -61,7 +61,9 @@
        where datname = current_database()
          and wait_event_type = 'Lock'
          and query_start &lt; clock_timestamp() - interval '1 second'
-         and (pid in (select pid <include refid="locks_on_our_tables"/>) or wait_event = 'advisory' and application_name = 'agwp-server')
+         and pid in (select pid <include refid="locks_on_our_tables"/> and not (granted and mode = 'AccessShareLock')
+                      union
+                     select pid from pg_locks where locktype = 'advisory' and classid = 1634170736 and not granted)
        union
       select coalesce(pid, 0)
       <include refid="locks_on_our_tables"/>

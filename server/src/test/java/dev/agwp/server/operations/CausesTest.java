@@ -111,9 +111,9 @@ final class CausesTest {
     }
   }
 
-  /** Until a session that locks these tables has waited for a second. */
+  /** Until a session that has read our queues and locks these tables has waited for a second. */
   private static void beginToWait(TestDatabase database, String tables) {
-    new Thread(() -> database.change("begin; lock table " + tables + "; commit")).start();
+    new Thread(() -> database.change("begin; lock table queue in access share mode; lock table " + tables + "; commit")).start();
     await().atMost(WITHIN).until(() -> database.number("select count(*) from pg_stat_activity where datname = current_database() "
         + "and wait_event_type = 'Lock' and query like '%" + tables + "' and query_start < now() - interval '1 s'") == 1);
   }

@@ -2,6 +2,8 @@ package dev.agwp.server.storage;
 
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
 import static org.awaitility.Awaitility.await;
 
@@ -30,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timed
 final class SilentStandbyTest {
   private static final Duration WITHIN = ofSeconds(30);
+  private static final String HANGING = "select count(*) from pg_stat_activity where wait_event = 'SyncRep'";
   private static final String FAULT = "the database cannot commit, since its synchronous standby does not answer";
 
   private final EmbeddedPostgres postgresql = TestPostgresql.start();
@@ -95,18 +98,47 @@ final class SilentStandbyTest {
       waitForStandby("gone");
       hang("update audit_head set seq = seq");
 
-      commits.check(() -> forMs -> opened.read(tx -> tx.mapper(CommitMapper.class).awaited(forMs)));
+      check(commits, opened);
 
       commits.gaveUpAfter(Duration.ofMillis(100));
       commits.check(() -> fail("the database is asked for a commit that is over, or was only late for its call"));
     }
   }
 
+  @Test
+  void without_track_activities_a_commit_that_hangs_is_named_and_a_later_one_is_not_taken_for_it() {
+    HangingCommits commits = new HangingCommits();
+    try (Database opened = AgwpDatabase.open(database.url())) {
+      hangUntimed();
+      commits.gaveUpAfter(ofSeconds(1));
+      assertThatThrownBy(() -> check(commits, opened)).hasMessageStartingWith(FAULT);
+      assertThat(doctor("")).containsPattern("fault +commits +" + FAULT);
+
+      waitForStandby("");
+      await().atMost(WITHIN).until(() -> database.number(HANGING) == 0);
+      hangUntimed();
+
+      assertThatNoException().isThrownBy(() -> check(commits, opened));
+    }
+  }
+
+  private static void check(HangingCommits commits, Database opened) {
+    opened.read(tx -> {
+      commits.check(() -> tx.mapper(CommitMapper.class));
+      return null;
+    });
+  }
+
+  private void hangUntimed() {
+    waitForStandby("gone");
+    new Thread(() -> database.change("set track_activities = off; update audit_head set seq = seq")).start();
+    await().atMost(WITHIN).until(() -> database.number(HANGING + " and query_start is null") == 1);
+  }
+
   /** As a statement of another server, until it has hung for a second. */
   private void hang(String statement) {
     new Thread(() -> database.change("set application_name = 'agwp-server';" + statement)).start();
-    await().atMost(WITHIN).until(() -> database.number("select count(*) from pg_stat_activity "
-        + "where wait_event = 'SyncRep' and query_start < now() - interval '1 s' and query like 'update %'") > 0);
+    await().atMost(WITHIN).until(() -> database.number(HANGING + " and query_start < now() - interval '1 s' and query like 'update %'") > 0);
   }
 
   private static Api.Answer enqueue(Api api, String queue) {

@@ -39,10 +39,10 @@ final class DatabaseChecks {
 
   static List<JsonNode> run(DatabaseOption option) {
     try (Database database = option.openToRead()) {
-      List<String> blockers = database.kind() == DatabaseKind.POSTGRESQL ? blockers(database) : List.of();
-      if (!blockers.isEmpty()) {
+      Optional<JsonNode> inTheWay = database.kind() == DatabaseKind.POSTGRESQL ? inTheWay(database) : Optional.empty();
+      if (inTheWay.isPresent()) {
         // The other checks might wait for them too.
-        return List.of(inTheWay(database, blockers));
+        return List.of(inTheWay.get());
       }
       List<SizeRow> tables = database.read(tx -> tx.mapper(DatabaseMapper.class).sizes());
       Double oldest = database.read(tx -> tx.mapper(DatabaseMapper.class).oldestTransactionAgeSeconds());
@@ -69,11 +69,18 @@ final class DatabaseChecks {
     return database.read(tx -> tx.mapper(DatabaseMapper.class).blockers(holders.toArray(String[]::new)));
   }
 
-  private static JsonNode inTheWay(Database database, List<String> blockers) {
+  private static Optional<JsonNode> inTheWay(Database database) {
+    // Those that are still open once the holders have been watched are old.
+    String[] untimed = database.read(tx -> tx.mapper(CommitMapper.class).untimed());
+    List<String> blockers = blockers(database);
+    return blockers.isEmpty() ? Optional.empty() : Optional.of(commitsOrLocks(database, blockers, untimed));
+  }
+
+  private static JsonNode commitsOrLocks(Database database, List<String> blockers, String[] untimed) {
     // What a session waits for is told to its own role alone.
     String caution = blockers.stream().noneMatch(blocker -> blocker.endsWith("(agwp-server)")) ? ""
         : " But end none of a server before you have run this as the role of the servers: it may wait for a standby.";
-    return database.read(tx -> tx.mapper(CommitMapper.class).awaited(HANGS_AFTER.toMillis()))
+    return database.read(tx -> tx.mapper(CommitMapper.class).awaited(HANGS_AFTER.toMillis(), untimed))
         .map(awaited -> Finding.fault("commits", awaited.fault() + ". End no session: see \"When commits hang\" in recovery.md."))
         .orElse(Finding.fault("locks", "calls must wait for the session " + Table.printable(String.join(", ", blockers))
             + ". End its transaction, or it by pg_terminate_backend; 0 is one of pg_prepared_xacts." + caution));

@@ -17,14 +17,20 @@ public final class HangingCommits {
   private static final Duration HANGS_AFTER = Duration.ofMillis(500);
 
   private final RareWarning warning = new RareWarning(HangingCommits.class);
-  /** By {@link System#nanoTime}, when the last that was given up hung already; null once it is over. */
-  private final AtomicReference<Long> hungNanos = new AtomicReference<>();
+  /** The last that was given up; null once it is over. */
+  private final AtomicReference<Hang> last = new AtomicReference<>();
+
+  /**
+   * @param nanos by {@link System#nanoTime}, when it hung already
+   * @param untimed as {@link CommitMapper#untimed} at the first look, before which it is null
+   */
+  private record Hang(long nanos, String[] untimed) {}
 
   /** Says that nobody waits any more for a commit, which may go on. */
   public void gaveUpAfter(Duration waited) {
     if (waited.compareTo(HANGS_AFTER) >= 0) {
       // Half, since the database has got the statement later than the wait began.
-      hungNanos.set(System.nanoTime() - waited.toNanos() / 2);
+      last.set(new Hang(System.nanoTime() - waited.toNanos() / 2, null));
     }
   }
 
@@ -34,14 +40,16 @@ public final class HangingCommits {
    * @throws ApiException {@code unavailable} while such a commit hangs
    */
   public void check(Supplier<CommitMapper> commits) {
-    Long since = hungNanos.get();
-    if (since == null) {
+    Hang known = last.get();
+    if (known == null) {
       return;
     }
-    commits.get().awaited(Duration.ofNanos(System.nanoTime() - since).toMillis()).ifPresent(awaited -> {
+    Hang hang = known.untimed() == null ? new Hang(known.nanos(), commits.get().untimed()) : known;
+    last.compareAndSet(known, hang);
+    commits.get().awaited(Duration.ofNanos(System.nanoTime() - hang.nanos()).toMillis(), hang.untimed()).ifPresent(awaited -> {
       warning.log("{}: calls that write are refused. See \"When commits hang\" in recovery.md", awaited.fault());
       throw new ApiException(UNAVAILABLE, awaited.fault() + "; try again");
     });
-    hungNanos.compareAndSet(since, null);
+    last.compareAndSet(hang, null);
   }
 }
