@@ -39,7 +39,7 @@ survivors:
     - line: waiters.wakeAll();
       change: removed call
       why: The look of each second does the same, so it comes that much later.
-    - line: byRepo(some).keySet().forEach(this::wake);
+    - line: repos(some).forEach(this::wake);
       change: removed call
       why: The look of each second does the same, so it comes that much later.
     - line: bytes.addAndGet(more) > BYTES_MAX
