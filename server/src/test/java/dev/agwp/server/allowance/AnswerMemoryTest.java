@@ -101,8 +101,7 @@ final class AnswerMemoryTest {
     socket.connect(new InetSocketAddress(api.base().getHost(), api.base().getPort()));
     socket.getOutputStream().write("GET /v1/jobs HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
     String head = new String(socket.getInputStream().readNBytes(1_024), StandardCharsets.US_ASCII);
-    // It comes as one chunk, which begins with its length.
-    if (Long.parseLong(head.split("\r\n\r\n")[1].split("\r\n")[0], 16) > (long) LARGE_MAX * LARGE.length()) {
+    if (Long.parseLong(head.split("Content-Length: ")[1].split("\r\n")[0]) > (long) LARGE_MAX * LARGE.length()) {
       return socket;
     }
     socket.close();
