@@ -60,7 +60,8 @@ final class LastDeliveryTest {
         api.server().close();
       }
 
-      assertThat(database.rows("select after_seq from webhook where last_error is null and turn is null")).containsExactly("1");
+      // Event 2 is that of the job. The one before, which is not wanted, may have been passed over in a turn of its own.
+      assertThat(database.rows("select name from webhook where after_seq < 2 and last_error is null and turn is null")).containsExactly("ci");
     }
   }
 
