@@ -41,9 +41,11 @@
     select null
   </select>
 
+  <!-- And on their indexes, each of which a statement locks to be planned. -->
   <sql id="locks_on_our_tables">
     from pg_locks
-    join pg_class on pg_class.oid = relation
+    left join pg_index on indexrelid = relation and indislive
+    join pg_class on pg_class.oid = coalesce(indrelid, relation)
    where database = (select oid from pg_database where datname = current_database())
      and relnamespace = (select oid from pg_namespace where nspname = current_schema())
      and relkind = 'r'

@@ -111,6 +111,30 @@ final class CausesTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"reindex index job_pkey", "alter index job_pkey set tablespace pg_default"})
+  void the_doctor_names_who_has_locked_an_index(String lock) throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect()) {
+      prompt.createStatement().execute("set application_name = 'prompt'; begin; " + lock);
+
+      assertThat(doctor(database)).containsPattern("fault +locks +calls must wait for the session \\d+ \\(prompt\\)\\.");
+    }
+  }
+
+  @Test
+  void the_doctor_names_who_has_the_turn_of_batches_with_unique_keys() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect()) {
+      Api api = database.serve();
+      prompt.createStatement().execute("set application_name = 'prompt'; select pg_advisory_lock(7018709869002062195)");
+
+      await().atMost(WITHIN).untilAsserted(() -> {
+        api.postLater("/v1/jobs/batch", """
+            {"jobs": [{"queue": "q", "unique_key": "a"}, {"queue": "q", "unique_key": "b"}]}""");
+        assertThat(doctor(database)).containsPattern("fault +locks +calls must wait for the session \\d+ \\(prompt\\)\\.");
+      });
+    }
+  }
+
   /** Until a session that has read our queues and locks these tables has waited for a second. */
   private static void beginToWait(TestDatabase database, String tables) {
     new Thread(() -> database.change("begin; lock table queue in access share mode; lock table " + tables + "; commit")).start();
