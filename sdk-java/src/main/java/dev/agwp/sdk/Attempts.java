@@ -17,17 +17,19 @@ final class Attempts {
   private final Claims claims;
   private final Reports reports;
   private final BooleanSupplier claimsNoMore;
+  private final BooleanSupplier isPaused;
   private final ThreadLocal<Boolean> isOfAHandler = ThreadLocal.withInitial(() -> false);
   /** Outcomes of which the listener has not heard yet what became of them. */
   private final Map<Claim, Outcome> underWay = new ConcurrentHashMap<>();
   private final AtomicBoolean draining = new AtomicBoolean();
 
-  Attempts(JobHandler handler, WorkerListener listener, Claims claims, Reports reports, BooleanSupplier claimsNoMore) {
+  Attempts(JobHandler handler, WorkerListener listener, Claims claims, Reports reports, BooleanSupplier claimsNoMore, BooleanSupplier isPaused) {
     this.handler = new GuardedHandler(handler);
     this.listener = listener;
     this.claims = claims;
     this.reports = reports;
     this.claimsNoMore = claimsNoMore;
+    this.isPaused = isPaused;
   }
 
   /** The outcome that the server has taken; null when it has taken none. */
@@ -67,9 +69,9 @@ final class Attempts {
     });
   }
 
-  /** Reports and takes the next job in one call; null when there is none, or the worker claims no more. */
+  /** Reports and takes the next job in one call; null when there is none, or the worker is paused or claims no more. */
   private Claim reportAndClaim(Claim claim, Outcome outcome) {
-    if (claimsNoMore.getAsBoolean()) {
+    if (claimsNoMore.getAsBoolean() || isPaused.getAsBoolean()) {
       report(claim, outcome, null);
       return null;
     }

@@ -37,6 +37,7 @@ public final class Worker implements AutoCloseable {
   private final CountDownLatch hasClosed = new CountDownLatch(1);
   private Thread claimer;
   private volatile boolean closing;
+  private volatile boolean paused;
 
   Worker(AgwpClient client, WorkerOptions options, JobHandler handler, WorkerListener listener) {
     this.options = options;
@@ -44,7 +45,7 @@ public final class Worker implements AutoCloseable {
     Reports reports = new Reports(client, options.leaseSeconds());
     heartbeats = new Heartbeats(client, options.leaseSeconds());
     claims = new Claims(client, options, guarded, reports, heartbeats, this::claimsNoMore);
-    attempts = new Attempts(handler, guarded, claims, reports, this::claimsNoMore);
+    attempts = new Attempts(handler, guarded, claims, reports, this::claimsNoMore, () -> paused);
     slots = new Semaphore(options.concurrency());
     handlers = Executors.newCachedThreadPool(Threads.named("agwp-handler"));
   }
@@ -137,6 +138,7 @@ public final class Worker implements AutoCloseable {
     try {
       while (!closing) {
         slots.acquire();
+        awaitResumed();
         int free = 1 + slots.drainPermits();
         int taken = 0;
         try {
@@ -160,6 +162,7 @@ public final class Worker implements AutoCloseable {
     begin();
     try {
       while (!closing) {
+        awaitResumed();
         List<Claim> claimed = claims.claim(1);
         if (!claimed.isEmpty()) {
           return one(claimed.get(0));
@@ -181,6 +184,26 @@ public final class Worker implements AutoCloseable {
     } catch (RejectedExecutionException | OutOfMemoryError closedOrNoThread) {
       handBack(claim);
       return null;
+    }
+  }
+
+  /**
+   * Begins no more claims until {@link #resume()}, as while something that all jobs need is away. Returns at once: the jobs that run go on,
+   * and so does a claim that has begun, until the server has answered it; its jobs are run. From any thread, also before {@link #run()}.
+   */
+  public void pause() {
+    paused = true;
+  }
+
+  /** Claims again, however often {@link #pause()} was called. A worker that is closed stays so. */
+  public synchronized void resume() {
+    paused = false;
+    notifyAll();
+  }
+
+  private synchronized void awaitResumed() throws InterruptedException {
+    while (paused && !closing) {
+      wait();
     }
   }
 
@@ -225,10 +248,10 @@ public final class Worker implements AutoCloseable {
   }
 
   private void handBack(Claim withoutThread) {
+    claims.release(withoutThread);
     if (!closing) {
       LOG.error("the system gives no thread for a handler, so its job is handed back; raise the limit of processes, or lower the concurrency");
     }
-    claims.release(withoutThread);
   }
 
   // Handlers may outlive run(), which also ends when the claims are refused.

@@ -43,6 +43,35 @@ final class WorkerClaimNextTest extends WorkerOnServer {
   }
 
   @Test
+  void a_paused_worker_ends_the_job_it_has_and_asks_for_no_other_until_it_is_resumed() {
+    List<String> jobs = enqueue(2);
+    run(builder(60).handler(this::workUntilFinish));
+    await().until(() -> handled.size() == 1);
+
+    worker.pause();
+    finish.countDown();
+
+    awaitState(jobs.get(0), JobState.SUCCEEDED);
+    await().during(Duration.ofMillis(500)).until(() -> producer.getJob(jobs.get(1)).getAttempts() == 0);
+    worker.resume();
+    awaitState(jobs.get(1), JobState.SUCCEEDED);
+  }
+
+  @Test
+  void a_worker_that_is_paused_from_its_start_to_its_close_asks_for_nothing() throws InterruptedException {
+    worker = builder(60).handler(this::workUntilFinish);
+    worker.pause();
+    running = new Thread(worker::runOne);
+    running.start();
+    await().until(() -> running.getState() == Thread.State.WAITING);
+
+    worker.close();
+
+    running.join();
+    assertThat(proxy.seen()).isEmpty();
+  }
+
+  @Test
   void many_jobs_at_once_cost_a_worker_little_more_than_one_request_each() {
     List<String> jobs = enqueue(60);
     finish.countDown();

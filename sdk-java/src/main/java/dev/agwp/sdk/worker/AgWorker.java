@@ -53,6 +53,8 @@ import picocli.CommandLine.Spec;
             + "server refused the claims or the token, or does not check the fencing tokens that --require-fencing asks for, "
             + "70 a fault of ag-worker."})
 final class AgWorker implements Callable<Integer> {
+  /** How long a worker that was stopped by a signal waits for its output to be read. */
+  static final Duration LAST_LINES_WITHIN = Duration.ofSeconds(3);
   private static final int PASSED = 0;
   private static final int FAILED = 1;
   private static final int NO_VERDICT = 3;
@@ -121,9 +123,11 @@ final class AgWorker implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    ProgressLines progress = new ProgressLines(command.commandLine().getOut(), json);
+    LineBuffer out = new LineBuffer(command.commandLine().getOut());
+    ProgressLines progress = new ProgressLines(out, json);
     try (AgwpClient client = server.client(); Worker worker = worker(client, progress)) {
-      Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(worker, progress), "ag-worker-stop"));
+      out.start(worker::pause, worker::resume);
+      Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(worker, progress, out), "ag-worker-stop"));
       progress.ready(server.uri(), queues, label());
       try {
         ownStatus = run(worker);
@@ -136,18 +140,20 @@ final class AgWorker implements Callable<Integer> {
         }
       }
     } finally {
+      out.awaitWritten();
       closed = true;
     }
   }
 
   /** At a signal. And at the end of this process by itself, where other hooks must not be cut short. */
-  private void stop(Worker worker, ProgressLines progress) {
+  private void stop(Worker worker, ProgressLines progress, LineBuffer out) {
     if (closed) {
       return;
     }
     boolean endsIt = ended.compareAndSet(false, true);
     // Also where it is closing by itself: its commands must not outlive it.
     worker.close();
+    out.awaitWritten(LAST_LINES_WITHIN);
     // A signal that was obeyed is no failure: without this the JVM would exit with 128 + signal. Nor is it a job that passed.
     if (endsIt) {
       Runtime.getRuntime().halt(once ? status(progress.lastReported()) : 0);

@@ -8,7 +8,6 @@ import dev.agwp.sdk.AgwpException;
 import dev.agwp.sdk.Outcome;
 import dev.agwp.sdk.WorkerListener;
 import dev.agwp.sdk.model.Job;
-import java.io.PrintWriter;
 import java.net.URI;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -19,11 +18,11 @@ final class ProgressLines implements WorkerListener {
   /** In ASCII: what is printed passes through the encoding of the locale, which may have no other characters. */
   private static final JsonMapper JSON = JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
 
-  private final PrintWriter out;
+  private final LineBuffer out;
   private final boolean json;
   private volatile Outcome lastReported;
 
-  ProgressLines(PrintWriter out, boolean json) {
+  ProgressLines(LineBuffer out, boolean json) {
     this.out = out;
     this.json = json;
   }
@@ -79,6 +78,8 @@ final class ProgressLines implements WorkerListener {
   @Override
   public void unavailable(AgwpException problem) {
     say(event("unavailable").put("detail", problem.getMessage()), "the server gives no jobs now, trying again: " + problem.getMessage());
+    // A pause would not end the tries of this claim, each with its line. This thread has no job to hold up.
+    out.awaitWritten();
   }
 
   private static ObjectNode event(String name) {
@@ -111,7 +112,6 @@ final class ProgressLines implements WorkerListener {
   }
 
   private synchronized void say(ObjectNode event, String text) {
-    out.println(json ? inAscii(event) : now() + " " + text);
-    out.flush();
+    out.add(json ? inAscii(event) : now() + " " + text);
   }
 }
