@@ -54,7 +54,7 @@ import picocli.CommandLine.Spec;
             + "70 a fault of ag-worker."})
 final class AgWorker implements Callable<Integer> {
   /** How long a worker that was stopped by a signal waits for its output to be read. */
-  static final Duration LAST_LINES_WITHIN = Duration.ofSeconds(3);
+  private static final Duration LAST_LINES_WITHIN = Duration.ofSeconds(3);
   private static final int PASSED = 0;
   private static final int FAILED = 1;
   private static final int NO_VERDICT = 3;

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  * No line is dropped. Who makes them is paused instead, from when too many wait until all are written.
  */
 final class LineBuffer {
-  static final int LINES_MAX = 100;
+  private static final int LINES_MAX = 100;
 
   private final PrintWriter out;
   /** With the one that is being written. */

@@ -1,4 +1,4 @@
-package dev.agwp.sdk.worker;
+package dev.agwp.sdk.worker.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -33,6 +33,9 @@ final class FullPipeTest {
   /** A pipe holds 16 pages. */
   private static final String FILL_AND_RUN = "yes '' | head -c $((16 * $(getconf PAGESIZE))); exec \"$@\"";
   private static final int LINES_OF_A_JOB = 3;
+  private static final int WAITING_LINES_MAX = 100;
+  /** So long lines are waited for after a signal. */
+  private static final Duration LAST_LINES_WITHIN = Duration.ofSeconds(3);
 
   private final String queue = SharedServer.aName();
   private final AgwpClient client = AgwpClient.builder(SharedServer.uri()).build();
@@ -48,7 +51,7 @@ final class FullPipeTest {
 
   @Test
   void it_ends_the_jobs_it_has_and_claims_no_more_until_all_its_lines_are_read() throws IOException {
-    int jobs = LineBuffer.LINES_MAX / LINES_OF_A_JOB + 5;
+    int jobs = WAITING_LINES_MAX / LINES_OF_A_JOB + 5;
     List<String> jobIds = Stream.generate(this::enqueue).limit(jobs).toList();
 
     start("--", "true");
@@ -79,7 +82,7 @@ final class FullPipeTest {
     start("--once", "--", "true");
 
     await().atMost(WITHIN).until(() -> stateOf(jobId).equals(JobState.SUCCEEDED));
-    await().during(AgWorker.LAST_LINES_WITHIN.plusSeconds(1)).until(worker::isAlive);
+    await().during(LAST_LINES_WITHIN.plusSeconds(1)).until(worker::isAlive);
     assertThat(verdictsRead(1)).containsExactly(jobId);
     assertThat(worker.onExit()).succeedsWithin(WITHIN).returns(0, Process::exitValue);
   }
@@ -101,7 +104,7 @@ final class FullPipeTest {
 
   private void start(String... more) throws IOException {
     List<String> line = new ArrayList<>(List.of("sh", "-c", FILL_AND_RUN, "-"));
-    line.addAll(Command.java("-cp", System.getProperty("java.class.path"), AgWorker.class.getName()));
+    line.addAll(Command.java("-cp", System.getProperty("java.class.path"), "dev.agwp.sdk.worker.AgWorker"));
     line.addAll(List.of("--server", SharedServer.uri().toString(), "--queue", queue));
     line.addAll(List.of(more));
     worker = new ProcessBuilder(line).directory(folder.toFile()).start();

@@ -1,4 +1,4 @@
-package dev.agwp.sdk.worker;
+package dev.agwp.sdk.worker.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -42,7 +42,7 @@ final class NoThreadsTest {
 
   @BeforeEach
   void workOnAJobAndTakeAllThreads() throws IOException {
-    List<String> line = Command.java(NoThreads.JVM_OPTION, "-cp", System.getProperty("java.class.path"), AgWorker.class.getName(),
+    List<String> line = Command.java(NoThreads.JVM_OPTION, "-cp", System.getProperty("java.class.path"), "dev.agwp.sdk.worker.AgWorker",
         "--server", SharedServer.uri().toString(), "--queue", queue, "--lease", String.valueOf(LEASE_SECONDS), "--concurrency", "2",
         "--", "sh", "-c", "head -c 100000 /dev/zero; touch begun; until [ -e finish ] || [ ! -e begun ]; do sleep 0.1; done");
     worker = new ProcessBuilder(line).directory(folder.toFile()).redirectErrorStream(true).redirectOutput(folder.resolve("said").toFile()).start();

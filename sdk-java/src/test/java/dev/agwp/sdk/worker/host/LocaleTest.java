@@ -1,4 +1,4 @@
-package dev.agwp.sdk.worker;
+package dev.agwp.sdk.worker.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
