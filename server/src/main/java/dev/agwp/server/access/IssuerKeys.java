@@ -127,7 +127,14 @@ final class IssuerKeys {
     if (KeysBehindUrl.isUrl(jwks)) {
       return new IssuerKeys(new KeysBehindUrl(jwks), URL_IS_READ_EVERY_MS, URL_IS_READ_AT_MOST_EVERY_MS, DUE_MS_MAX, OUTAGE_MS_MAX);
     }
-    return new IssuerKeys(KeysInFile.readable(jwks), FILE_IS_READ_EVERY_MS, FILE_IS_READ_AT_MOST_EVERY_MS, DUE_MS_MAX, OUTAGE_MS_MAX);
+    IssuerKeys keys = new IssuerKeys(KeysInFile.readable(jwks), FILE_IS_READ_EVERY_MS, FILE_IS_READ_AT_MOST_EVERY_MS, DUE_MS_MAX, OUTAGE_MS_MAX);
+    try {
+      // The first token may come just when the file is being written.
+      keys.ask(new JWKSelector(new JWKMatcher.Builder().build()));
+    } catch (KeySourceException logged) {
+      // It was whole a moment ago, and is read again for that token.
+    }
+    return keys;
   }
 
   /** Those that can have made this signature: of its algorithm, and of its {@code kid} where it has one. */

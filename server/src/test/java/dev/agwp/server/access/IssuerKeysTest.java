@@ -109,9 +109,9 @@ final class IssuerKeysTest {
     Path file = Files.writeString(folder.resolve("jwks.json"), ISSUER.jwks());
     try (TestDatabase database = TestDatabase.sqlite()) {
       Api api = serve(database, file.toString());
-      api.as(ISSUER.token(AS_EVER)).get("/v1/queues").ok();
 
       Files.writeString(file, "{\"keys\": [");
+      api.as(ISSUER.token(AS_EVER)).get("/v1/queues").ok();
       await().during(3, SECONDS).atMost(5, SECONDS).until(() -> api.as(ISSUER.token(AS_EVER)).get("/v1/queues").status() == 200);
 
       Files.writeString(file, NEXT.jwks());
