@@ -12,6 +12,7 @@ import dev.agwp.testing.Command.Finished;
 import dev.agwp.testing.SmallDisk;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPairGenerator;
@@ -45,6 +46,40 @@ final class HostTest {
       assertThat(refused.status()).isEqualTo(2);
       assertThat(refused.output()).contains("LC_ALL=C.UTF-8");
       assertThat(database.rows("select payload from job")).singleElement().asString().contains("caf\u00e9");
+    }
+  }
+
+  @Test
+  void so_is_one_in_a_file_of_arguments() throws IOException {
+    // No Java reads this in the locale C: 17 expects ASCII, later ones UTF-8.
+    Files.writeString(folder.resolve("args"), "'{\"payload\": {\"path\": \"caf\u00e9\"}}'", StandardCharsets.ISO_8859_1);
+    try (TestDatabase database = TestDatabase.sqlite()) {
+      ProcessBuilder command = new AgwpCommand(folder).command("jobs", "enqueue", "--db", database.url(), "q", "@args");
+      command.environment().put("LC_ALL", "C");
+
+      assertThat(Command.run(command).output()).contains("An argument holds characters");
+      assertThat(database.rows("select payload from job")).isEmpty();
+    }
+  }
+
+  @Test
+  void a_working_folder_that_the_locale_cannot_name_is_warned_of() {
+    ProcessBuilder command = new AgwpCommand(folder).command("--version");
+    command.command(new ArrayList<>(command.command())).command()
+        .addAll(0, List.of("sh", "-c", "d=$(printf 'caf\\303\\251'); mkdir $d; (cd $d; LC_ALL=C \"$@\"); rmdir $d", "sh"));
+
+    assertThat(Command.run(command).output()).contains("the working folder or AGWP_DB holds characters", "LC_ALL=C.UTF-8");
+  }
+
+  @Test
+  void fri_is_friday_in_a_locale_with_another_capital_i() {
+    try (TestDatabase database = TestDatabase.sqlite()) {
+      ProcessBuilder command = new AgwpCommand(folder).command("schedules", "set", "--db", database.url(), "n", "0 3 * * fri", "{\"queue\": \"q\"}");
+      command.environment().put("JDK_JAVA_OPTIONS", "-Duser.language=tr");
+
+      Command.run(command).orThrow();
+
+      assertThat(database.rows("select cron from schedule")).singleElement().asString().contains("fri");
     }
   }
 

@@ -4,10 +4,12 @@ import dev.agwp.server.cli.Version;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IExecutionStrategy;
 import picocli.CommandLine.ParameterException;
 
 /** The command {@code agwp}: of all commands those that need no more than a server to call (ADR-0043). */
@@ -24,6 +26,7 @@ public final class Agwp {
   private static final Pattern WITH_PASSWORD = Pattern.compile("postgres(ql)?:|jdbc:(?!sqlite)\\w+:|://(?=[^/]*@)");
   /** EX_IOERR of sysexits.h: 1 would say of an audit log that it is forged. */
   private static final int OUTPUT_LOST = 74;
+  private static final String IS_UNREADABLE = " holds characters that this locale does not have; set LC_ALL=C.UTF-8.";
 
   private Agwp() {}
 
@@ -32,12 +35,17 @@ public final class Agwp {
   }
 
   public static void runAndExit(CommandLine commandLine, String[] args) {
-    if (hasUnreadable(args)) {
-      // Not quoted: it may be the URL of a database.
-      commandLine.getErr().println("An argument holds characters that this locale does not have; set LC_ALL=C.UTF-8.");
-      System.exit(CommandLine.ExitCode.USAGE);
+    if (isUnreadable(System.getProperty("user.dir") + System.getenv("AGWP_DB"))) {
+      // No refusal: much works all the same.
+      commandLine.getErr().println("Files may be missed or misnamed: the working folder or AGWP_DB" + IS_UNREADABLE);
     }
-    int status = commandLine.execute(args);
+    exitIfUnreadable(commandLine, List.of(args));
+    IExecutionStrategy run = commandLine.getExecutionStrategy();
+    int status = commandLine.setExecutionStrategy(parsed -> {
+      // Now with those of an @FILE.
+      exitIfUnreadable(commandLine, parsed.expandedArgs());
+      return run.execute(parsed);
+    }).execute(args);
     // Only println flushes by itself.
     commandLine.getOut().flush();
     if (status == 0 && System.out.checkError() && writesToAFile()) {
@@ -47,9 +55,17 @@ public final class Agwp {
     System.exit(status);
   }
 
+  private static void exitIfUnreadable(CommandLine commandLine, List<String> args) {
+    if (args.stream().anyMatch(Agwp::isUnreadable)) {
+      // Not quoted: it may be the URL of a database.
+      commandLine.getErr().println("An argument" + IS_UNREADABLE);
+      System.exit(CommandLine.ExitCode.USAGE);
+    }
+  }
+
   /** Java puts U+FFFD for bytes that are no characters in the locale's encoding, and a job would be stored so. */
-  private static boolean hasUnreadable(String[] args) {
-    return !"UTF-8".equals(System.getProperty("sun.jnu.encoding")) && String.join("", args).contains("\uFFFD");
+  private static boolean isUnreadable(String text) {
+    return !"UTF-8".equals(System.getProperty("sun.jnu.encoding")) && text.contains("\uFFFD");
   }
 
   /** Not to a pipe, whose reader may have had enough, as head. */

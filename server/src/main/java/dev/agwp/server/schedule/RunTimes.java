@@ -21,6 +21,7 @@ import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRulesProvider;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -58,8 +59,8 @@ final class RunTimes {
       throw new ApiException(INVALID_ARGUMENT, "cron must be one expression, with a schedule for each, got " + Quoted.text(cron)).at("cron");
     }
     try {
-      // To the library SUN is 7, with which no range can begin.
-      return new RunTimes(PARSER.parse(cron.replaceAll("(?i)SUN-(?!SUN)", "0-")), ZoneId.of(timeZone));
+      // To the library SUN is 7, with which no range can begin. And by a Turkish locale it would not make FRI of fri.
+      return new RunTimes(PARSER.parse(cron.toUpperCase(Locale.ROOT).replaceAll("SUN-(?!SUN)", "0-")), ZoneId.of(timeZone));
     } catch (IllegalArgumentException malformed) {
       throw malformed(malformed.getMessage());
     } catch (IndexOutOfBoundsException cutOff) {
