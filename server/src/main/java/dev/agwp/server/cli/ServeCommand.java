@@ -6,6 +6,7 @@ import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.Scope;
 import dev.agwp.server.cli.Wiring.RunningServer;
 import dev.agwp.server.http.AllowedOrigins;
+import dev.agwp.server.http.entrance.Descriptors;
 import dev.agwp.server.http.tls.TlsFiles;
 import dev.agwp.server.retention.Retention;
 import dev.agwp.server.storage.CannotOpenDatabase;
@@ -248,6 +249,7 @@ public final class ServeCommand implements Callable<Integer> {
       return COULD_NOT_START;
     }
     LogBuffer log = TelemetryOptions.bufferLog();
+    Descriptors.warnIfTooFew(load.connections().connectionsMax());
     CountDownLatch stopped = new CountDownLatch(1);
     ProcessEnd.stopsBy(() -> {
       drain(server, stopped);

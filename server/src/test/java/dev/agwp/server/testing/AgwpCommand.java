@@ -14,6 +14,8 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -41,6 +43,12 @@ public final class AgwpCommand {
     JavaProgram program = JavaProgram.ofClassPath("dev.agwp.server.Main",
         java -> Command.run(folder, Stream.concat(java.stream(), Stream.of("train")).toList()).orThrow());
     return new ProcessBuilder(program.command(args)).directory(folder.toFile());
+  }
+
+  /** The same command, which may have no more files and connections open. */
+  public static ProcessBuilder withDescriptors(int limit, ProcessBuilder command) {
+    command.command(new ArrayList<>(command.command())).command().addAll(0, List.of("sh", "-c", "ulimit -n " + limit + "; exec \"$@\"", "sh"));
+    return command;
   }
 
   public Running start(String... args) throws IOException {

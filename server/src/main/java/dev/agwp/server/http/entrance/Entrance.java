@@ -3,7 +3,6 @@ package dev.agwp.server.http.entrance;
 import dev.agwp.server.http.connection.OpenConnections;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.SelectableChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
@@ -110,7 +109,7 @@ public final class Entrance extends LastingSelectors implements AutoCloseable {
   private void direct(Newcomer newcomer) {
     Seen seen = FirstBytes.look(newcomer.connection, newcomer.channel);
     if (seen == Seen.PROBE) {
-      if (descriptorsOf(acceptor) > KEPT_MAX) {
+      if (Descriptors.of(acceptor) > KEPT_MAX) {
         FOR_ONE_ANSWER.set(newcomer.connection, true);
       }
       letIn(newcomer, acceptor);
@@ -175,17 +174,8 @@ public final class Entrance extends LastingSelectors implements AutoCloseable {
   }
 
   private boolean isFull() {
-    long descriptors = waiting.get() + descriptorsOf(acceptor) + lines.keySet().stream().mapToLong(Entrance::descriptorsOf).sum();
-    return descriptors - BEYOND_PLACES >= connections.places();
-  }
-
-  /** A connection that is closed keeps its own until the reader has come round. */
-  private static int descriptorsOf(SelectorRunner reader) {
-    try {
-      return reader.getSelector().keys().size();
-    } catch (ClosedSelectorException stopped) {
-      return 0;
-    }
+    long descriptors = waiting.get() + Descriptors.of(acceptor) + lines.keySet().stream().mapToLong(Descriptors::of).sum();
+    return descriptors - BEYOND_PLACES >= connections.places() || Descriptors.areUsedUp(descriptors);
   }
 
   static void acceptOne(TCPNIOServerConnection port) {

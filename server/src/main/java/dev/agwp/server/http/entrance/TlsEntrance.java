@@ -1,16 +1,18 @@
 package dev.agwp.server.http.entrance;
 
-import com.sun.management.UnixOperatingSystemMXBean;
 import dev.agwp.server.http.connection.Limits;
 import dev.agwp.server.http.connection.OpenConnections;
 import dev.agwp.server.http.tls.WaitingHandshakes;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.channels.SelectableChannel;
 import java.nio.channels.SelectionKey;
+import java.nio.channels.SocketChannel;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.glassfish.grizzly.CompletionHandler;
+import org.glassfish.grizzly.Connection;
 import org.glassfish.grizzly.nio.RegisterChannelResult;
 import org.glassfish.grizzly.nio.SelectorRunner;
 import org.glassfish.grizzly.nio.transport.TCPNIOServerConnection;
@@ -33,6 +35,8 @@ public final class TlsEntrance extends LastingSelectors {
   /** Half of the places: else some would be one too many only for having been accepted early. */
   private final long openMax;
   private final long waitingMax;
+  private final Set<SelectorRunner> readers = ConcurrentHashMap.newKeySet();
+  private final AtomicInteger newcomers = new AtomicInteger();
   private volatile SelectorRunner acceptor;
   private volatile TCPNIOServerConnection port;
   /** Of the acceptor alone: whether one has come since it last asked. */
@@ -41,14 +45,8 @@ public final class TlsEntrance extends LastingSelectors {
   public TlsEntrance(OpenConnections connections, WaitingHandshakes handshakes, Limits limits) {
     this.connections = connections;
     this.handshakes = handshakes;
-    openMax = Math.min(descriptorsMax(), Math.min(limits.connectionsMax(), limits.connectionsPerAddressMax())) / 2;
+    openMax = Math.min(Descriptors.MAX, Math.min(limits.connectionsMax(), limits.connectionsPerAddressMax())) / 2;
     waitingMax = limits.heldBytesMax() / BYTES_PER_WAITING;
-  }
-
-  private static long descriptorsMax() {
-    boolean isTold = ModuleLayer.boot().findModule("jdk.management").isPresent();
-    return isTold && ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
-        ? unix.getMaxFileDescriptorCount() : Long.MAX_VALUE;
   }
 
   @Override
@@ -57,10 +55,14 @@ public final class TlsEntrance extends LastingSelectors {
     if (attachment instanceof TCPNIOServerConnection bound) {
       port = bound;
       acceptor = runner;
-    } else {
-      oneCame = true;
+      super.registerChannelAsync(runner, channel, interest, attachment, registered);
+      return;
     }
-    super.registerChannelAsync(runner, channel, interest, attachment, registered);
+    oneCame = true;
+    readers.add(runner);
+    newcomers.incrementAndGet();
+    super.registerChannelAsync(runner, channel, interest, attachment,
+        new Newcomer((SocketChannel) channel, (Connection<?>) attachment, runner, registered, address -> newcomers.decrementAndGet()));
   }
 
   @Override
@@ -74,7 +76,7 @@ public final class TlsEntrance extends LastingSelectors {
 
   /** Grizzly takes one each time that it has asked which are ready. */
   private void acceptAhead() {
-    for (long left = Math.min(AT_A_TIME_MAX, room() / PARTS_OF_ROOM); left > 0 && oneCame; left--) {
+    for (long left = Math.min(AT_A_TIME_MAX, room() / PARTS_OF_ROOM); left > 0 && oneCame && !isFull(); left--) {
       oneCame = false;
       Entrance.acceptOne(port);
     }
@@ -83,11 +85,16 @@ public final class TlsEntrance extends LastingSelectors {
   @Override
   public Set<SelectionKey> select(SelectorRunner runner) throws IOException {
     Set<SelectionKey> ready = super.select(runner);
-    boolean isHeldBack = runner == acceptor && handshakes.count() >= WAITING_MIN && room() <= 0 && ready.remove(port.getSelectionKey());
+    boolean isHeldBack = runner == acceptor && ready.contains(port.getSelectionKey()) && isFull() && ready.remove(port.getSelectionKey());
     if (isHeldBack && ready.isEmpty()) {
       LockSupport.parkNanos(Entrance.FULL_FOR_NANOS);
     }
     return ready;
+  }
+
+  private boolean isFull() {
+    return handshakes.count() >= WAITING_MIN && room() <= 0
+        || Descriptors.areUsedUp(newcomers.get() + readers.stream().mapToLong(Descriptors::of).sum());
   }
 
   private long room() {

@@ -142,8 +142,7 @@ final class TlsRushTest {
   void a_server_with_few_file_descriptors_does_not_give_them_all_to_those_who_wait(int reader) throws IOException {
     int limit = 1_300;
     AgwpCommand agwp = new AgwpCommand(files);
-    ProcessBuilder command = agwp.command(arguments());
-    command.command(new ArrayList<>(command.command())).command().addAll(0, List.of("sh", "-c", "ulimit -n " + limit + "; exec \"$@\"", "sh"));
+    ProcessBuilder command = AgwpCommand.withDescriptors(limit, agwp.command(arguments()));
     command.environment().put("JDK_JAVA_OPTIONS", "-XX:ActiveProcessorCount=2");
 
     try (AgwpCommand.Running running = agwp.start(command)) {

@@ -1,0 +1,66 @@
+package dev.agwp.server.http.entrance;
+
+import com.sun.management.UnixOperatingSystemMXBean;
+import dev.agwp.server.background.RareWarning;
+import java.lang.management.ManagementFactory;
+import java.nio.channels.ClosedSelectorException;
+import org.glassfish.grizzly.nio.SelectorRunner;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The file descriptors of this process, where they are fewer than its connections need. Callers do not get the last ones: the database and the
+ * port for probes would have none, and an accept that fails is tried again without a pause.
+ */
+public final class Descriptors {
+  private static final Count AT_START = count();
+  static final long MAX = AT_START.max();
+  /** What a server needs beside those of {@code --connections-max}: for the spare connections, its database and its webhooks. */
+  private static final int BESIDE_CONNECTIONS = 500;
+  /** Beside those that are open at the start. The selector of each reader takes two. */
+  private static final int KEPT_BACK = 48 + 2 * Runtime.getRuntime().availableProcessors();
+  private static final long OF_CALLERS = Math.max(MAX / 2, MAX - AT_START.open() - KEPT_BACK);
+  private static final RareWarning USED_UP = new RareWarning(Descriptors.class);
+
+  private record Count(long open, long max) {}
+
+  private Descriptors() {}
+
+  /** Logs what to do where so many connections cannot be open at once. */
+  public static void warnIfTooFew(int connectionsMax) {
+    if (connectionsMax > OF_CALLERS) {
+      LoggerFactory.getLogger(Descriptors.class).warn("{} file descriptors are too few for --connections-max {}: raise the hard limit (ulimit -n, "
+          + "LimitNOFILE) to {}, or lower the option", MAX, connectionsMax, connectionsMax + BESIDE_CONNECTIONS);
+    }
+  }
+
+  /** Whether callers get no more than they have, which is logged. */
+  static boolean areUsedUp(long byCallers) {
+    if (byCallers < OF_CALLERS) {
+      return false;
+    }
+    USED_UP.log("connections have {} of {} file descriptors, so new ones wait, those of holders too: raise the hard limit (ulimit -n, LimitNOFILE)",
+        byCallers, MAX);
+    return true;
+  }
+
+  /** A connection that is closed keeps its own until the reader has come round. */
+  static int of(SelectorRunner reader) {
+    try {
+      return reader.getSelector().keys().size();
+    } catch (ClosedSelectorException stopped) {
+      return 0;
+    }
+  }
+
+  private static Count count() {
+    boolean isTold = ModuleLayer.boot().findModule("jdk.management").isPresent();
+    if (isTold && ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix && unix.getMaxFileDescriptorCount() > 0) {
+      try {
+        return new Count(unix.getOpenFileDescriptorCount(), unix.getMaxFileDescriptorCount());
+      } catch (InternalError withoutProc) {
+        return new Count(0, unix.getMaxFileDescriptorCount());
+      }
+    }
+    return new Count(0, Long.MAX_VALUE);
+  }
+}
