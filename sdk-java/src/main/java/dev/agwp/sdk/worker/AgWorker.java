@@ -53,8 +53,8 @@ import picocli.CommandLine.Spec;
             + "server refused the claims or the token, or does not check the fencing tokens that --require-fencing asks for, "
             + "70 a fault of ag-worker."})
 final class AgWorker implements Callable<Integer> {
-  /** How long a worker that was stopped by a signal waits for its output to be read. */
-  private static final Duration LAST_LINES_WITHIN = Duration.ofSeconds(3);
+  /** How long a worker that was stopped by a signal waits for its output to be read. Kubernetes kills after 30 s. */
+  private static final Duration LAST_LINES_WITHIN = Duration.ofSeconds(20);
   private static final int PASSED = 0;
   private static final int FAILED = 1;
   private static final int NO_VERDICT = 3;

@@ -11,7 +11,8 @@ import java.util.concurrent.TimeUnit;
  * No line is dropped. Who makes them is paused instead, from when too many wait until all are written.
  */
 final class LineBuffer {
-  private static final int LINES_MAX = 100;
+  /** Few, since a slow reader is to get them all before a stop is over. */
+  private static final int LINES_MAX = 16;
 
   private final PrintWriter out;
   /** With the one that is being written. */

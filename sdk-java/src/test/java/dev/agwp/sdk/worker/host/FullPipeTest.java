@@ -33,9 +33,9 @@ final class FullPipeTest {
   /** A pipe holds 16 pages. */
   private static final String FILL_AND_RUN = "yes '' | head -c $((16 * $(getconf PAGESIZE))); exec \"$@\"";
   private static final int LINES_OF_A_JOB = 3;
-  private static final int WAITING_LINES_MAX = 100;
+  private static final int WAITING_LINES_MAX = 16;
   /** So long lines are waited for after a signal. */
-  private static final Duration LAST_LINES_WITHIN = Duration.ofSeconds(3);
+  private static final Duration LAST_LINES_WITHIN = Duration.ofSeconds(20);
 
   private final String queue = SharedServer.aName();
   private final AgwpClient client = AgwpClient.builder(SharedServer.uri()).build();
@@ -63,7 +63,7 @@ final class FullPipeTest {
   }
 
   @Test
-  void a_signal_has_it_hand_its_job_back_and_end() throws IOException {
+  void a_signal_has_it_hand_its_job_back_at_once_and_end_when_a_slow_reader_has_had_its_time() throws IOException {
     String jobId = enqueue();
     start("--", "sh", "-c", "touch begun; sleep 600");
     await().atMost(WITHIN).until(() -> Files.exists(folder.resolve("begun")));
@@ -71,7 +71,9 @@ final class FullPipeTest {
     // Process.destroy() would close the pipe too.
     worker.toHandle().destroy();
 
-    assertThat(worker.onExit()).succeedsWithin(Duration.ofSeconds(20)).returns(0, Process::exitValue);
+    await().atMost(WITHIN).until(() -> stateOf(jobId).equals(JobState.QUEUED));
+    await().atMost(WITHIN).during(LAST_LINES_WITHIN.dividedBy(2)).until(worker::isAlive);
+    assertThat(worker.onExit()).succeedsWithin(WITHIN).returns(0, Process::exitValue);
     assertThat(client.getJob(jobId)).returns(JobState.QUEUED, Job::getState).returns(null, Job::getLastError);
   }
 
@@ -82,7 +84,7 @@ final class FullPipeTest {
     start("--once", "--", "true");
 
     await().atMost(WITHIN).until(() -> stateOf(jobId).equals(JobState.SUCCEEDED));
-    await().during(LAST_LINES_WITHIN.plusSeconds(1)).until(worker::isAlive);
+    await().atMost(WITHIN).during(LAST_LINES_WITHIN.plusSeconds(1)).until(worker::isAlive);
     assertThat(verdictsRead(1)).containsExactly(jobId);
     assertThat(worker.onExit()).succeedsWithin(WITHIN).returns(0, Process::exitValue);
   }
