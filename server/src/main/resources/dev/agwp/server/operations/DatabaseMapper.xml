@@ -55,6 +55,7 @@
   <!--
     In place of one that waits itself, whom it waits for. Not autovacuum, which has no user and gives way.
     A prepared transaction has the process id 0. Who waits for a row has a lock on its table; our advisory locks are all of one class.
+    An index that is built concurrently waits for the virtualxid of older transactions, and no call for it.
   -->
   <select id="blockers" resultType="string" databaseId="postgresql">
     with recursive in_the_way (blocker) as (
@@ -62,6 +63,7 @@
         from pg_stat_activity
        where datname = current_database()
          and wait_event_type = 'Lock'
+         and wait_event &lt;&gt; 'virtualxid'
          and query_start &lt; clock_timestamp() - interval '1 second'
          and pid in (select pid <include refid="locks_on_our_tables"/> and not (granted and mode = 'AccessShareLock')
                       union

@@ -122,6 +122,18 @@ final class CausesTest {
   }
 
   @Test
+  void the_doctor_does_not_have_a_backup_ended_for_which_only_a_new_index_waits() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection backup = database.connect()) {
+      backup.createStatement().execute("begin isolation level repeatable read; select from job");
+      new Thread(() -> database.change("create index concurrently on job (priority)")).start();
+      await().atMost(WITHIN).until(() -> database.number("select count(*) from pg_stat_activity where datname = current_database() "
+          + "and wait_event = 'virtualxid' and query_start < now() - interval '1 s'") == 1);
+
+      assertThat(doctor(database)).contains("is that of this release").doesNotContain("calls must wait");
+    }
+  }
+
+  @Test
   void the_doctor_names_who_has_the_turn_of_batches_with_unique_keys() throws SQLException {
     try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect()) {
       Api api = database.serve();
