@@ -131,8 +131,8 @@ final class IssuerKeys {
     try {
       // The first token may come just when the file is being written.
       keys.ask(new JWKSelector(new JWKMatcher.Builder().build()));
-    } catch (KeySourceException logged) {
-      // It was whole a moment ago, and is read again for that token.
+    } catch (KeySourceException impossible) {
+      throw new IllegalStateException("the keys that were just read are not read again", impossible);
     }
     return keys;
   }

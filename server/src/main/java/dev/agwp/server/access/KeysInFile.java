@@ -14,6 +14,8 @@ import java.text.ParseException;
 /** An issuer's JWK set in a file of this machine. */
 final class KeysInFile implements JWKSetSource<SecurityContext> {
   private final Path file;
+  /** Null once they were asked for. */
+  private volatile JWKSet atStart;
 
   private KeysInFile(Path file) {
     this.file = file;
@@ -23,7 +25,7 @@ final class KeysInFile implements JWKSetSource<SecurityContext> {
   static KeysInFile readable(String name) {
     try {
       KeysInFile keys = new KeysInFile(Path.of(name));
-      keys.read();
+      keys.atStart = keys.read();
       return keys;
     } catch (InvalidPathException | IOException | ParseException unreadable) {
       throw new BadAccessOptions("--jwt-jwks " + name + " is no file with a JWK set, and no https URL: " + unreadable.getMessage());
@@ -36,8 +38,10 @@ final class KeysInFile implements JWKSetSource<SecurityContext> {
 
   @Override
   public JWKSet getJWKSet(JWKSetCacheRefreshEvaluator evaluator, long currentTime, SecurityContext context) throws KeySourceException {
+    JWKSet known = atStart;
+    atStart = null;
     try {
-      return read();
+      return known == null ? read() : known;
     } catch (IOException | ParseException unreadable) {
       throw IssuerKeys.unreadable(file, unreadable);
     }
