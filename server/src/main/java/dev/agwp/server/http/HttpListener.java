@@ -10,6 +10,7 @@ import dev.agwp.server.http.connection.StrictHttpCodec;
 import dev.agwp.server.http.connection.UpgradesIgnored;
 import dev.agwp.server.http.connection.WholeRequests;
 import dev.agwp.server.http.entrance.CallLimits;
+import dev.agwp.server.http.entrance.Descriptors;
 import dev.agwp.server.http.entrance.Entrance;
 import dev.agwp.server.http.entrance.FirstBytes;
 import dev.agwp.server.http.entrance.LastingSelectors;
@@ -114,7 +115,7 @@ public final class HttpListener {
         admission, new Deadlines(calls.time()));
 
     HttpServer server = new HttpServer();
-    OpenConnections connections = new OpenConnections(limits, problems, metrics);
+    OpenConnections connections = new OpenConnections(limits, Descriptors.ofOpenConnections(), problems, metrics);
     NetworkListener listener = listener("agwp", host, port, WORKERS + SPARE_WORKERS, front, limits);
     listener.registerAddOn((each, filters) -> guard(filters, each, connections, limits, problems));
     Entrance entrance = new Entrance(connections, admission);
@@ -166,7 +167,7 @@ public final class HttpListener {
     probes.getTransport().setName(Admission.PROBE_PORT);
     probes.getTransport().setSelectorRunnersCount(1);
     // Not among the metrics, which are about callers.
-    ofProbes = new OpenConnections(OF_PROBES, problems, new SimpleMeterRegistry());
+    ofProbes = new OpenConnections(OF_PROBES, Long.MAX_VALUE, problems, new SimpleMeterRegistry());
     probes.registerAddOn((each, filters) -> guard(filters, each, ofProbes, OF_PROBES, problems));
     server.addListener(probes);
     if (!probes.isStarted()) {

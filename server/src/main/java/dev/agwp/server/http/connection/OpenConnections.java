@@ -36,6 +36,7 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
   private static final long LEFT_OPEN_MS = 2_000;
 
   private final Limits limits;
+  private final int places;
   private final Problems problems;
   private final MeterRegistry metrics;
   private final Set<OpenConnection> open = ConcurrentHashMap.newKeySet();
@@ -46,8 +47,11 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
   private final AtomicLong writtenSinceLook = new AtomicLong();
   private final ScheduledExecutorService clock = new ScheduledThreadPoolExecutor(1, Background.threads("agwp-deadlines"), new DiscardPolicy());
 
-  public OpenConnections(Limits limits, Problems problems, MeterRegistry metrics) {
+  /** @param descriptors how many connections can have one; it has fewer spare places for that, but all others */
+  public OpenConnections(Limits limits, long descriptors, Problems problems, MeterRegistry metrics) {
     this.limits = limits;
+    long spareDescriptors = descriptors - limits.connectionsMax();
+    this.places = limits.connectionsMax() + (int) Math.max(1, Math.min(Limits.SPARE_CONNECTIONS, spareDescriptors));
     this.problems = problems;
     this.metrics = metrics;
     Gauge.builder("agwp.connections.open", open, Set::size).description("Connections of clients").register(metrics);
@@ -137,7 +141,7 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
 
   /** How many may be open before one is closed for the next. */
   public int places() {
-    return limits.connectionsMax() + Limits.SPARE_CONNECTIONS;
+    return places;
   }
 
   /** Whether some client still waits for an answer, or has one to take. */

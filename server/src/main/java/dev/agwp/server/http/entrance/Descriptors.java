@@ -19,17 +19,27 @@ public final class Descriptors {
   /** Beside those that are open at the start. The selector of each reader takes two. */
   private static final int KEPT_BACK = 48 + 2 * Runtime.getRuntime().availableProcessors();
   private static final long OF_CALLERS = Math.max(MAX / 2, MAX - AT_START.open() - KEPT_BACK);
+  /** For connections that are accepted to take the place of another. */
+  private static final int OF_NEWCOMERS = 16;
+  /** With fewer spare places a holder is soon pushed out of its own. */
+  private static final int SPARE_MIN = 64;
   private static final RareWarning USED_UP = new RareWarning(Descriptors.class);
 
   private record Count(long open, long max) {}
 
   private Descriptors() {}
 
-  /** Logs what to do where so many connections cannot be open at once. */
+  /** How many connections may stay open, so that the next can still be accepted. */
+  public static long ofOpenConnections() {
+    return OF_CALLERS - OF_NEWCOMERS;
+  }
+
+  /** Logs what to do where so many connections would leave too few for probes and holders. */
   public static void warnIfTooFew(int connectionsMax) {
-    if (connectionsMax > OF_CALLERS) {
+    if (connectionsMax + SPARE_MIN > ofOpenConnections()) {
       LoggerFactory.getLogger(Descriptors.class).warn("{} file descriptors are too few for --connections-max {}: raise the hard limit (ulimit -n, "
-          + "LimitNOFILE) to {}, or lower the option", MAX, connectionsMax, connectionsMax + BESIDE_CONNECTIONS);
+          + "LimitNOFILE) to {}, or lower the option to {}", MAX, connectionsMax, connectionsMax + BESIDE_CONNECTIONS,
+          Math.max(MAX / 4, MAX - BESIDE_CONNECTIONS));
     }
   }
 

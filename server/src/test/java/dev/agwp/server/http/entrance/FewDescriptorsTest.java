@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.AgwpCommand.Running;
 import dev.agwp.server.testing.Certificates;
+import dev.agwp.server.testing.RawHttp;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -55,15 +56,31 @@ final class FewDescriptorsTest {
     assertOutlivesACrowd(authority.client(null).getSocketFactory(), "--tls-cert", "cert.pem", "--tls-key", "key.pem");
   }
 
+  @Test
+  void where_they_suffice_for_only_some_spare_connections_a_newcomer_still_takes_the_place_of_a_silent_one() throws IOException {
+    try (Running server = start("--connections-max", "720")) {
+      crowd(server, 2 * LIMIT);
+
+      assertThat(get(SocketFactory.getDefault(), server.address(), "/healthz")).startsWith("HTTP/1.1 200");
+      hangUp();
+      await().atMost(WITHIN).untilAsserted(() -> assertThat(new RawHttp(server.address()).send("GET /metrics HTTP/1.0\r\n\r\n"))
+          .containsPattern("agwp_connections_ended_total\\{why=\"too_many\"} [1-9]"));
+    }
+  }
+
+  private void crowd(Running server, int connections) throws IOException {
+    while (idle.size() < connections) {
+      idle.add(new Socket(server.address().getHost(), server.address().getPort()));
+    }
+  }
+
   private void assertOutlivesACrowd(SocketFactory ofCalls, String... options) throws IOException {
     try (Running server = start(options)) {
       URI probes = URI.create(server.process().inputReader(StandardCharsets.UTF_8).readLine().replaceFirst(".* ", ""));
-      while (idle.size() < LIMIT) {
-        idle.add(new Socket(server.address().getHost(), server.address().getPort()));
-      }
+      crowd(server, LIMIT);
       await().atMost(WITHIN).until(() -> Files.readString(server.log()).contains("of 1024 file descriptors, so new ones wait"));
 
-      assertThat(server.log()).content().contains("1024 file descriptors are too few for --connections-max 10000", "to 10500");
+      assertThat(server.log()).content().contains("1024 file descriptors are too few for --connections-max 10000", "to 10500", "option to 524");
       await().atMost(WITHIN).during(Duration.ofSeconds(1)).until(() -> get(SocketFactory.getDefault(), probes, "/healthz").contains(" 200 "));
       hangUp();
       assertThat(get(ofCalls, server.address(), "/v1/queues")).startsWith("HTTP/1.1 200");
