@@ -167,6 +167,7 @@ public final class HttpListener {
     probes.getTransport().setName(Admission.PROBE_PORT);
     probes.getTransport().setSelectorRunnersCount(1);
     // Not among the metrics, which are about callers.
+    Descriptors.keepSomeBack();
     ofProbes = new OpenConnections(OF_PROBES, Long.MAX_VALUE, problems, new SimpleMeterRegistry());
     probes.registerAddOn((each, filters) -> guard(filters, each, ofProbes, OF_PROBES, problems));
     server.addListener(probes);

@@ -105,6 +105,15 @@ final class IssuerKeysTest {
   }
 
   @Test
+  void a_server_starts_with_a_file_that_has_no_key_yet() throws IOException {
+    try (TestDatabase database = TestDatabase.sqlite()) {
+      Api api = serve(database, Files.writeString(folder.resolve("jwks.json"), "{\"keys\": []}").toString());
+
+      api.as(ISSUER.token(AS_EVER)).get("/v1/queues").refused(401, "unauthenticated");
+    }
+  }
+
+  @Test
   void a_file_of_keys_that_changes_is_read_again_within_seconds_and_a_broken_one_changes_nothing() throws IOException {
     Path file = Files.writeString(folder.resolve("jwks.json"), ISSUER.jwks());
     try (TestDatabase database = TestDatabase.sqlite()) {

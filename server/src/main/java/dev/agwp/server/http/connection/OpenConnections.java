@@ -47,7 +47,7 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
   private final AtomicLong writtenSinceLook = new AtomicLong();
   private final ScheduledExecutorService clock = new ScheduledThreadPoolExecutor(1, Background.threads("agwp-deadlines"), new DiscardPolicy());
 
-  /** @param descriptors how many connections can have one; it has fewer spare places for that, but all others */
+  /** @param descriptors how many connections can have one; where they are too few, there are fewer spare places */
   public OpenConnections(Limits limits, long descriptors, Problems problems, MeterRegistry metrics) {
     this.limits = limits;
     long spareDescriptors = descriptors - limits.connectionsMax();

@@ -4,12 +4,13 @@ import com.sun.management.UnixOperatingSystemMXBean;
 import dev.agwp.server.background.RareWarning;
 import java.lang.management.ManagementFactory;
 import java.nio.channels.ClosedSelectorException;
+import java.util.concurrent.locks.LockSupport;
 import org.glassfish.grizzly.nio.SelectorRunner;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file descriptors of this process, where they are fewer than its connections need. Callers do not get the last ones: the database and the
- * port for probes would have none, and an accept that fails is tried again without a pause.
+ * The file descriptors of this process, where they are fewer than its connections need. Callers get the last ones slowly, and not at all where
+ * there is a port for probes. Only there, since released servers gave them all (ADR-0025).
  */
 public final class Descriptors {
   private static final Count AT_START = count();
@@ -24,10 +25,18 @@ public final class Descriptors {
   /** With fewer spare places a holder is soon pushed out of its own. */
   private static final int SPARE_MIN = 64;
   private static final RareWarning USED_UP = new RareWarning(Descriptors.class);
+  private static volatile boolean keepsBack;
 
-  private record Count(long open, long max) {}
+  private record Count(long open, long max) {
+    static final Count UNKNOWN = new Count(0, Long.MAX_VALUE);
+  }
 
   private Descriptors() {}
+
+  /** From now on callers do not get the last ones. */
+  public static void keepSomeBack() {
+    keepsBack = true;
+  }
 
   /** How many connections may stay open, so that the next can still be accepted. */
   public static long ofOpenConnections() {
@@ -43,14 +52,18 @@ public final class Descriptors {
     }
   }
 
-  /** Whether callers get no more than they have, which is logged. */
+  /** Whether callers get no more than they have. Where few are left that is logged, and takes a moment. */
   static boolean areUsedUp(long byCallers) {
     if (byCallers < OF_CALLERS) {
       return false;
     }
-    USED_UP.log("connections have {} of {} file descriptors, so new ones wait, those of holders too: raise the hard limit (ulimit -n, LimitNOFILE)",
+    USED_UP.log("connections have {} of {} file descriptors, so new ones may wait, of holders too: raise the hard limit (ulimit -n, LimitNOFILE)",
         byCallers, MAX);
-    return true;
+    if (!keepsBack) {
+      // Grizzly tries an accept that has failed again without a pause.
+      LockSupport.parkNanos(Entrance.FULL_FOR_NANOS);
+    }
+    return keepsBack;
   }
 
   /** A connection that is closed keeps its own until the reader has come round. */
@@ -64,13 +77,12 @@ public final class Descriptors {
 
   private static Count count() {
     boolean isTold = ModuleLayer.boot().findModule("jdk.management").isPresent();
-    if (isTold && ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix && unix.getMaxFileDescriptorCount() > 0) {
-      try {
-        return new Count(unix.getOpenFileDescriptorCount(), unix.getMaxFileDescriptorCount());
-      } catch (InternalError withoutProc) {
-        return new Count(0, unix.getMaxFileDescriptorCount());
-      }
+    try {
+      return isTold && ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix && unix.getMaxFileDescriptorCount() > 0
+          ? new Count(unix.getOpenFileDescriptorCount(), unix.getMaxFileDescriptorCount()) : Count.UNKNOWN;
+    } catch (InternalError | NullPointerException untold) {
+      // Without /proc, and in early builds of Java 17 with cgroups that they do not understand.
+      return Count.UNKNOWN;
     }
-    return new Count(0, Long.MAX_VALUE);
   }
 }

@@ -43,7 +43,7 @@ final class FewDescriptorsTest {
 
   @Test
   void it_says_so_keeps_some_for_probes_and_serves_again_when_the_callers_are_fewer() throws IOException {
-    assertOutlivesACrowd(SocketFactory.getDefault());
+    assertOutlivesACrowd(SocketFactory.getDefault(), "--health-port=0");
   }
 
   @Test
@@ -53,18 +53,28 @@ final class FewDescriptorsTest {
     authority.writeChain("server", folder.resolve("cert.pem"));
     authority.writeKey("server", folder.resolve("key.pem"));
 
-    assertOutlivesACrowd(authority.client(null).getSocketFactory(), "--tls-cert", "cert.pem", "--tls-key", "key.pem");
+    assertOutlivesACrowd(authority.client(null).getSocketFactory(), "--health-port=0", "--tls-cert", "cert.pem", "--tls-key", "key.pem");
   }
 
   @Test
   void where_they_suffice_for_only_some_spare_connections_a_newcomer_still_takes_the_place_of_a_silent_one() throws IOException {
-    try (Running server = start("--connections-max", "720")) {
+    try (Running server = start("--health-port=0", "--connections-max", "720")) {
       crowd(server, 2 * LIMIT);
 
       assertThat(get(SocketFactory.getDefault(), server.address(), "/healthz")).startsWith("HTTP/1.1 200");
       hangUp();
       await().atMost(WITHIN).untilAsserted(() -> assertThat(new RawHttp(server.address()).send("GET /metrics HTTP/1.0\r\n\r\n"))
           .containsPattern("agwp_connections_ended_total\\{why=\"too_many\"} [1-9]"));
+    }
+  }
+
+  @Test
+  void without_a_port_for_probes_callers_get_them_all_as_ever() throws IOException {
+    try (Running server = start()) {
+      crowd(server, LIMIT);
+
+      await().atMost(WITHIN).until(() -> Path.of("/proc/" + server.process().pid() + "/fd").toFile().list().length == LIMIT);
+      assertThat(server.log()).content().contains("so new ones may wait");
     }
   }
 
@@ -78,7 +88,7 @@ final class FewDescriptorsTest {
     try (Running server = start(options)) {
       URI probes = URI.create(server.process().inputReader(StandardCharsets.UTF_8).readLine().replaceFirst(".* ", ""));
       crowd(server, LIMIT);
-      await().atMost(WITHIN).until(() -> Files.readString(server.log()).contains("of 1024 file descriptors, so new ones wait"));
+      await().atMost(WITHIN).until(() -> Files.readString(server.log()).contains("of 1024 file descriptors, so new ones may wait"));
 
       assertThat(server.log()).content().contains("1024 file descriptors are too few for --connections-max 10000", "to 10500", "option to 524");
       await().atMost(WITHIN).during(Duration.ofSeconds(1)).until(() -> get(SocketFactory.getDefault(), probes, "/healthz").contains(" 200 "));
@@ -89,7 +99,7 @@ final class FewDescriptorsTest {
 
   private Running start(String... options) throws IOException {
     AgwpCommand agwp = new AgwpCommand(folder);
-    ProcessBuilder command = AgwpCommand.withDescriptors(LIMIT, agwp.command("serve", "--port", "0", "--health-port", "0"));
+    ProcessBuilder command = AgwpCommand.withDescriptors(LIMIT, agwp.command("serve", "--port", "0"));
     command.command().addAll(List.of(options));
     return agwp.start(command);
   }
