@@ -107,8 +107,11 @@ function openInChromium(t: TestContext, url: string, pages: EventEmitter): void 
     `--user-data-dir=${aFolder()}`,
   ];
   // For root it does not start otherwise.
-  const chromium = spawn('chromium', [...flags, ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []), url], { stdio: 'ignore' });
-  const ended = once(chromium, 'exit');
+  const chromium = spawn('chromium', [...flags, ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []), url], { stdio: 'pipe' });
+  chromium.stdout.resume();
+  chromium.stderr.resume();
+  // Not 'exit': its children write to the folder for longer, and have its output open until they end.
+  const ended = once(chromium, 'close');
   void ended.then(([status]) => pages.listenerCount('told') > 0 && pages.emit('error', new Error(`chromium ended with ${status}`)));
   t.after(() => (chromium.kill(), ended));
 }
