@@ -292,10 +292,13 @@ class WorkerTest(unittest.TestCase):
         job_id = a_job(self.client, self.queue)
         handler = Slow()
         self.proxy.hold_answer("/heartbeat")
-        self.proxy.lose_call("/heartbeat")
-        self.proxy.lose_answer("/heartbeat")
         with Running(self.through, self.queue, handler, lease_seconds=4) as running:
-            eventually(lambda: len(self.proxy.calls("/heartbeat")) >= 5, 20)
+            # Not all in a row, which would leave the next heartbeat a thirtieth of the lease to get through.
+            eventually(lambda: len(self.proxy.calls("/heartbeat")) >= 2, 20)
+            self.proxy.lose_call("/heartbeat")
+            self.proxy.lose_answer("/heartbeat")
+            before = len(self.proxy.calls("/heartbeat"))
+            eventually(lambda: len(self.proxy.calls("/heartbeat")) >= before + 4, 20)
             handler.go.set()
             running.heard.await_word("reported")
         self.assertEqual(("succeeded", 1), (self.job(job_id).state, self.job(job_id).attempts))
