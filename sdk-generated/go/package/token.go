@@ -7,6 +7,7 @@ import (
 	"net"
 	"net/url"
 	"regexp"
+	"strings"
 )
 
 // TokenSource gives the token to send. It is asked before each request, by several goroutines at once.
@@ -45,6 +46,8 @@ func tokenFrom(ctx context.Context, source TokenSource) (string, error) {
 	if err != nil {
 		return "", &tokenError{fmt.Sprintf("the source of the token failed: %T", err), err}
 	}
+	// That of a file ends with its line.
+	token = strings.TrimSpace(token)
 	if !tokenPattern.MatchString(token) {
 		return "", &tokenError{"the source of the token gave none: " + errNoToken.Error(), nil}
 	}

@@ -48,6 +48,15 @@ func TestTheTokenGoesWithEveryRequest(t *testing.T) {
 	equal(t, "headers", authorizations(stub), strings.TrimSuffix(strings.Repeat("Bearer "+secret+", ", 3), ", "))
 }
 
+func TestASourceMayGiveAWholeLineOfAFile(t *testing.T) {
+	stub := aStub(t, answers(200, aTaken))
+	line := func(context.Context) (string, error) { return secret + "\r\n", nil }
+
+	theJob(t, aClient(t, stub.address, agwp.WithTokenSource(line)), "j1")
+
+	equal(t, "headers", authorizations(stub), "Bearer "+secret)
+}
+
 func TestWithoutATokenNoneIsSent(t *testing.T) {
 	stub := aStub(t, answers(200, aTaken))
 

@@ -34,6 +34,8 @@ class Bearer:
             token = self._token()
         except Exception as failed:  # Somebody else's code, and a heartbeat must go on with the next try. Its words may hold the token.
             raise NoToken(f"the source of the token failed: {type(failed).__name__}") from failed
+        if isinstance(token, str):
+            token = token.strip()  # That of a file ends with its line.
         if not _is_token(token):
             raise NoToken(f"the source of the token gave none: {_RULE}")
         return {"Authorization": f"Bearer {token}"}

@@ -54,6 +54,11 @@ class TokenTest(unittest.TestCase):
             client.get_attestation("j1")
             self.assertEqual([f"Bearer {SECRET}"] * 3, authorizations(stub))
 
+    def test_a_source_may_give_a_whole_line_of_a_file(self) -> None:
+        with Stub(TAKEN) as stub, agwp.Client(stub.url, token=lambda: SECRET + "\r\n") as client:
+            client.get_job("j1")
+            self.assertEqual([f"Bearer {SECRET}"], authorizations(stub))
+
     def test_no_variable_of_a_traceback_holds_the_token(self) -> None:
         with Stub(problem(404, "not_found")) as stub:
             for server in (stub.url, "http://127.0.0.1:1"):

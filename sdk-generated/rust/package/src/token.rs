@@ -45,7 +45,8 @@ impl Token {
                     catch_unwind(AssertUnwindSafe(|| asked.as_mut().poll(task))).unwrap_or_else(|_| Poll::Ready(Err("it panicked".into())))
                 });
                 let token = token.await.map_err(|why| NoToken("the source of the token failed".into(), Some(why)))?;
-                bearer(&token).map_err(|form| NoToken(format!("the source of the token gave none: {form}"), None))
+                // That of a file ends with its line.
+                bearer(token.trim()).map_err(|form| NoToken(format!("the source of the token gave none: {form}"), None))
             }
         }
     }

@@ -43,6 +43,8 @@ async function given(source: () => string | Promise<string>): Promise<string> {
     // What it says may hold the token.
     throw new Error(`the source of the token failed: ${failed instanceof Error ? failed.name : typeof failed}`, { cause: failed });
   }
+  // That of a file ends with its line.
+  token = typeof token === 'string' ? token.trim() : token;
   if (!isToken(token)) {
     throw new Error(`the source of the token gave none: ${RULE}`);
   }

@@ -33,6 +33,14 @@ test('the_token_goes_with_every_request', async (t) => {
   );
 });
 
+test('a_source_may_give_a_whole_line_of_a_file', async (t) => {
+  const { url, seen } = await aStub(t, (_seen, response) => answerJson(response, JOB));
+
+  await new AgwpClient(url, { token: () => `${SECRET}\r\n` }).getJob('j1');
+
+  assert.equal(seen[0]?.authorization, `Bearer ${SECRET}`);
+});
+
 test('a_function_that_never_gives_its_token_ends_the_call_in_its_time', { timeout: 20_000 }, async (t) => {
   const { url, seen } = await aStub(t, (_seen, response) => answerJson(response, JOB));
   const client = new AgwpClient(url, { token: () => new Promise<string>(() => {}) });

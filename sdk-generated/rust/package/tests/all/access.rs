@@ -59,6 +59,16 @@ async fn the_source_of_a_token_is_asked_and_its_failure_is_told_only_to_who_asks
 }
 
 #[tokio::test]
+async fn a_source_may_give_a_whole_line_of_a_file() {
+    let proxy = Proxy::with(&[]);
+    let client = Client::builder(&proxy.url).token_source(|| async { Ok("given\r\n".into()) }).build().unwrap();
+
+    client.list_queues().await.ok();
+
+    assert_eq!(tokens(&proxy), ["given"]);
+}
+
+#[tokio::test]
 async fn a_source_of_a_token_that_panics_fails_its_call_alone() {
     let client = Client::builder(&Proxy::with(&[]).url).token_source(|| async { panic!("the vault is gone") }).build().unwrap();
 

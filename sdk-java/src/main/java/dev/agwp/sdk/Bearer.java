@@ -56,6 +56,8 @@ final class Bearer {
       // The source is somebody else's code, and a heartbeat must go on with the next try. What it says may name the token.
       throw new UncheckedIOException(new IOException("the source of the token failed: " + failed.getClass().getSimpleName(), failed));
     }
+    // That of a file ends with its line.
+    token = token == null ? null : token.strip();
     if (!isToken(token)) {
       throw new UncheckedIOException(new IOException("the source of the token gave none: " + RULE));
     }

@@ -56,6 +56,16 @@ final class TokenTest {
   }
 
   @Test
+  void a_source_may_give_a_whole_line_of_a_file() {
+    try (RecordingServer server = new RecordingServer(request -> JOB);
+        AgwpClient client = AgwpClient.builder(server.uri()).token(() -> SECRET + "\r\n").build()) {
+      client.getJob("j");
+
+      assertThat(server.seen()).extracting(Seen::authorization).containsExactly("Bearer " + SECRET);
+    }
+  }
+
+  @Test
   void without_a_token_none_is_sent() {
     try (RecordingServer server = new RecordingServer(request -> JOB);
         AgwpClient client = AgwpClient.builder(server.uri()).build()) {
