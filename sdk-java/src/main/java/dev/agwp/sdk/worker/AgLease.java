@@ -54,6 +54,7 @@ final class AgLease implements Callable<Integer> {
   private static final Duration FOR_EVER = Duration.ofSeconds(Integer.MAX_VALUE);
   /** For the command to end by itself, and for a busy machine to find and kill it. */
   private static final Duration GRACE = Duration.ofMillis(ProcessTree.TERM_MS).plusSeconds(3);
+  private static final Duration LAST_LINES_WITHIN = Duration.ofSeconds(2);
   /** More than it takes to ask for a lease and give it back. No interrupt ends the look-up of a host. */
   private static final long TAKE_BACK_SECONDS_MAX = 8;
 
@@ -94,6 +95,7 @@ final class AgLease implements Callable<Integer> {
   private CommandSpec command;
 
   private final CompletableFuture<String> whyLost = new CompletableFuture<>();
+  private LineBuffer err;
   private ProcessTree process;
   private boolean stopping;
 
@@ -120,17 +122,20 @@ final class AgLease implements Callable<Integer> {
     require(ttlSeconds >= 1 && ttlSeconds <= TTL_MAX, "--ttl must be 1.." + TTL_MAX + ", got " + ttlSeconds);
     require(waitSeconds == null || waitSeconds >= 0, "--wait must be 0 or more, got " + waitSeconds);
     require(waitSeconds == null || !nonblock, "give --wait or --nonblock, not both");
+    err = Warnings.goTo(command.commandLine().getErr());
     try (AgwpClient client = server.client(); FileLease lease = acquireUnlessStopped(client)) {
       return run(lease);
     } catch (AccessRefusedException stranger) {
-      command.commandLine().getErr().println("The server refused this caller (" + stranger.code() + "): " + stranger.getMessage()
+      err.add("The server refused this caller (" + stranger.code() + "): " + stranger.getMessage()
           + ". Give it a token that may work, with --token-file or " + ServerOptions.TOKEN_VARIABLE + ".");
       return UNAVAILABLE;
     } catch (AgwpException refused) {
       if (!isStopping()) {
-        command.commandLine().getErr().println("Could not lease: " + refused.getMessage() + hint(refused));
+        err.add("Could not lease: " + refused.getMessage() + hint(refused));
       }
       return status(refused);
+    } finally {
+      err.awaitWritten();
     }
   }
 
@@ -157,6 +162,7 @@ final class AgLease implements Callable<Integer> {
         }
       }
       acquired.completeOnTimeout(Optional.empty(), TAKE_BACK_SECONDS_MAX, TimeUnit.SECONDS).join().ifPresent(FileLease::close);
+      err.awaitWritten(LAST_LINES_WITHIN);
     }, "ag-lease-stop"));
     FileLease lease = null;
     try {
@@ -176,7 +182,6 @@ final class AgLease implements Callable<Integer> {
         .maxWait(nonblock ? Duration.ZERO : waitSeconds == null ? FOR_EVER : Duration.ofSeconds(waitSeconds))
         .grace(GRACE)
         .onLost(why -> {
-          // Told afterwards: to write may block, and the command must not go on meanwhile.
           whyLost.complete(why);
           stopCommand();
         })
@@ -192,13 +197,13 @@ final class AgLease implements Callable<Integer> {
       if (!lease.isLost()) {
         return status;
       }
-      command.commandLine().getErr().println("Lost the lease: " + whyLost.join());
+      err.add("Lost the lease: " + whyLost.join());
       return LOST;
     } catch (NoSuchFileException notFound) {
-      command.commandLine().getErr().println("Cannot run " + commandLine.get(0) + ": " + notFound.getReason());
+      err.add("Cannot run " + commandLine.get(0) + ": " + notFound.getReason());
       return NOT_FOUND;
     } catch (IOException notStarted) {
-      command.commandLine().getErr().println("Cannot run " + commandLine.get(0) + ": " + notStarted.getMessage());
+      err.add("Cannot run " + commandLine.get(0) + ": " + notStarted.getMessage());
       return NO_PROGRAM;
     }
   }

@@ -28,7 +28,7 @@ final class LineBuffer {
   synchronized void start(Runnable whenFull, Runnable whenEmpty) {
     pause = whenFull;
     resume = whenEmpty;
-    Thread writer = new Thread(this::writeAll, "ag-worker-lines");
+    Thread writer = new Thread(this::writeAll, "agwp-lines");
     writer.setDaemon(true);
     writer.start();
   }

@@ -104,9 +104,15 @@ final class FullPipeTest {
     return client.getJob(jobId).getState();
   }
 
-  private void start(String... more) throws IOException {
+  /** What runs a program once its standard output is full. */
+  static List<String> behindAFullPipe(String program) {
     List<String> line = new ArrayList<>(List.of("sh", "-c", FILL_AND_RUN, "-"));
-    line.addAll(Command.java("-cp", System.getProperty("java.class.path"), "dev.agwp.sdk.worker.AgWorker"));
+    line.addAll(Command.java("-cp", System.getProperty("java.class.path"), "dev.agwp.sdk.worker." + program));
+    return line;
+  }
+
+  private void start(String... more) throws IOException {
+    List<String> line = new ArrayList<>(behindAFullPipe("AgWorker"));
     line.addAll(List.of("--server", SharedServer.uri().toString(), "--queue", queue));
     line.addAll(List.of(more));
     worker = new ProcessBuilder(line).directory(folder.toFile()).start();
