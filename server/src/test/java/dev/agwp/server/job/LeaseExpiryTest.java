@@ -14,6 +14,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -155,6 +156,22 @@ final class LeaseExpiryTest {
 
       JsonNode job = heartbeat.orTimeout(10, TimeUnit.SECONDS).join().ok();
       assertThat(Instant.parse(job.get("lease_expires_at").asText()).toEpochMilli()).isGreaterThanOrEqualTo(released + 1000);
+    }
+  }
+
+  /** The trigger stands for a statement that runs out of time, as when thousands of jobs come after each. */
+  @Test
+  void jobs_that_cannot_be_ended_all_at_once_die_a_few_at_a_time() {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      Api api = database.serve();
+      List.of("w1", "w2", "w3", "w4", "w5").forEach(api::aClaimedJob);
+      database.change("create function too_slow() returns trigger language plpgsql as $$ begin "
+          + "if (select count(*) from changed where state = 'dead') > 2 then raise query_canceled; end if; return null; end $$");
+      database.change("create trigger too_slow after update on job referencing new table as changed execute function too_slow()");
+
+      database.change("update job set max_attempts = 1, due_at = created_at, lease_expires_at = created_at");
+
+      await().until(() -> database.number("select count(*) from job where state = 'dead'") == 5);
     }
   }
 

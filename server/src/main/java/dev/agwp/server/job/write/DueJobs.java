@@ -33,6 +33,7 @@ public final class DueJobs implements AutoCloseable {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition sooner = lock.newCondition();
   private final Thread thread = Background.loop("agwp-due-jobs", this::watch);
+  private int atOnce = SETTLED_MAX;
   private long wakeAtNanos;
   private boolean stopping;
 
@@ -72,13 +73,17 @@ public final class DueJobs implements AutoCloseable {
 
   private void watch() {
     while (waitUntilDue()) {
+      int most = atOnce;
       try {
-        List<SettledJob> settled = database.inTransaction(tx -> writes.settle(tx, SETTLED_MAX));
+        List<SettledJob> settled = database.inTransaction(tx -> writes.settle(tx, most));
+        atOnce = Math.min(2 * most, SETTLED_MAX);
         announce(settled);
-        Long dueInMs = settled.size() == SETTLED_MAX ? Long.valueOf(0) : database.read(writes::millisUntilDue);
+        Long dueInMs = settled.size() == most ? Long.valueOf(0) : database.read(writes::millisUntilDue);
         wakeIn(dueInMs == null ? LOOK_EVERY_MS : Math.min(LOOK_EVERY_MS, Math.max(dueInMs, LOOK_AGAIN_MS)));
       } catch (ApiException | PersistenceException databaseFailed) {
         failure.log(databaseFailed);
+        // The same would run out of time for ever, where many jobs come after each that dies.
+        atOnce = 1;
         wakeIn(LOOK_EVERY_MS);
       }
     }
