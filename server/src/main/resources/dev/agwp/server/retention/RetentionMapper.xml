@@ -185,11 +185,11 @@
   <!-- Each path has a row of its own, and to remove that takes as long as some kilobytes do. -->
   <sql id="bytes_of_paths">128 * octet_length(paths) as bytes</sql>
 
-  <!-- One that expired while no overlapping one was given could still be renewed: until now. -->
+  <!-- One that expired while no overlapping one was given could still be renewed: until now. One from the future: as with jobs. -->
   <select id="leases" resultType="dev.agwp.server.retention.OldLeases$Ended">
     select fencing_token, lease_id,
            coalesce(ended_at, expires_at) &lt;= #{endedUntil} as is_old,
-           acquired_at &gt; #{endedUntil} as is_young,
+           acquired_at &gt; #{endedUntil} and acquired_at &lt;= <include refid="dialect.now_ms"/> as is_young,
            <include refid="bytes_of_paths"/>
       from lease
      where repo = #{repo}

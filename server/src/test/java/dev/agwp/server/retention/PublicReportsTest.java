@@ -83,6 +83,19 @@ final class PublicReportsTest {
     assertThat(database.number("select count(*) from job")).isEqualTo(500);
   }
 
+  @EveryDatabase
+  void nor_does_a_lease_from_the_future(TestDatabase database) {
+    Leases leases = new Leases(database.serve(), "repo");
+    leases.given("alice", "a");
+    leases.given("alice", "b");
+    database.change("update lease set acquired_at = " + FAR_AHEAD + ", expires_at = " + FAR_AHEAD + " where fencing_token = 1");
+    database.change("update lease set acquired_at = 1, expires_at = 2 where fencing_token = 2");
+
+    database.serve(new Retention(null, null, null, null, Duration.ofDays(1), null, null, null));
+
+    await().untilAsserted(() -> assertThat(database.rows("select fencing_token from lease")).containsExactly("1"));
+  }
+
   // As Graphile Worker #558.
   @EveryDatabase
   void a_queue_need_not_wait_for_thousands_in_which_nothing_has_ended(TestDatabase database) {
