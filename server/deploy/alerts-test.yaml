@@ -79,6 +79,23 @@ tests:
         eval_time: 205m
         exp_samples:
           - {labels: '{alertname="AgwpRetentionFails"}', value: 1}
+  - name: checkpoints, a webhook and a schedule stand still for ten minutes, and later for good
+    interval: 1m
+    input_series:
+      - {series: agwp_audit_checkpoints_failing, values: 1x9 0x9 1x20}
+      - {series: agwp_webhooks_failing, values: 1x9 0x9 1x9 0x10}
+      - {series: agwp_webhooks_unattended, values: 0x29 1x10}
+      - {series: agwp_schedules_overdue_seconds, values: 90+60x9 1x9 90+60x20}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertname=~"AgwpCheckpointsFail|AgwpWebhooksStalled|AgwpSchedulesOverdue", alertstate="firing"})
+        eval_time: 9m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertname=~"AgwpCheckpointsFail|AgwpWebhooksStalled|AgwpSchedulesOverdue", alertstate="firing"})
+        eval_time: 36m
+        exp_samples:
+          - {labels: '{alertname="AgwpCheckpointsFail"}', value: 1}
+          - {labels: '{alertname="AgwpWebhooksStalled"}', value: 1}
+          - {labels: '{alertname="AgwpSchedulesOverdue"}', value: 1}
   - name: a certificate for a year has two weeks and half an hour left
     interval: 1m
     input_series:

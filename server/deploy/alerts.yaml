@@ -94,6 +94,33 @@ groups:
           summary: 'An audit event waits to be sealed for {{ $value | humanizeDuration }}.'
           runbook: server/docs/alerts.md#agwpauditnotsealed
 
+      - alert: AgwpCheckpointsFail
+        expr: max(agwp_audit_checkpoints_failing) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: A server cannot write checkpoints of the audit log.
+          runbook: server/docs/alerts.md#agwpcheckpointsfail
+
+      - alert: AgwpWebhooksStalled
+        expr: max(agwp_webhooks_failing) + max(agwp_webhooks_unattended) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: A webhook does not get its events.
+          runbook: server/docs/alerts.md#agwpwebhooksstalled
+
+      - alert: AgwpSchedulesOverdue
+        expr: max(agwp_schedules_overdue_seconds) > 60
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'A schedule should have run {{ $value | humanizeDuration }} ago.'
+          runbook: server/docs/alerts.md#agwpschedulesoverdue
+
       - alert: AgwpOldTransaction
         expr: max(agwp_database_oldest_transaction_age_seconds) > 3600
         for: 5m

@@ -128,9 +128,9 @@ public final class AgwpServer implements RunningServer {
         counter(metrics, "agwp.jobs.removed", "Ended jobs that this server removed"));
     oldRecords = new OldRecords(database, options.retention(), archive);
     cutLog = new CutLog(database, options.retention(), options.audit().key(), options.audit().otherKeys(), archive);
-    gauges(metrics);
     checkpoints = options.audit().folder() == null ? null
         : new CheckpointFiles(database, options.audit().key(), options.audit().folder());
+    gauges(metrics, archive);
     endedCounts = new EndedCounts(database);
     ReadQueues readQueues = new ReadQueues(database);
     JobOperations jobs = JobOperations.on(database, writes, signals, dueJobs, waiters, metrics, options.requireFencing(), options.compress());
@@ -164,7 +164,7 @@ public final class AgwpServer implements RunningServer {
     startWork(only);
   }
 
-  private void gauges(PrometheusMeterRegistry metrics) {
+  private void gauges(PrometheusMeterRegistry metrics, Archive archive) {
     gauge(metrics, "agwp.claims.waiting", "Claims that wait for a job", waiters::waiting);
     gauge(metrics, "agwp.queues.bookmarked", "Queues whose claims begin behind what a held snapshot keeps", bookmarks::queues);
     gauge(metrics, "agwp.jobs.waited", "Calls that wait for a job to end", jobWaiters::waiting);
@@ -172,7 +172,9 @@ public final class AgwpServer implements RunningServer {
     gauge(metrics, "agwp.events.waited", "Calls and streams that wait for events", eventWaiters::waiting);
     gauge(metrics, "agwp.retention.overdue.seconds", "For how long the oldest job should have been removed", endedJobs::overdueSeconds);
     gauge(metrics, "agwp.retention.failing", "1 while this server cannot cut the audit log, or remove old attestations, leases or integrations",
-        () -> cutLog.isFailing() || oldRecords.isFailing() ? 1 : 0);
+        () -> cutLog.isFailing() || oldRecords.isFailing() || archive != null && archive.hangs() ? 1 : 0);
+    gauge(metrics, "agwp.audit.checkpoints.failing", "1 while this server cannot write checkpoints of the audit log to their folder",
+        () -> checkpoints != null && checkpoints.isFailing() ? 1 : 0);
     FunctionCounter.builder("agwp.log.lines.dropped", LogBuffer.class, ofProcess -> LogBuffer.dropped())
         .description("Lines of the log that were dropped, since standard error did not take them")
         .register(metrics);

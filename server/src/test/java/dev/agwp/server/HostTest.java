@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.Api;
-import dev.agwp.server.testing.Signer;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
@@ -15,7 +14,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyPairGenerator;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -85,9 +83,8 @@ final class HostTest {
 
   @Test
   void checkpoints_have_the_same_names_in_a_locale_with_digits_of_its_own() throws IOException, NoSuchAlgorithmException {
-    writeKey();
     AgwpCommand agwp = new AgwpCommand(folder);
-    ProcessBuilder command = agwp.command("serve", "--port", "0", "--audit-key", "key.pem", "--audit-checkpoints", "checkpoints");
+    ProcessBuilder command = agwp.command("serve", "--port", "0", "--audit-key", agwp.auditKey(), "--audit-checkpoints", "checkpoints");
     command.environment().put("JDK_JAVA_OPTIONS", "-Duser.language=ar -Duser.country=EG");
 
     try (AgwpCommand.Running server = agwp.start(command)) {
@@ -114,12 +111,12 @@ final class HostTest {
 
   @Test
   void a_checkpoint_that_finds_the_disk_full_leaves_no_draft() throws Exception {
-    writeKey();
+    AgwpCommand agwp = new AgwpCommand(folder);
     try (SmallDisk disk = new SmallDisk(folder.resolve("disk"))) {
       Path checkpoints = Files.createDirectory(disk.folderFromOutside().resolve("checkpoints"));
       disk.fill();
       try (AgwpCommand.Running server =
-          new AgwpCommand(folder).start("serve", "--port", "0", "--audit-key", "key.pem", "--audit-checkpoints", checkpoints.toString())) {
+          agwp.start("serve", "--port", "0", "--audit-key", agwp.auditKey(), "--audit-checkpoints", checkpoints.toString())) {
         Api.at(server.address()).aQueuedJob();
 
         await().atMost(SOON).until(() -> Files.readString(server.log()).contains("could not write a checkpoint"));
@@ -184,10 +181,5 @@ final class HostTest {
     command.environment().put("JDK_JAVA_OPTIONS", "-Dorg.sqlite.tmpdir=" + folder.resolve("none"));
 
     assertThat(Command.run(command).output()).contains("Could not start", "is not noexec: -Dorg.sqlite.tmpdir=DIR");
-  }
-
-  private void writeKey() throws IOException, NoSuchAlgorithmException {
-    byte[] key = KeyPairGenerator.getInstance("Ed25519").generateKeyPair().getPrivate().getEncoded();
-    Files.writeString(folder.resolve("key.pem"), Signer.pem("PRIVATE KEY", key));
   }
 }

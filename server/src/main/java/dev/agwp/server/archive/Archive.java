@@ -1,5 +1,6 @@
 package dev.agwp.server.archive;
 
+import dev.agwp.server.background.FileWatchdog;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -21,9 +22,11 @@ public final class Archive {
 
   /** It is written to the first. */
   private final List<Path> folders;
+  private final FileWatchdog watchdog;
 
   private Archive(Path... folders) {
     this.folders = List.of(folders);
+    watchdog = new FileWatchdog("writing to the archive in " + folders[0]);
   }
 
   /** @throws IOException when there is no such folder and it cannot be made */
@@ -57,7 +60,13 @@ public final class Archive {
 
   /** Begins a file of a day, which is nothing until it is {@link ArchiveFile#keepAs kept}. */
   public ArchiveFile begin(Instant at) throws IOException {
-    return new ArchiveFile(made(folders.get(0).resolve(LocalDate.ofInstant(at, ZoneOffset.UTC).toString())));
+    Path day = folders.get(0).resolve(LocalDate.ofInstant(at, ZoneOffset.UTC).toString());
+    return watchdog.get(() -> new ArchiveFile(made(day), watchdog));
+  }
+
+  /** Whether a write waits for a disk that does not answer. */
+  public boolean hangs() {
+    return watchdog.hangs();
   }
 
   /** The files whose names begin so, of all days, in the order of their names. */

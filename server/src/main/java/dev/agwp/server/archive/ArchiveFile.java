@@ -1,9 +1,11 @@
 package dev.agwp.server.archive;
 
+import dev.agwp.server.background.FileWatchdog;
 import dev.agwp.server.http.message.Json;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.File;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -26,17 +28,24 @@ public final class ArchiveFile implements Closeable {
   private static final String SUMS = "SHA256SUMS";
 
   private final Path day;
+  private final FileWatchdog watchdog;
   private final Path draft;
   private final FileChannel file;
   private final DigestOutputStream digested;
   private final GZIPOutputStream lines;
   private int count;
 
-  ArchiveFile(Path day) throws IOException {
+  ArchiveFile(Path day, FileWatchdog watchdog) throws IOException {
     this.day = day;
+    this.watchdog = watchdog;
     draft = Files.createTempFile(day, "draft", ".tmp");
     file = FileChannel.open(draft, StandardOpenOption.WRITE);
-    OutputStream bytes = new BufferedOutputStream(Channels.newOutputStream(file));
+    OutputStream bytes = new BufferedOutputStream(new FilterOutputStream(Channels.newOutputStream(file)) {
+      @Override
+      public void write(byte[] buffered, int offset, int length) throws IOException {
+        watchdog.run(() -> out.write(buffered, offset, length));
+      }
+    });
     digested = new DigestOutputStream(bytes, sha256());
     lines = new GZIPOutputStream(digested);
   }
@@ -64,6 +73,10 @@ public final class ArchiveFile implements Closeable {
   public void keepAs(String name) throws IOException {
     lines.finish();
     digested.flush();
+    watchdog.run(() -> publish(name));
+  }
+
+  private void publish(String name) throws IOException {
     file.force(true);
     Path kept = day.resolve(name + Archive.SUFFIX);
     boolean forcesNames = forceNames(day.getParent());
@@ -117,7 +130,9 @@ public final class ArchiveFile implements Closeable {
   /** Without {@link #keepAs} nothing is left of it. */
   @Override
   public void close() throws IOException {
-    file.close();
-    Files.deleteIfExists(draft);
+    watchdog.run(() -> {
+      file.close();
+      Files.deleteIfExists(draft);
+    });
   }
 }

@@ -1,8 +1,11 @@
 package dev.agwp.server.audit;
 
+import dev.agwp.server.background.FileWatchdog;
+import dev.agwp.server.background.RareWarning;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.CannotOpenDatabase;
 import dev.agwp.server.storage.Database;
+import dev.agwp.server.storage.RepeatedFailure;
 import dev.agwp.server.waiting.RepeatedWork;
 import dev.agwp.spec.audit.Checkpoint;
 import dev.agwp.spec.audit.CheckpointKey;
@@ -34,6 +37,10 @@ public final class CheckpointFiles implements AutoCloseable {
   private final CheckpointKey key;
   private final Path folder;
   private final RepeatedWork repeated = new RepeatedWork("agwp-audit-checkpoints", LOOK_EVERY_MS, this::look);
+  private final FileWatchdog watchdog;
+  private final RareWarning folderFails = new RareWarning(CheckpointFiles.class);
+  private final RepeatedFailure databaseFails = new RepeatedFailure(CheckpointFiles.class, "write a checkpoint of the audit log");
+  private volatile boolean failing;
   private long writtenSeq;
   private long writtenNanos = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(AGE_MS_MAX);
 
@@ -47,6 +54,7 @@ public final class CheckpointFiles implements AutoCloseable {
     this.database = database;
     this.key = key;
     this.folder = Files.createDirectories(folder);
+    watchdog = new FileWatchdog("writing a checkpoint of the audit log to " + folder);
     refuseOlderCopy();
   }
 
@@ -93,20 +101,27 @@ public final class CheckpointFiles implements AutoCloseable {
     repeated.start();
   }
 
+  /** Whether the folder did not take the last one, or hangs; the log says why. */
+  public boolean isFailing() {
+    return failing || watchdog.hangs();
+  }
+
   private void look(boolean last) {
     try {
       HeadRow head = database.read(tx -> AuditMapper.of(tx).head());
       // Once more when it stops: the last events of a server should not go without.
       if (head.seq() > writtenSeq && (last || isDue(head))) {
-        write(head);
+        watchdog.run(() -> write(head));
+        failing = false;
       }
     } catch (IOException unwritable) {
+      failing = true;
       // The JDK's message is often the file alone.
-      LOG.warn("could not write a checkpoint of the audit log, trying again: {}. Has {} room, and may the user {} write there?", unwritable, folder,
-          System.getProperty("user.name"));
+      folderFails.log("could not write a checkpoint of the audit log, trying again: {}. Has {} room, and may the user {} write there?", unwritable,
+          folder, System.getProperty("user.name"));
       writtenNanos = System.nanoTime();
     } catch (ApiException | PersistenceException | IllegalStateException failed) {
-      LOG.warn("could not write a checkpoint of the audit log, trying again: {}", failed.getMessage());
+      databaseFails.log(failed);
     }
   }
 

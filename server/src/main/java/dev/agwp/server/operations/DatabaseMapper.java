@@ -33,6 +33,8 @@ public interface DatabaseMapper {
   /** How many schedules, and of so many of the newest jobs, wait since they were written at a time that is further ahead of the clock than this. */
   int writtenAhead(@Param("aheadMs") long aheadMs, @Param("jobsMax") int jobsMax);
 
+  StalledWork stalledWork();
+
   /** The files of those that were applied, the oldest first. */
   List<String> migrations();
 

@@ -40,7 +40,7 @@ public final class StoredSeries {
         .baseUnit("seconds")
         .register(metrics);
     // Series that are never the same: as meters of the registry each would be made, named and looked up for every scrape.
-    for (MultiCollector series : List.<MultiCollector>of(this::ofCallers, new DatabaseMetrics(database))) {
+    for (MultiCollector series : List.<MultiCollector>of(this::ofCallers, this::ofStalledWork, new DatabaseMetrics(database))) {
       metrics.getPrometheusRegistry().register((MultiCollector) () -> fromDatabase(series::collect, MetricSnapshots.of()));
     }
   }
@@ -80,6 +80,18 @@ public final class StoredSeries {
             faults.stream().map(row -> point(row.completions(), who(row)))),
         gauge("agwp_attestation_faults_last_timestamp_seconds", "When the latest completion with such evidence was, in seconds since 1970",
             faults.stream().map(row -> point(row.lastAt() / MS_PER_SECOND, who(row)))));
+  }
+
+  private MetricSnapshots ofStalledWork() {
+    StalledWork stalled = database.read(tx -> tx.mapper(DatabaseMapper.class).stalledWork());
+    return MetricSnapshots.of(
+        gauge("agwp_webhooks_failing", "Webhooks whose last ten deliveries failed", stalled.failingWebhooks()),
+        gauge("agwp_webhooks_unattended", "Webhooks with new events that no server has turned to for a minute", stalled.unattendedWebhooks()),
+        gauge("agwp_schedules_overdue_seconds", "Since when the oldest run of a schedule is due", stalled.scheduleOverdueMs() / MS_PER_SECOND));
+  }
+
+  private static GaugeSnapshot gauge(String name, String help, double value) {
+    return gauge(name, help, Stream.of(point(value, Labels.EMPTY)));
   }
 
   private static GaugeSnapshot gauge(String name, String help, Stream<GaugeDataPointSnapshot> points) {

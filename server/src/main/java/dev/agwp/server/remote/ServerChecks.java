@@ -43,14 +43,26 @@ final class ServerChecks {
       certificate();
       queues(queues);
       server.metric("agwp_retention_overdue_seconds").ifPresent(seconds -> removal(Duration.ofSeconds((long) seconds)));
-      if (server.metric("agwp_retention_failing").orElse(0) > 0) {
-        findings.add(Finding.warning("old records", "could not be removed last time, or the audit log not cut. The server's log says why."));
-      }
+      stalledWork();
       auditLog();
     } catch (CallFailed failed) {
       findings.add(Finding.fault("server", failed.getMessage()));
     }
     return findings;
+  }
+
+  private void stalledWork() {
+    String inTheLog = " The server's log says why.";
+    warnAbove(0, "agwp_retention_failing", "old records", "could not be removed last time, or the audit log not cut." + inTheLog);
+    warnAbove(0, "agwp_audit_checkpoints_failing", "checkpoints", "cannot be written to the folder of --audit-checkpoints." + inTheLog);
+    warnAbove(0, "agwp_webhooks_failing", "webhooks", "some fail again and again. " + server.program() + " webhooks says which, and why.");
+    warnAbove(WAITING_SECONDS_MAX, "agwp_schedules_overdue_seconds", "schedules", "a run is long overdue." + inTheLog);
+  }
+
+  private void warnAbove(long most, String metric, String what, String warning) {
+    if (server.metric(metric).orElse(0) > most) {
+      findings.add(Finding.warning(what, warning));
+    }
   }
 
   private void clock() {

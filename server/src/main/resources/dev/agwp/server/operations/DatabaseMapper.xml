@@ -137,6 +137,18 @@
                  and updated_at &gt; <include refid="dialect.now_ms"/> + #{aheadMs})
   </select>
 
+  <select id="stalledWork" resultType="dev.agwp.server.operations.StalledWork">
+    with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms)
+    select (select count(*) from webhook where not paused and failures &gt;= 10) as failing_webhooks,
+           (select count(*)
+              from webhook
+             where not paused
+               and next_at &lt; now_ms - 60000
+               and after_seq &lt; (select seq from audit_head)) as unattended_webhooks,
+           coalesce(now_ms - (select min(next_at) from schedule where next_at &lt; now_ms), 0) as schedule_overdue_ms
+      from clock
+  </select>
+
   <select id="migrations" resultType="string">
     select script from schema_history where success and type = 'SQL' order by installed_rank
   </select>

@@ -3,6 +3,7 @@ package dev.agwp.server.archive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import dev.agwp.server.background.FileWatchdog;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.SmallDisk;
 import java.io.IOException;
@@ -25,7 +26,7 @@ final class FullArchiveTest {
       disk.fill();
       Files.delete(roomForTheFile);
 
-      try (ArchiveFile file = new ArchiveFile(day)) {
+      try (ArchiveFile file = new ArchiveFile(day, new FileWatchdog("the small disk"))) {
         file.add("a job");
 
         assertThatIOException().isThrownBy(() -> file.keepAs("jobs")).withMessageContaining("digest");

@@ -61,6 +61,23 @@ final class CheckpointFilesTest {
   }
 
   @Test
+  void they_are_failing_from_one_that_the_folder_does_not_take_until_one_that_it_does() throws IOException {
+    log.write(1).seal();
+    CheckpointFiles files = new CheckpointFiles(log.database(), key, folder);
+    try (files) {
+      Files.delete(folder);
+      assertThat(files.isFailing()).isFalse();
+
+      files.start();
+
+      await().until(files::isFailing);
+      Files.createDirectory(folder);
+    }
+    assertThat(checkpoint(1)).exists();
+    assertThat(files.isFailing()).isFalse();
+  }
+
+  @Test
   void a_checkpoint_is_not_replaced_by_that_of_a_log_that_was_written_anew() throws IOException {
     String before = key.sign(log.write(1).seal().checkpoint());
     Files.writeString(checkpoint(1), before);

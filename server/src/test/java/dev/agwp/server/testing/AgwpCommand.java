@@ -14,6 +14,8 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyPairGenerator;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -49,6 +51,12 @@ public final class AgwpCommand {
   public static ProcessBuilder withDescriptors(int limit, ProcessBuilder command) {
     command.command(new ArrayList<>(command.command())).command().addAll(0, List.of("sh", "-c", "ulimit -n " + limit + "; exec \"$@\"", "sh"));
     return command;
+  }
+
+  /** The name of a new file in its folder, for {@code --audit-key}. */
+  public String auditKey() throws IOException, NoSuchAlgorithmException {
+    byte[] key = KeyPairGenerator.getInstance("Ed25519").generateKeyPair().getPrivate().getEncoded();
+    return Files.writeString(folder.resolve("audit.pem"), Signer.pem("PRIVATE KEY", key)).getFileName().toString();
   }
 
   public Running start(String... args) throws IOException {

@@ -1,6 +1,7 @@
 package dev.agwp.server.http.tls;
 
 import dev.agwp.server.background.Background;
+import dev.agwp.server.background.FileWatchdog;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
@@ -138,8 +139,11 @@ public final class TlsFiles extends SSLEngineConfigurator implements AutoCloseab
   }
 
   private List<byte[]> contents() throws IOException {
-    return List.of(PemFiles.read(options.certificate()), PemFiles.read(options.key()),
-        options.clientCa() == null ? new byte[0] : PemFiles.read(options.clientCa()));
+    return List.of(read(options.certificate()), read(options.key()), options.clientCa() == null ? new byte[0] : read(options.clientCa()));
+  }
+
+  private static byte[] read(Path file) throws IOException {
+    return new FileWatchdog("reading " + file).get(() -> PemFiles.read(file));
   }
 
   private void use(List<byte[]> contents) throws IOException {
