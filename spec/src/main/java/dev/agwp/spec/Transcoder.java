@@ -3,12 +3,10 @@ package dev.agwp.spec;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.BinaryNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
@@ -104,34 +102,17 @@ public final class Transcoder {
       case INT64, UINT64 -> value.bigIntegerValue().longValue();
       case DOUBLE -> value.doubleValue();
       case BYTES -> isJsonBytes(field) ? ByteString.copyFromUtf8(value.toString()) : base64(field, value);
-      case ENUM -> number(field.getEnumType(), value.textValue());
+      case ENUM -> field.getEnumType().findValueByNumberCreatingIfUnknown(WireSchema.number(field.getEnumType(), value.textValue()));
       case MESSAGE -> isTimestamp(field) ? timestamp(field.getMessageType(), value) : message(field.getMessageType(), value);
       default -> throw new IllegalStateException("the contract has no " + field.getType());
     };
   }
 
   private static ByteString base64(FieldDescriptor field, JsonNode value) {
-    // A tree that was made of a message, and not read, has the bytes themselves.
-    if (value instanceof BinaryNode bytes) {
-      return ByteString.copyFrom(bytes.binaryValue());
-    }
     try {
       return ByteString.copyFrom(Base64.getDecoder().decode(value.textValue()));
     } catch (IllegalArgumentException malformed) {
       throw new IllegalArgumentException(field.getName() + " must be base64", malformed);
-    }
-  }
-
-  private static EnumValueDescriptor number(EnumDescriptor enumeration, String word) {
-    EnumValueDescriptor known = enumeration.findValueByName(WireSchema.constant(enumeration.getName(), word));
-    if (known != null) {
-      return known;
-    }
-    try {
-      return enumeration.findValueByNumberCreatingIfUnknown(Integer.parseInt(word));
-    } catch (NumberFormatException unknown) {
-      // A word of a later release has no number here: unspecified is what this release can say of it.
-      return enumeration.findValueByNumber(0);
     }
   }
 

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * The Protobuf form of a contract: a message for each schema whose properties bear field numbers. The numbers come from the
@@ -29,6 +30,7 @@ import java.util.Map;
 public final class WireSchema {
   private static final String FILE_NAME = "agwp.proto";
   private static final int FIELD_NUMBER_MAX = 536_870_911;
+  private static final Pattern BETWEEN_WORDS = Pattern.compile("(?<=[a-z0-9])(?=[A-Z])");
 
   private final Contract contract;
   private final FileDescriptor file;
@@ -84,12 +86,22 @@ public final class WireSchema {
         : known.getName().substring(prefix(enumeration.getName()).length()).toLowerCase(Locale.ROOT);
   }
 
+  /** The other way round than {@link #word}. A word of a later release has no number here: 0, unspecified, is what this release can say of it. */
+  public static int number(EnumDescriptor enumeration, String word) {
+    var known = enumeration.findValueByName(constant(enumeration.getName(), word));
+    try {
+      return known == null ? Integer.parseInt(word) : known.getNumber();
+    } catch (NumberFormatException unknown) {
+      return 0;
+    }
+  }
+
   public static String constant(String enumName, String word) {
     return prefix(enumName) + word.toUpperCase(Locale.ROOT);
   }
 
   private static String prefix(String enumName) {
-    return enumName.replaceAll("(?<=[a-z0-9])(?=[A-Z])", "_").toUpperCase(Locale.ROOT) + "_";
+    return BETWEEN_WORDS.matcher(enumName).replaceAll("_").toUpperCase(Locale.ROOT) + "_";
   }
 
   static boolean isMessage(JsonNode schema) {

@@ -24,7 +24,6 @@ import dev.agwp.server.http.message.Problems;
 import dev.agwp.server.http.tls.TlsFiles;
 import dev.agwp.server.http.tls.WaitingHandshakes;
 import dev.agwp.spec.Contract;
-import dev.agwp.spec.Transcoder;
 import dev.agwp.spec.WireSchema;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -105,7 +104,7 @@ public final class HttpListener {
     TlsFiles tls = tlsOptions == null ? null : TlsFiles.open(tlsOptions);
     BodyMemory memory = new BodyMemory(limits.heldBytesMax());
     FieldRules rules = new FieldRules(contract);
-    MessageBodies bodies = new MessageBodies(new Transcoder(WireSchema.of(contract)), rules, memory);
+    MessageBodies bodies = new MessageBodies(WireSchema.of(contract), rules, memory);
     Problems problems = new Problems(bodies);
     ServedPaths paths = new ServedPaths(resources);
     GrizzlyHttpContainer jersey = ContainerFactory.createContainer(

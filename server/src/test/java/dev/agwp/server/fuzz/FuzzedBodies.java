@@ -29,9 +29,10 @@ final class FuzzedBodies implements Fuzzed {
 
   private final Contract contract = Contract.load();
   private final List<String> requests = contract.schemaNames().stream().filter(name -> name.endsWith("Request")).toList();
-  private final Transcoder transcoder = new Transcoder(WireSchema.of(contract));
+  private final WireSchema wire = WireSchema.of(contract);
+  private final Transcoder transcoder = new Transcoder(wire);
   private final BodyMemory memory = new BodyMemory(Long.MAX_VALUE);
-  private final MessageBodies bodies = new MessageBodies(transcoder, new FieldRules(contract), memory);
+  private final MessageBodies bodies = new MessageBodies(wire, new FieldRules(contract), memory);
   private final Format format;
 
   FuzzedBodies(Format format) {

@@ -3,12 +3,13 @@ package dev.agwp.server.http.message;
 import static dev.agwp.server.problem.ErrorCode.INVALID_ARGUMENT;
 
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonMappingException;
+import dev.agwp.server.http.message.protobuf.ProtobufWriter;
 import dev.agwp.server.message.Job;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.spec.MalformedMessage;
 import dev.agwp.spec.Transcoder;
+import dev.agwp.spec.WireSchema;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
@@ -24,7 +25,7 @@ import java.lang.reflect.Type;
 /**
  * Reads and writes the generated messages as JSON and as Protobuf.
  *
- * <p>A Protobuf message becomes the JSON it stands for first, so both formats pass the same strict checks.
+ * <p>A request in Protobuf becomes the JSON it stands for first, so both formats pass the same strict checks.
  */
 @Consumes({"application/json", "application/x-protobuf"})
 @Produces({"application/json", "application/x-protobuf"})
@@ -35,11 +36,13 @@ public final class MessageBodies implements MessageBodyReader<Object>, MessageBo
   private static final Package MESSAGES = Job.class.getPackage();
 
   private final Transcoder transcoder;
+  private final ProtobufWriter protobuf;
   private final FieldRules rules;
   private final BodyMemory memory;
 
-  public MessageBodies(Transcoder transcoder, FieldRules rules, BodyMemory memory) {
-    this.transcoder = transcoder;
+  public MessageBodies(WireSchema wire, FieldRules rules, BodyMemory memory) {
+    this.transcoder = new Transcoder(wire);
+    this.protobuf = new ProtobufWriter(wire, Json.MAPPER);
     this.rules = rules;
     this.memory = memory;
   }
@@ -93,10 +96,10 @@ public final class MessageBodies implements MessageBodyReader<Object>, MessageBo
     body.write(bytes);
   }
 
-  byte[] bytes(Object message, Format format) throws JsonProcessingException {
+  byte[] bytes(Object message, Format format) throws IOException {
     return switch (format) {
       case JSON -> Json.MAPPER.writeValueAsBytes(message);
-      case PROTOBUF -> transcoder.toProtobuf(message.getClass().getSimpleName(), Json.MAPPER.valueToTree(message));
+      case PROTOBUF -> protobuf.bytes(message).toByteArray();
     };
   }
 

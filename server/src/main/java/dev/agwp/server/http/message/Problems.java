@@ -1,10 +1,10 @@
 package dev.agwp.server.http.message;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.agwp.server.message.Error;
 import dev.agwp.server.message.Problem;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.problem.ErrorCode;
+import java.io.IOException;
 
 /** The body of a refusal, in either format. */
 public final class Problems {
@@ -17,7 +17,7 @@ public final class Problems {
   public byte[] body(ApiException refusal, Format format) {
     try {
       return bodies.bytes(format == Format.PROTOBUF ? error(refusal) : problem(refusal), format);
-    } catch (JsonProcessingException impossible) {
+    } catch (IOException impossible) {
       throw new IllegalStateException(impossible);
     }
   }
