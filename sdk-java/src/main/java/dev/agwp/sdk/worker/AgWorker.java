@@ -55,6 +55,8 @@ import picocli.CommandLine.Spec;
 final class AgWorker implements Callable<Integer> {
   /** How long a worker that was stopped by a signal waits for its output to be read. Kubernetes kills after 30 s. */
   private static final Duration LAST_LINES_WITHIN = Duration.ofSeconds(20);
+  /** Few, since a slow reader is to get them all in that time. */
+  private static final int WAITING_LINES_MAX = 16;
   private static final int PASSED = 0;
   private static final int FAILED = 1;
   private static final int NO_VERDICT = 3;
@@ -123,7 +125,7 @@ final class AgWorker implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    LineBuffer out = new LineBuffer(command.commandLine().getOut());
+    LineBuffer out = new LineBuffer(command.commandLine().getOut(), WAITING_LINES_MAX);
     ProgressLines progress = new ProgressLines(out, json);
     try (AgwpClient client = server.client(); Worker worker = worker(client, progress)) {
       out.start(worker::pause, worker::resume);

@@ -11,17 +11,16 @@ import java.util.concurrent.TimeUnit;
  * No line is dropped. Who makes them is paused instead, from when too many wait until all are written.
  */
 final class LineBuffer {
-  /** Few, since a slow reader is to get them all before a stop is over. */
-  private static final int LINES_MAX = 16;
-
   private final PrintWriter out;
+  private final int linesMax;
   /** With the one that is being written. */
   private final Queue<String> lines = new ArrayDeque<>();
   private Runnable pause;
   private Runnable resume;
 
-  LineBuffer(PrintWriter out) {
+  LineBuffer(PrintWriter out, int linesMax) {
     this.out = out;
+    this.linesMax = linesMax;
   }
 
   /** Before the first line. */
@@ -35,7 +34,7 @@ final class LineBuffer {
 
   synchronized void add(String line) {
     lines.add(line);
-    if (lines.size() == LINES_MAX) {
+    if (lines.size() == linesMax) {
       pause.run();
     }
     notifyAll();

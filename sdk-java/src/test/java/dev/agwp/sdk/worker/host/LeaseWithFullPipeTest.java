@@ -71,10 +71,25 @@ final class LeaseWithFullPipeTest {
     assertThat(agLease.onExit()).succeedsWithin(WITHIN).returns(143, Process::exitValue);
   }
 
+  @Test
+  void lines_that_come_in_a_rush_wait_for_their_reader() throws IOException {
+    ProcessBuilder command = command("--", "true");
+    command.command().add(command.command().indexOf("-cp"), "-Djdk.httpclient.HttpClient.log=all");
+
+    agLease = command.start();
+
+    await().atMost(WITHIN).until(() -> proxy.count("/release") > 0);
+    assertThat(agLease.inputReader().lines().filter(line -> !line.isEmpty())).hasSizeGreaterThan(50).anyMatch(line -> line.contains("/release"));
+  }
+
   private void start(String... more) throws IOException {
+    agLease = command(more).start();
+  }
+
+  private ProcessBuilder command(String... more) {
     List<String> line = new ArrayList<>(FullPipeTest.behindAFullPipe("AgLease"));
     line.addAll(List.of("--server", proxy.uri().toString(), "--repo", SharedServer.aName(), "--path", "a"));
     line.addAll(List.of(more));
-    agLease = new ProcessBuilder(line).directory(folder.toFile()).redirectErrorStream(true).start();
+    return new ProcessBuilder(line).directory(folder.toFile()).redirectErrorStream(true);
   }
 }
