@@ -20,6 +20,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Execution(ExecutionMode.CONCURRENT)
 final class LeaseExpiryTest {
@@ -160,18 +162,24 @@ final class LeaseExpiryTest {
   }
 
   /** The trigger stands for a statement that runs out of time, as when thousands of jobs come after each. */
-  @Test
-  void jobs_that_cannot_be_ended_all_at_once_die_a_few_at_a_time() {
+  @ParameterizedTest(name = "while others claim: {0}")
+  @ValueSource(booleans = {false, true})
+  void jobs_that_cannot_be_ended_all_at_once_die_a_few_at_a_time(boolean othersClaim) {
     try (TestDatabase database = TestDatabase.postgresql()) {
       Api api = database.serve();
       List.of("w1", "w2", "w3", "w4", "w5").forEach(api::aClaimedJob);
       database.change("create function too_slow() returns trigger language plpgsql as $$ begin "
-          + "if (select count(*) from changed where state = 'dead') > 2 then raise query_canceled; end if; return null; end $$");
+          + "if (select count(*) from changed where state = 'dead') > 2 then perform pg_sleep(2); raise query_canceled; end if; return null; end $$");
       database.change("create trigger too_slow after update on job referencing new table as changed execute function too_slow()");
 
       database.change("update job set max_attempts = 1, due_at = created_at, lease_expires_at = created_at");
 
-      await().until(() -> database.number("select count(*) from job where state = 'dead'") == 5);
+      await().atMost(Duration.ofMinutes(1)).until(() -> {
+        if (othersClaim) {
+          api.post("/v1/jobs/claim", "{\"worker\": \"w6\", \"queues\": [\"other\"]}");
+        }
+        return database.number("select count(*) from job where state = 'dead'") == 5;
+      });
     }
   }
 

@@ -8,6 +8,7 @@ import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.RepeatedFailure;
 import io.micrometer.core.instrument.Counter;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -18,7 +19,6 @@ import org.apache.ibatis.exceptions.PersistenceException;
  * wakes those that wait, and ends jobs as dead when nobody claims.
  */
 public final class DueJobs implements AutoCloseable {
-  private static final int SETTLED_MAX = 1_000;
   /** Other replicas write due times too, so this one looks at least this often. */
   private static final long LOOK_EVERY_MS = 1_000;
   /** A due row that another transaction holds must not make this thread spin. */
@@ -33,7 +33,6 @@ public final class DueJobs implements AutoCloseable {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition sooner = lock.newCondition();
   private final Thread thread = Background.loop("agwp-due-jobs", this::watch);
-  private int atOnce = SETTLED_MAX;
   private long wakeAtNanos;
   private boolean stopping;
 
@@ -73,20 +72,29 @@ public final class DueJobs implements AutoCloseable {
 
   private void watch() {
     while (waitUntilDue()) {
-      int most = atOnce;
       try {
-        List<SettledJob> settled = database.inTransaction(tx -> writes.settle(tx, most));
-        atOnce = Math.min(2 * most, SETTLED_MAX);
-        announce(settled);
-        Long dueInMs = settled.size() == most ? Long.valueOf(0) : database.read(writes::millisUntilDue);
-        wakeIn(dueInMs == null ? LOOK_EVERY_MS : Math.min(LOOK_EVERY_MS, Math.max(dueInMs, LOOK_AGAIN_MS)));
+        wakeIn(look(writes.duePortions()));
       } catch (ApiException | PersistenceException databaseFailed) {
         failure.log(databaseFailed);
-        // The same would run out of time for ever, where many jobs come after each that dies.
-        atOnce = 1;
         wakeIn(LOOK_EVERY_MS);
       }
     }
+  }
+
+  /** @return in how many milliseconds to look again */
+  private long look(DuePortions portions) {
+    int most = portions.ofWatch();
+    List<SettledJob> settled = database.inTransaction(tx -> writes.settle(tx, most));
+    announce(settled);
+    if (settled.size() == most) {
+      portions.passed(most);
+      return LOOK_AGAIN_MS;
+    }
+    long dueInMs = Objects.requireNonNullElse(database.read(writes::millisUntilDue), LOOK_EVERY_MS);
+    if (dueInMs > 0) {
+      portions.nothingIsDue();
+    }
+    return Math.min(LOOK_EVERY_MS, Math.max(dueInMs, LOOK_AGAIN_MS));
   }
 
   private void wakeIn(long ms) {

@@ -32,12 +32,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.apache.ibatis.exceptions.PersistenceException;
 
 /** What calls write within a transaction, those of one kind in one statement, and the events that they leave (ADR-0015, ADR-0020). */
 public final class JobWrites {
-  /** A claim sees what has just become due; a flood of it is left to {@link DueJobs}. */
-  private static final int SETTLED_PER_CLAIM_MAX = 100;
-
   /** Of a completion the event tells the outcome, and no state. */
   private static final Set<String> ENDED = Set.of("passed", "failed", "dead", "cancelled");
 
@@ -47,6 +45,7 @@ public final class JobWrites {
   private final QueueSignals signals;
   private final JobMeters meters;
   private final Consumer<String> ended;
+  private final DuePortions duePortions = new DuePortions();
 
   /** @param ended is told the id of each job that has ended, once that is committed */
   public JobWrites(JobListener listener, LimitedQueues limited, Bookmarks bookmarks, QueueSignals signals, JobMeters meters,
@@ -143,7 +142,7 @@ public final class JobWrites {
       repeatable.forEach(request -> claimed.get(request).forEach(job -> request.answer().need(job.jobId(), job.bytes())));
     }
     Map<List<Object>, List<Claiming>> byWish = withoutJobs(requests, claimed);
-    List<SettledJob> settled = byWish.isEmpty() ? List.of() : settle(tx, SETTLED_PER_CLAIM_MAX);
+    List<SettledJob> settled = byWish.isEmpty() ? List.of() : settle(tx, duePortions.ofClaim());
     // Asked once: a queue that turns out to be limited meanwhile is not locked.
     List<List<String>> counted = byWish.values().stream().map(alike -> alike.get(0).queues()).filter(limited::isAmong).toList();
     // Those that somebody holds, and then those that were read to their end.
@@ -237,7 +236,16 @@ public final class JobWrites {
   }
 
   /** Looks at jobs whose time has come, see {@link JobMapper#settleDue}. */
-  public List<SettledJob> settle(Transaction tx, int jobsMax) {
+  List<SettledJob> settle(Transaction tx, int jobsMax) {
+    try {
+      return settleAndTell(tx, jobsMax);
+    } catch (PersistenceException failed) {
+      duePortions.failed();
+      throw failed;
+    }
+  }
+
+  private List<SettledJob> settleAndTell(Transaction tx, int jobsMax) {
     List<SettledJob> settled = JobMapper.of(tx).settleDue(bookmarks.dueAtMin(), jobsMax);
     List<SettledJob> expired = settled.stream().filter(SettledJob::leaseExpired).toList();
     String[] again = expired.stream().filter(SettledJob::claimable).map(SettledJob::jobId).toArray(String[]::new);
@@ -245,6 +253,10 @@ public final class JobWrites {
     changed(tx, expired.stream().map(job -> JobEvents.leaseExpired(job, later.contains(job.jobId()) ? "queued" : job.state())).toList());
     changed(tx, settled.stream().filter(SettledJob::cannotBeClaimed).map(JobEvents::cannotBeClaimed).toList());
     return settled;
+  }
+
+  DuePortions duePortions() {
+    return duePortions;
   }
 
   /** As {@link JobMapper#millisUntilDue}. */
