@@ -26,15 +26,19 @@ public final class Archive {
 
   private Archive(Path... folders) {
     this.folders = List.of(folders);
-    watchdog = new FileWatchdog("writing to the archive in " + folders[0]);
+    watchdog = new FileWatchdog("the folder " + folders[0] + " of the archive");
   }
 
   /** @throws IOException when there is no such folder and it cannot be made */
   public static Archive in(Path folder) throws IOException {
-    if (Files.exists(folder) && !Files.isDirectory(folder)) {
-      throw new IOException("the archive must be a folder, and " + folder + " is a file");
-    }
-    return new Archive(made(folder));
+    Archive archive = new Archive(folder);
+    archive.watchdog.run(() -> {
+      if (Files.exists(folder) && !Files.isDirectory(folder)) {
+        throw new IOException("the archive must be a folder, and " + folder + " is a file");
+      }
+      made(folder);
+    });
+    return archive;
   }
 
   /** The exception of the JDK names the folder alone. */

@@ -53,15 +53,15 @@ public final class CheckpointFiles implements AutoCloseable {
   public CheckpointFiles(Database database, CheckpointKey key, Path folder) throws IOException {
     this.database = database;
     this.key = key;
-    this.folder = Files.createDirectories(folder);
-    watchdog = new FileWatchdog("writing a checkpoint of the audit log to " + folder);
+    watchdog = new FileWatchdog("the folder " + folder + " of checkpoints");
+    this.folder = watchdog.get(() -> Files.createDirectories(folder));
     refuseOlderCopy();
   }
 
   /** The files first: what another replica seals and writes meanwhile must not look like the future. */
   private void refuseOlderCopy() throws IOException {
     List<Path> files;
-    try (Stream<Path> all = Files.list(folder)) {
+    try (Stream<Path> all = watchdog.get(() -> Files.list(folder))) {
       files = all.filter(file -> file.toString().endsWith(SUFFIX)).toList();
     }
     HeadRow head = database.read(tx -> AuditMapper.of(tx).findHead());
@@ -72,7 +72,7 @@ public final class CheckpointFiles implements AutoCloseable {
     Long restoredAt = database.read(tx -> AuditMapper.of(tx).restoredAt());
     for (Path file : files) {
       boolean isLater = withUsualDigits(file.getFileName().toString()).compareTo(name(head.seq())) > 0;
-      if (isLater && (restoredAt == null || Files.getLastModifiedTime(file).toMillis() > restoredAt) && isOf(head, file)) {
+      if (isLater && (restoredAt == null || Files.getLastModifiedTime(file).toMillis() > restoredAt) && watchdog.get(() -> isOf(head, file))) {
         throw new CannotOpenDatabase("the database is older than the checkpoint " + file + ". Where it was restored from a backup it would give "
             + "out fencing tokens for a second time: run `agwp-server restored` first. Where you did, and copied this folder since, move that "
             + "file away. Where a copy of the database wrote there, give it another folder", null);

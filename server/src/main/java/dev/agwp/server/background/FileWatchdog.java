@@ -25,7 +25,7 @@ public final class FileWatchdog {
     void run() throws IOException;
   }
 
-  /** @param what goes before "hangs", as "writing to /archive" */
+  /** @param what goes before "hangs", as "reading cert.pem" */
   public FileWatchdog(String what) {
     this.what = what;
   }

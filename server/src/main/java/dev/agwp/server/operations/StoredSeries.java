@@ -85,7 +85,7 @@ public final class StoredSeries {
   private MetricSnapshots ofStalledWork() {
     StalledWork stalled = database.read(tx -> tx.mapper(DatabaseMapper.class).stalledWork());
     return MetricSnapshots.of(
-        gauge("agwp_webhooks_failing", "Webhooks whose last ten deliveries failed", stalled.failingWebhooks()),
+        gauge("agwp_webhooks_failing", "Webhooks whose receivers fail, or refuse for long", stalled.failingWebhooks()),
         gauge("agwp_webhooks_unattended", "Webhooks with new events that no server has turned to for a minute", stalled.unattendedWebhooks()),
         gauge("agwp_schedules_overdue_seconds", "Since when the oldest run of a schedule is due", stalled.scheduleOverdueMs() / MS_PER_SECOND));
   }

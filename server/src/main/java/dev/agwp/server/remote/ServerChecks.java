@@ -55,8 +55,9 @@ final class ServerChecks {
     String inTheLog = " The server's log says why.";
     warnAbove(0, "agwp_retention_failing", "old records", "could not be removed last time, or the audit log not cut." + inTheLog);
     warnAbove(0, "agwp_audit_checkpoints_failing", "checkpoints", "cannot be written to the folder of --audit-checkpoints." + inTheLog);
-    warnAbove(0, "agwp_webhooks_failing", "webhooks", "some fail again and again. " + server.program() + " webhooks says which, and why.");
-    warnAbove(WAITING_SECONDS_MAX, "agwp_schedules_overdue_seconds", "schedules", "a run is long overdue." + inTheLog);
+    warnAbove(0, "agwp_webhooks_failing", "webhooks", "some do not get their events. " + server.program() + " webhooks says which, and why.");
+    warnAbove(WAITING_SECONDS_MAX, "agwp_schedules_overdue_seconds", "schedules",
+        "a run is long overdue. The server's log says why, or agwp-server doctor --db URL.");
   }
 
   private void warnAbove(long most, String metric, String what, String warning) {

@@ -140,7 +140,7 @@ public final class Deliveries implements AutoCloseable {
   /** False when the turn is lost, or the webhook was changed meanwhile. */
   private boolean endsWith(Failure failure, WebhookRow webhook) {
     failed.increment();
-    LOG.info("webhook {}: {}", webhook.name(), failure.why());
+    LOG.info("webhook {}: {}{}", webhook.name(), failure.why(), failure.gone() ? ", which pauses it" : "");
     return database.inTransaction(tx -> WebhookMapper.of(tx).fail(webhook, failure.why(), failure.gone(), failure.waitMs())) == 1;
   }
 

@@ -137,9 +137,13 @@
                  and updated_at &gt; <include refid="dialect.now_ms"/> + #{aheadMs})
   </select>
 
+  <!-- A webhook that its owner pauses has no failures: one that is paused with some was told 410. -->
   <select id="stalledWork" resultType="dev.agwp.server.operations.StalledWork">
     with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms)
-    select (select count(*) from webhook where not paused and failures &gt;= 10) as failing_webhooks,
+    select (select count(*)
+              from webhook
+             where failures &gt;= 10
+                or failures &gt; 0 and (paused or next_at &gt; now_ms + 300000)) as failing_webhooks,
            (select count(*)
               from webhook
              where not paused

@@ -36,7 +36,7 @@ final class LostMountTest {
       Path first = hanging("checkpoints/0000000000000000001.checkpoint");
       api.aQueuedJob();
 
-      awaitLogged(server, "writing a checkpoint of the audit log to \\S*checkpoints hangs");
+      awaitLogged(server, "the folder \\S*checkpoints of checkpoints hangs");
       assertThat(api.get("/metrics").text()).contains("\nagwp_audit_checkpoints_failing 1");
       assertThat(AgwpCommand.here("doctor", "--server", api.base().toString()).out()).containsPattern("warning +checkpoints ");
 
@@ -44,6 +44,20 @@ final class LostMountTest {
       awaitLogged(server, "checkpoints no longer hangs");
       assertThat(first).isRegularFile();
       assertThat(api.get("/metrics").text()).contains("\nagwp_audit_checkpoints_failing 0");
+    }
+  }
+
+  @Test
+  void a_start_that_hangs_at_the_checkpoints_says_so() throws Exception {
+    AgwpCommand agwp = new AgwpCommand(folder);
+    hanging("checkpoints/0000000000000009999.checkpoint");
+    Path log = Files.createFile(folder.resolve("log"));
+
+    Process server = agwp.command("serve", "--port", "0", "--audit-key", agwp.auditKey(), "--audit-checkpoints", "checkpoints")
+        .redirectError(log.toFile()).start();
+
+    try (AgwpCommand.Running starting = new AgwpCommand.Running(server, null, log)) {
+      awaitLogged(starting, "the folder \\S*checkpoints of checkpoints hangs");
     }
   }
 
@@ -61,7 +75,7 @@ final class LostMountTest {
 
       try (AgwpCommand.Running server =
           new AgwpCommand(folder).start("serve", "--port", "0", "--db", database.url(), "--retain-cancelled", "1s", "--archive", "archive")) {
-        awaitLogged(server, "writing to the archive in \\S*archive hangs");
+        awaitLogged(server, "the folder \\S*archive of the archive hangs");
 
         Api api = Api.at(server.address());
         assertThat(api.get("/metrics").text()).contains("\nagwp_retention_failing 1");

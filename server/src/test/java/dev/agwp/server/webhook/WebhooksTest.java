@@ -128,6 +128,7 @@ final class WebhooksTest {
 
     JsonNode paused = await().until(() -> api.get(PATH).ok(), webhook -> webhook.get("paused").asBoolean());
     assertThat(paused.toString()).contains("\"failures\":2", "event 2 was answered with 410");
+    assertThat(api.get("/metrics").text()).contains("\nagwp_webhooks_failing 1");
     api.patch(PATH, "{\"paused\": false}").ok();
 
     await().until(() -> received.size() == 4);
@@ -155,6 +156,7 @@ final class WebhooksTest {
     assertThat(waits.get("last_error").asText()).isEqualTo("event 3 was answered with 429");
     assertThat(Duration.between(Instant.now(), Instant.parse(waits.get("next_attempt_at").asText())))
         .isBetween(Duration.ofMinutes(59), Duration.ofHours(1));
+    assertThat(api.get("/metrics").text()).contains("\nagwp_webhooks_failing 1");
   }
 
   @EveryDatabase
