@@ -23,6 +23,9 @@ survivors:
     - line: toNanos(AGE_MS_MAX);
       change: boundary
       why: It differs in one nanosecond.
+    - line: databaseFails.log(failed)
+      change: removed call
+      why: It is a line in the log.
   audit.ReadAudit:
     - line: return Double.NaN;
       change: with 0

@@ -248,13 +248,13 @@ survivors:
     - line: at - wakeAtNanos < 0
       change: boundary
       why: It differs in one nanosecond.
-    - line: Long dueInMs =
-      change: ''
-      why: It then looks more often than it need, which costs processor time and changes no answer.
-    - line: wakeIn(
-      change: wakeIn
+    - line: LOOK_AGAIN_MS
+      change: with 0
       times: 2
       why: It then looks more often than it need, which costs processor time and changes no answer.
+    - line: dueInMs > 0
+      change: boundary
+      why: It differs in one millisecond.
     - line: left > 0
       change: boundary
       why: It differs in one nanosecond.
@@ -271,9 +271,10 @@ survivors:
     - line: left > 0 && !stopping
       change: negated
       why: It then looks without a rest, which costs processor time and changes no answer.
-    - line: wakeIn(dueInMs == null
-      change: negated
-      why: It then looks each second, and finds what is due that much later. No test holds it to less.
+    - line: wakeIn(
+      change: wakeIn
+      times: 2
+      why: It then looks more often than it need, which costs processor time and changes no answer.
     - line: sooner.signal();
       change: Condition::signal
       why: 'Of a server that stops: the thread then ends at its next look, within a second.'

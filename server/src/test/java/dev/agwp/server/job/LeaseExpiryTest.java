@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -180,6 +181,26 @@ final class LeaseExpiryTest {
         }
         return database.number("select count(*) from job where state = 'dead'") == 5;
       });
+    }
+  }
+
+  @Test
+  void after_a_failure_twice_as_many_die_each_time_and_all_at_once_again_when_none_was_left() {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      Api api = database.serve();
+      database.change("create table portion (seq serial, jobs bigint); create sequence try");
+      database.change("create function fail_once() returns trigger language plpgsql as $$ "
+          + "declare dead bigint := (select count(*) from changed where state = 'dead'); begin if dead = 0 then return null; end if; "
+          + "if nextval('try') = 1 then raise query_canceled; end if; insert into portion (jobs) values (dead); return null; end $$");
+      database.change("create trigger fail_once after update on job referencing new table as changed execute function fail_once()");
+
+      for (int jobs : List.of(6, 10)) {
+        IntStream.range(0, jobs).forEach(each -> api.aClaimedJob("w" + each));
+        database.change("update job set max_attempts = 1, due_at = created_at, lease_expires_at = created_at where state = 'claimed'");
+        await().until(() -> database.number("select count(*) from job where state = 'claimed'") == 0);
+      }
+
+      assertThat(database.rows("select jobs from portion order by seq")).containsExactly("1", "2", "3", "10");
     }
   }
 
