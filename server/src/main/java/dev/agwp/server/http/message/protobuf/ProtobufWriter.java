@@ -10,6 +10,7 @@ import com.google.protobuf.Timestamp;
 import dev.agwp.spec.Transcoder;
 import dev.agwp.spec.WireSchema;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -86,7 +87,7 @@ public final class ProtobufWriter {
       case UINT32 -> out.writeUInt32NoTag(((Number) value).intValue());
       case INT64, UINT64 -> out.writeInt64NoTag(((Number) value).longValue());
       case DOUBLE -> out.writeDoubleNoTag(((Number) value).doubleValue());
-      case BYTES -> out.writeByteArrayNoTag(value instanceof byte[] raw ? raw : json.writeValueAsBytes(value));
+      case BYTES -> out.writeByteArrayNoTag(value instanceof byte[] raw ? raw : json.writeValueAsString(value).getBytes(StandardCharsets.UTF_8));
       case ENUM -> out.writeEnumNoTag(WireSchema.number(field.getEnumType(), value.toString()));
       case MESSAGE -> out.writeBytesNoTag(value instanceof OffsetDateTime time ? timestamp(time) : bytes(value));
       default -> throw new IllegalStateException("the contract has no " + field.getType());

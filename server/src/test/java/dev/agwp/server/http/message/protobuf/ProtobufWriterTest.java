@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Descriptors.Descriptor;
 import dev.agwp.server.http.message.Json;
+import dev.agwp.server.http.message.JsonObject;
 import dev.agwp.server.message.Job;
 import dev.agwp.spec.Contract;
 import dev.agwp.spec.Fixtures;
@@ -59,6 +60,12 @@ final class ProtobufWriterTest {
 
     assertWrittenAsItsJson("ClaimJobResponse", Json.MAPPER.readTree("""
         {"jobs": [{"summary": "%s", "payload": {"text": "%<s"}}]}""".formatted(text)));
+  }
+
+  @Test
+  void half_a_surrogate_pair_that_somebody_has_stored_is_a_question_mark_as_ever() throws IOException {
+    assertThat(writer.bytes(new Job().payload(JsonObject.read("{\"a\":\"\ud800\"}"))))
+        .isEqualTo(writer.bytes(new Job().payload(JsonObject.read("{\"a\":\"?\"}"))));
   }
 
   @Test
