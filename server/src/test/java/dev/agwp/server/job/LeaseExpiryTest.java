@@ -185,6 +185,21 @@ final class LeaseExpiryTest {
   }
 
   @Test
+  void so_do_those_whose_transaction_fails_only_at_its_end() {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      Api api = database.serve();
+      List.of("w1", "w2", "w3", "w4", "w5").forEach(api::aClaimedJob);
+      database.change("create function too_many() returns trigger language plpgsql as $$ begin if (select count(*) from job "
+          + "where state = 'dead' and xmin = pg_current_xact_id()::xid) > 2 then raise query_canceled; end if; return null; end $$");
+      database.change("create constraint trigger too_many after update on job initially deferred for each row execute function too_many()");
+
+      database.change("update job set max_attempts = 1, due_at = created_at, lease_expires_at = created_at");
+
+      await().until(() -> database.number("select count(*) from job where state = 'dead'") == 5);
+    }
+  }
+
+  @Test
   void after_a_failure_twice_as_many_die_each_time_and_all_at_once_again_when_none_was_left() {
     try (TestDatabase database = TestDatabase.postgresql()) {
       Api api = database.serve();

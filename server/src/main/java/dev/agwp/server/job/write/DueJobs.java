@@ -76,6 +76,8 @@ public final class DueJobs implements AutoCloseable {
         wakeIn(look(writes.duePortions()));
       } catch (ApiException | PersistenceException databaseFailed) {
         failure.log(databaseFailed);
+        // It may have been at the end of the transaction, where its events are written.
+        writes.duePortions().failed();
         wakeIn(LOOK_EVERY_MS);
       }
     }
@@ -93,6 +95,8 @@ public final class DueJobs implements AutoCloseable {
     long dueInMs = Objects.requireNonNullElse(database.read(writes::millisUntilDue), LOOK_EVERY_MS);
     if (dueInMs > 0) {
       portions.nothingIsDue();
+    } else {
+      portions.restIsHeld();
     }
     return Math.min(LOOK_EVERY_MS, Math.max(dueInMs, LOOK_AGAIN_MS));
   }

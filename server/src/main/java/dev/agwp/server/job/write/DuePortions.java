@@ -1,5 +1,8 @@
 package dev.agwp.server.job.write;
 
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
 /**
  * How many due jobs one statement looks at. Where thousands come after each that dies it runs out of time, and so would the same for ever: after a
  * failure {@link DueJobs} begins again with one, and claims take no more until it has caught up.
@@ -8,8 +11,16 @@ final class DuePortions {
   private static final int OF_WATCH_MAX = 1_000;
   /** A claim sees what has just become due; a flood of it is left to the watch. */
   private static final int OF_CLAIM_MAX = 100;
+  /** Longer than a few replicas take to fail at the same jobs, one after the other. */
+  private static final long WARY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+  private final LongSupplier nanoTime;
   private volatile int ofWatch = OF_WATCH_MAX;
+  private volatile long failedNanos;
+
+  DuePortions(LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+  }
 
   int ofWatch() {
     return ofWatch;
@@ -20,15 +31,23 @@ final class DuePortions {
   }
 
   void failed() {
+    failedNanos = nanoTime.getAsLong();
     ofWatch = 1;
   }
 
-  /** A full portion of the watch went through. An empty one proves nothing: a claim may have held the jobs. */
+  /** A full portion of the watch went through. */
   void passed(int jobs) {
     ofWatch = Math.min(2 * jobs, OF_WATCH_MAX);
   }
 
   void nothingIsDue() {
     ofWatch = OF_WATCH_MAX;
+  }
+
+  /** By another server that is about to fail at them, or by somebody's prompt, for days. */
+  void restIsHeld() {
+    if (nanoTime.getAsLong() - failedNanos >= WARY_NANOS) {
+      ofWatch = OF_WATCH_MAX;
+    }
   }
 }

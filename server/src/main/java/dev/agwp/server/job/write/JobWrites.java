@@ -45,7 +45,7 @@ public final class JobWrites {
   private final QueueSignals signals;
   private final JobMeters meters;
   private final Consumer<String> ended;
-  private final DuePortions duePortions = new DuePortions();
+  private final DuePortions duePortions = new DuePortions(System::nanoTime);
 
   /** @param ended is told the id of each job that has ended, once that is committed */
   public JobWrites(JobListener listener, LimitedQueues limited, Bookmarks bookmarks, QueueSignals signals, JobMeters meters,
