@@ -12,8 +12,6 @@ from typing import TYPE_CHECKING, Any, List
 if TYPE_CHECKING:
     from agwp._async_client import AsyncClient as AsyncClient
     from agwp._async_pages import AsyncPages as AsyncPages
-    from agwp._async_worker import AsyncWorker as AsyncWorker
-    from agwp._claim import ClaimedJob as ClaimedJob
     from agwp._client import Client as Client
     from agwp._errors import (
         AccessRefused as AccessRefused,
@@ -27,7 +25,9 @@ if TYPE_CHECKING:
     from agwp._outcome import Outcome as Outcome
     from agwp._results import JobResult as JobResult, JobResults as JobResults
     from agwp._states import JobState as JobState
-    from agwp._worker import Worker as Worker, WorkerListener as WorkerListener
+    from agwp._worker.asynchronous import AsyncWorker as AsyncWorker
+    from agwp._worker.claim import ClaimedJob as ClaimedJob
+    from agwp._worker.threaded import Worker as Worker, WorkerListener as WorkerListener
 
 # What is not here is a message. A name is imported when it is first used: a program that reports an error need not wait for a worker.
 _HOMES = {
@@ -35,8 +35,8 @@ _HOMES = {
     "AgwpError": "_errors",
     "AsyncClient": "_async_client",
     "AsyncPages": "_async_pages",
-    "AsyncWorker": "_async_worker",
-    "ClaimedJob": "_claim",
+    "AsyncWorker": "_worker.asynchronous",
+    "ClaimedJob": "_worker.claim",
     "Client": "_client",
     "FieldError": "_errors",
     "JobResult": "_results",
@@ -46,8 +46,8 @@ _HOMES = {
     "NoAnswer": "_errors",
     "Outcome": "_outcome",
     "UnfencedServer": "_errors",
-    "Worker": "_worker",
-    "WorkerListener": "_worker",
+    "Worker": "_worker.threaded",
+    "WorkerListener": "_worker.threaded",
 }
 
 

@@ -13,7 +13,7 @@ from unittest.mock import patch
 import agwp
 import urllib3
 from agwp._connection import Alarms, Breaker, call_within, make_endable
-from agwp._worker import end_grace
+from agwp._worker.threaded import end_grace
 from support import SERVER, Heard, Proxy, a_job, a_queue, eventually
 
 PASSED = agwp.Outcome.passed()
@@ -52,7 +52,7 @@ class LateThreadsTest(unittest.TestCase):
             worker.stop()
             return PASSED
 
-        with Proxy() as proxy, agwp.Client(proxy.url) as client, patch("agwp._worker._RELEASE_WITHIN_SECONDS", 0.0):
+        with Proxy() as proxy, agwp.Client(proxy.url) as client, patch("agwp._worker.threaded._RELEASE_WITHIN_SECONDS", 0.0):
             with agwp.Worker(client, "w1", [self.queue], handler, grace=0, listener=self.heard) as worker:
                 worker.run()
                 eventually(lambda: proxy.calls("/complete"))
@@ -85,7 +85,7 @@ class LateThreadsTest(unittest.TestCase):
         with Proxy() as proxy, agwp.Client(proxy.url) as client:
             proxy.delay_call("/complete", answer)
             worker = agwp.AsyncWorker(client, "w1", [self.queue], handler, listener=self.heard)
-            with patch("agwp._async_worker._HAND_BACK_SECONDS", 0.0):
+            with patch("agwp._worker.asynchronous._HAND_BACK_SECONDS", 0.0):
                 asyncio.run(close_impatiently())
             answer.set()
 

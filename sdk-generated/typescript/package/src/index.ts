@@ -5,6 +5,6 @@
  */
 export * from './portable.js';
 export { UnfencedServer } from './errors.js';
-export { Outcome } from './outcome.js';
-export { ClaimedJob, Worker } from './worker.js';
-export type { JobHandler, WorkerListener, WorkerOptions } from './worker.js';
+export { Outcome } from './worker/outcome.js';
+export { ClaimedJob, Worker } from './worker/worker.js';
+export type { JobHandler, WorkerListener, WorkerOptions } from './worker/worker.js';

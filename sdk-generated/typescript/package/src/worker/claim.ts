@@ -1,7 +1,7 @@
-import { AgwpError, askedMs, LostClaim } from './errors.js';
+import { AgwpError, askedMs, LostClaim } from '../errors.js';
+import type { HeartbeatJobRequest } from '../models/HeartbeatJobRequest.js';
+import type { Job } from '../models/Job.js';
 import type { Heartbeats } from './heartbeats.js';
-import type { HeartbeatJobRequest } from './models/HeartbeatJobRequest.js';
-import type { Job } from './models/Job.js';
 
 const AGAIN_MS_MIN = 200;
 export const RAN_OUT = 'its lease ran out while the server could not be reached';

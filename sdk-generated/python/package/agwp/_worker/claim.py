@@ -13,8 +13,8 @@ from agwp._client import Client, transport_of
 from agwp._connection import Alarm
 from agwp._errors import AgwpError, LostClaim, retry_after
 from agwp._generated.messages import HeartbeatJobRequest, Job
-from agwp._heartbeats import Heartbeats
 from agwp._outcome import TEXT_CHARS_MAX, text_chars
+from agwp._worker.heartbeats import Heartbeats
 
 _log = logging.getLogger("agwp")
 _AGAIN_SECONDS_MIN = 0.2

@@ -12,7 +12,6 @@ import time
 from dataclasses import dataclass
 from typing import Callable, Optional, Tuple
 
-from agwp._claim import Claim
 from agwp._client import Client
 from agwp._errors import AccessRefused, AgwpError, LostClaim, is_page_of_proxy, may_pass, retry_after
 from agwp._generated.messages import (
@@ -27,8 +26,9 @@ from agwp._generated.messages import (
     ReleaseJobRequest,
 )
 from agwp._outcome import Outcome, in_place_of, request_of
-from agwp._shared import SharedCalls
 from agwp._states import JobState
+from agwp._worker.claim import Claim
+from agwp._worker.shared import SharedCalls
 
 _log = logging.getLogger("agwp")
 _TRY_FOR_SECONDS_MIN = 60.0

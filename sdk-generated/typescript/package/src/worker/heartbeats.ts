@@ -1,7 +1,7 @@
+import type { AgwpClient } from '../client.js';
+import { askedMs } from '../errors.js';
+import type { AgwpError } from '../errors.js';
 import type { Claim } from './claim.js';
-import type { AgwpClient } from './client.js';
-import { askedMs } from './errors.js';
-import type { AgwpError } from './errors.js';
 import { CallsForMany } from './shared.js';
 import { StandIn } from './stand-in.js';
 

@@ -15,15 +15,15 @@ from importlib import import_module
 from types import TracebackType
 from typing import Any, Callable, Dict, List, NoReturn, Optional, Sequence, Set, Type
 
-from agwp._claim import Claim, ClaimedJob
 from agwp._client import BreakableCalls, Client
 from agwp._connection import Breaker
 from agwp._errors import AgwpError, UnfencedServer, is_page_of_proxy, may_pass, retry_after
 from agwp._generated.messages import ClaimJobRequest, ClaimNext, Job
-from agwp._heartbeats import Heartbeats
-from agwp._last_words import tell_apart
 from agwp._outcome import Outcome, cut
-from agwp._reports import Reports, Result
+from agwp._worker.claim import Claim, ClaimedJob
+from agwp._worker.heartbeats import Heartbeats
+from agwp._worker.last_words import tell_apart
+from agwp._worker.reports import Reports, Result
 
 _log = logging.getLogger("agwp")
 # Whose thread this is. The task of an AsyncWorker's handler has it from the thread that begins it.

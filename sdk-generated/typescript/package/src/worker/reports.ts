@@ -1,16 +1,16 @@
 import { Buffer } from 'node:buffer';
 import { createHash } from 'node:crypto';
+import type { AgwpClient } from '../client.js';
+import { AccessRefused, AgwpError, isPageOfProxy, LostClaim, mayPass } from '../errors.js';
+import { writeJson } from '../json.js';
+import type { ClaimNext } from '../models/ClaimNext.js';
+import type { Job } from '../models/Job.js';
+import type { JobCompletion } from '../models/JobCompletion.js';
+import type { JobFailure } from '../models/JobFailure.js';
+import { pause } from '../pause.js';
 import type { Claim } from './claim.js';
-import type { AgwpClient } from './client.js';
-import { AccessRefused, AgwpError, isPageOfProxy, LostClaim, mayPass } from './errors.js';
-import { writeJson } from './json.js';
-import type { ClaimNext } from './models/ClaimNext.js';
-import type { Job } from './models/Job.js';
-import type { JobCompletion } from './models/JobCompletion.js';
-import type { JobFailure } from './models/JobFailure.js';
 import { clipped, Outcome } from './outcome.js';
 import type { Completion, Failure } from './outcome.js';
-import { pause } from './pause.js';
 import { CallsForMany, SharedCalls } from './shared.js';
 
 const TRY_FOR_MS_MIN = 60_000;

@@ -1,7 +1,7 @@
 import { Buffer } from 'node:buffer';
 import { types } from 'node:util';
-import type { CompleteJobRequest } from './models/CompleteJobRequest.js';
-import type { FailJobRequest } from './models/FailJobRequest.js';
+import type { CompleteJobRequest } from '../models/CompleteJobRequest.js';
+import type { FailJobRequest } from '../models/FailJobRequest.js';
 
 /** The longest summary or message the contract takes, in characters. */
 export const TEXT_CHARS_MAX = 4096;

@@ -11,10 +11,10 @@ from agwp._client import Client, transport_of
 from agwp._connection import Alarm
 from agwp._errors import AgwpError, NoAnswer, retry_after
 from agwp._generated.messages import JobHeartbeat
-from agwp._shared import CallsForMany
+from agwp._worker.shared import CallsForMany
 
 if TYPE_CHECKING:
-    from agwp._claim import Claim
+    from agwp._worker.claim import Claim
 
 _log = logging.getLogger("agwp")
 _PER_CALL_MAX = 100

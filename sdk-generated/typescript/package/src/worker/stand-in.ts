@@ -1,8 +1,8 @@
 import { MessageChannel, receiveMessageOnPort, Worker as Thread } from 'node:worker_threads';
 import type { MessagePort } from 'node:worker_threads';
+import type { Connection } from '../client.js';
+import type { HeartbeatJobRequest } from '../models/HeartbeatJobRequest.js';
 import type { Claim } from './claim.js';
-import type { Connection } from './client.js';
-import type { HeartbeatJobRequest } from './models/HeartbeatJobRequest.js';
 
 const TICKS_PER_LEASE = 24;
 const TICK_MS_MAX = 1_000;

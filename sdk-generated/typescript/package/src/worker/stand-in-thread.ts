@@ -2,8 +2,8 @@
 import { receiveMessageOnPort, workerData } from 'node:worker_threads';
 import { againInMs, RAN_OUT } from './claim.js';
 // Not at its first use: by then a handler may have taken all file descriptors.
-import { AgwpClient } from './client.js';
-import { LostClaim } from './errors.js';
+import { AgwpClient } from '../client.js';
+import { LostClaim } from '../errors.js';
 import type { Found, Held, Start, Told } from './stand-in.js';
 
 const MISSED_TICKS_MAX = 2;

@@ -1,6 +1,6 @@
-import { isOfNoOperation, mayPass } from './errors.js';
-import type { Job } from './models/Job.js';
-import type { JobResults } from './results.js';
+import { isOfNoOperation, mayPass } from '../errors.js';
+import type { Job } from '../models/Job.js';
+import type { JobResults } from '../results.js';
 
 const PER_CALL_MAX = 100;
 /** Doubled for each further call under way: a server that is slow since it has much to do gets fewer and fuller ones. */

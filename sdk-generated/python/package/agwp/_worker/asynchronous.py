@@ -11,11 +11,11 @@ import time
 from types import TracebackType
 from typing import Awaitable, Callable, Coroutine, Optional, Sequence, Type, TypeVar, Union
 
-from agwp._claim import ClaimedJob, claim_of
 from agwp._client import Client
-from agwp._last_words import TELL_WITHIN_SECONDS
 from agwp._outcome import Outcome
-from agwp._worker import HandBack, Worker, WorkerListener, end_grace, tell_unanswered
+from agwp._worker.claim import ClaimedJob, claim_of
+from agwp._worker.last_words import TELL_WITHIN_SECONDS
+from agwp._worker.threaded import HandBack, Worker, WorkerListener, end_grace, tell_unanswered
 
 _HAND_BACK_SECONDS = 5.0
 _LOOP_LOOK_SECONDS = 0.5

@@ -1,17 +1,17 @@
 import { AsyncResource } from 'node:async_hooks';
 import { randomUUID } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
-import { checked, integer } from './check.js';
-import type { Message } from './check.js';
+import { checked, integer } from '../check.js';
+import type { Message } from '../check.js';
+import { AgwpClient } from '../client.js';
+import { AgwpError, isPageOfProxy, mayPass, UnfencedServer } from '../errors.js';
+import type { ClaimJobRequest } from '../models/ClaimJobRequest.js';
+import type { ClaimJobResponse } from '../models/ClaimJobResponse.js';
+import type { Job } from '../models/Job.js';
+import { pause, settlesWithin } from '../pause.js';
 import { Claim } from './claim.js';
-import { AgwpClient } from './client.js';
-import { AgwpError, isPageOfProxy, mayPass, UnfencedServer } from './errors.js';
 import { Heartbeats } from './heartbeats.js';
-import type { ClaimJobRequest } from './models/ClaimJobRequest.js';
-import type { ClaimJobResponse } from './models/ClaimJobResponse.js';
-import type { Job } from './models/Job.js';
 import { clipped, inCharacters, Outcome, TEXT_CHARS_MAX } from './outcome.js';
-import { pause, settlesWithin } from './pause.js';
 import { Reports } from './reports.js';
 import type { Report } from './reports.js';
 

@@ -1,0 +1,1 @@
+"""The worker runtime. It calls the client, which knows nothing of it."""
