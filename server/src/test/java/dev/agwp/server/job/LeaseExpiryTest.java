@@ -206,7 +206,8 @@ final class LeaseExpiryTest {
       database.change("create table portion (seq serial, jobs bigint); create sequence try");
       database.change("create function fail_once() returns trigger language plpgsql as $$ "
           + "declare dead bigint := (select count(*) from changed where state = 'dead'); begin if dead = 0 then return null; end if; "
-          + "if nextval('try') = 1 then raise query_canceled; end if; insert into portion (jobs) values (dead); return null; end $$");
+          + "if nextval('try') = 1 then perform pg_sleep(1.1); raise query_canceled; end if; "
+          + "insert into portion (jobs) values (dead); return null; end $$");
       database.change("create trigger fail_once after update on job referencing new table as changed execute function fail_once()");
 
       for (int jobs : List.of(6, 10)) {

@@ -2,6 +2,8 @@ package dev.agwp.server.job.write;
 
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.apache.ibatis.exceptions.PersistenceException;
 
 /**
  * How many due jobs one statement looks at. Where thousands come after each that dies it runs out of time, and so would the same for ever: after a
@@ -11,6 +13,8 @@ final class DuePortions {
   private static final int OF_WATCH_MAX = 1_000;
   /** A claim sees what has just become due; a flood of it is left to the watch. */
   private static final int OF_CLAIM_MAX = 100;
+  /** What fails sooner has met a lock or a broken connection, and was not too much. */
+  private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(1);
   /** Longer than a few replicas take to fail at the same jobs, one after the other. */
   private static final long WARY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -28,6 +32,19 @@ final class DuePortions {
 
   int ofClaim() {
     return ofWatch == OF_WATCH_MAX ? OF_CLAIM_MAX : 1;
+  }
+
+  /** Runs the statements of one portion. */
+  <T> T tried(Supplier<T> portion) {
+    long beganNanos = nanoTime.getAsLong();
+    try {
+      return portion.get();
+    } catch (PersistenceException failure) {
+      if (nanoTime.getAsLong() - beganNanos >= SLOW_NANOS) {
+        failed();
+      }
+      throw failure;
+    }
   }
 
   void failed() {

@@ -32,7 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.apache.ibatis.exceptions.PersistenceException;
 
 /** What calls write within a transaction, those of one kind in one statement, and the events that they leave (ADR-0015, ADR-0020). */
 public final class JobWrites {
@@ -237,12 +236,7 @@ public final class JobWrites {
 
   /** Looks at jobs whose time has come, see {@link JobMapper#settleDue}. */
   List<SettledJob> settle(Transaction tx, int jobsMax) {
-    try {
-      return settleAndTell(tx, jobsMax);
-    } catch (PersistenceException failed) {
-      duePortions.failed();
-      throw failed;
-    }
+    return duePortions.tried(() -> settleAndTell(tx, jobsMax));
   }
 
   private List<SettledJob> settleAndTell(Transaction tx, int jobsMax) {

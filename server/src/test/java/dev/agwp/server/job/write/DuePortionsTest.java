@@ -1,9 +1,11 @@
 package dev.agwp.server.job.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.ibatis.exceptions.PersistenceException;
 import org.junit.jupiter.api.Test;
 
 /** In a server the watch comes first as often as a claim does, so what a claim would take is asked here. */
@@ -20,6 +22,23 @@ final class DuePortionsTest {
 
     portions.nothingIsDue();
     assertThat(portions.ofClaim()).isEqualTo(usual).isGreaterThan(1);
+  }
+
+  @Test
+  void a_portion_that_fails_within_a_second_was_not_too_much() {
+    failAfter(TimeUnit.SECONDS.toNanos(1) - 1);
+    assertThat(portions.ofClaim()).isEqualTo(usual);
+
+    failAfter(TimeUnit.SECONDS.toNanos(1));
+    assertThat(portions.ofClaim()).isOne();
+  }
+
+  private void failAfter(long tookNanos) {
+    PersistenceException failure = new PersistenceException();
+    assertThatThrownBy(() -> portions.tried(() -> {
+      nanos.addAndGet(tookNanos);
+      throw failure;
+    })).isSameAs(failure);
   }
 
   @Test

@@ -63,7 +63,7 @@ final class ProtobufWriterTest {
   }
 
   @Test
-  void half_a_surrogate_pair_that_somebody_has_stored_is_a_question_mark_as_ever() throws IOException {
+  void half_a_surrogate_pair_in_a_payload_is_a_question_mark_as_ever() throws IOException {
     assertThat(writer.bytes(new Job().payload(JsonObject.read("{\"a\":\"\ud800\"}"))))
         .isEqualTo(writer.bytes(new Job().payload(JsonObject.read("{\"a\":\"?\"}"))));
   }
