@@ -94,15 +94,15 @@ class LateThreadsTest(unittest.TestCase):
     def test_the_end_of_the_program_waits_for_a_listener_that_is_slow_but_not_for_ever(self) -> None:
         program = """if True:
             import threading, time
-            from agwp import _last_words
-            _last_words.TELL_WITHIN_SECONDS, _last_words._AT_EXIT_SECONDS = 0, 3
+            from agwp._worker import last_words
+            last_words.TELL_WITHIN_SECONDS, last_words._AT_EXIT_SECONDS = 0, 3
             def listener():
                 time.sleep(0.5)
                 print("told", flush=True)
                 threading.Event().wait()
-            _last_words.tell_apart(listener)
+            last_words.tell_apart(listener)
             for _ in range(30):
-                _last_words.tell_apart(threading.Event().wait)"""
+                last_words.tell_apart(threading.Event().wait)"""
         self.assertEqual(b"told", subprocess.run([sys.executable, "-Ic", program], capture_output=True, timeout=60).stdout.strip())
 
     def test_a_next_job_that_comes_after_the_grace_time_is_handed_back_and_not_run(self) -> None:
