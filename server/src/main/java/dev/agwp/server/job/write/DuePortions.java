@@ -7,7 +7,7 @@ import org.apache.ibatis.exceptions.PersistenceException;
 
 /**
  * How many due jobs one statement looks at. Where thousands come after each that dies it runs out of time, and so would the same for ever: after a
- * failure {@link DueJobs} begins again with one, and claims take no more until it has caught up.
+ * portion that was too much {@link DueJobs} begins again with one, and claims take no more until it has caught up.
  */
 final class DuePortions {
   private static final int OF_WATCH_MAX = 1_000;
@@ -34,7 +34,7 @@ final class DuePortions {
     return ofWatch == OF_WATCH_MAX ? OF_CLAIM_MAX : 1;
   }
 
-  /** Runs the statements of one portion. */
+  /** Runs the statements of one portion, which was too much if they fail after long. */
   <T> T tried(Supplier<T> portion) {
     long beganNanos = nanoTime.getAsLong();
     try {
@@ -61,7 +61,7 @@ final class DuePortions {
     ofWatch = OF_WATCH_MAX;
   }
 
-  /** By another server that is about to fail at them, or by somebody's prompt, for days. */
+  /** What is still due is locked: by another server that is about to fail at it, or, once that would have happened, by somebody's open transaction. */
   void restIsHeld() {
     if (nanoTime.getAsLong() - failedNanos >= WARY_NANOS) {
       ofWatch = OF_WATCH_MAX;
