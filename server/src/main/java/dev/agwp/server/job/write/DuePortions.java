@@ -61,7 +61,7 @@ final class DuePortions {
     ofWatch = OF_WATCH_MAX;
   }
 
-  /** What is still due is locked: by another server that is about to fail at it, or, once that would have happened, by somebody's open transaction. */
+  /** What is still due is locked: by another server that is about to fail at it or, after that time, by somebody's open transaction. */
   void restIsHeld() {
     if (nanoTime.getAsLong() - failedNanos >= WARY_NANOS) {
       ofWatch = OF_WATCH_MAX;
