@@ -227,9 +227,6 @@ survivors:
       change: boundary
       why: One more look for no jobs.
   job.write.DueJobs:
-    - line: portions.restIsHeld();
-      change: removed call
-      why: It shows only a minute after a failure, in how many due jobs a claim looks at, and no test waits so long. DuePortionsTest has the minute.
     - line: lock.unlock();
       change: removed call
       times: 3

@@ -83,7 +83,7 @@ public final class DueJobs implements AutoCloseable {
   }
 
   /** @return in how many milliseconds to look again */
-  private long look(DuePortions portions) {
+  long look(DuePortions portions) {
     int most = portions.ofWatch();
     List<SettledJob> settled = settle(portions, most);
     announce(settled);
