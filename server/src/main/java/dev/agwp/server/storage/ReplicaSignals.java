@@ -1,7 +1,8 @@
 package dev.agwp.server.storage;
 
 import dev.agwp.server.background.Background;
-import dev.agwp.server.storage.ReplicaMapper.Signal;
+import dev.agwp.server.storage.postgresql.ReplicaMapper;
+import dev.agwp.server.storage.postgresql.ReplicaMapper.Signal;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.LinkedHashSet;

@@ -1,6 +1,7 @@
 package dev.agwp.server.storage;
 
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.storage.postgresql.ReplicaMapper;
 import org.apache.ibatis.exceptions.PersistenceException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -14,6 +14,7 @@ import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.queue.NewQueues;
 import dev.agwp.server.queue.QueueMapper;
+import dev.agwp.server.storage.postgresql.ReplicaMapper;
 import dev.agwp.server.storage.sqlite.DiskReserve;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;

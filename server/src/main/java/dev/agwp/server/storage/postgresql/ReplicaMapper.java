@@ -1,10 +1,10 @@
-package dev.agwp.server.storage;
+package dev.agwp.server.storage.postgresql;
 
 import java.util.List;
 import org.apache.ibatis.annotations.Param;
 
 /** The statements of ReplicaMapper.xml, which PostgreSQL alone has. */
-interface ReplicaMapper {
+public interface ReplicaMapper {
   /** What replicas are told: a name, of what the channel is about. */
   record Signal(String channel, String name) {}
 

@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!DOCTYPE mapper PUBLIC "-//mybatis.org//DTD Mapper 3.0//EN" "https://mybatis.org/dtd/mybatis-3-mapper.dtd">
-<mapper namespace="dev.agwp.server.storage.ReplicaMapper">
+<mapper namespace="dev.agwp.server.storage.postgresql.ReplicaMapper">
 
   <!--
     Of the columns only the first is read: which connection this is. A notification survives no crash of PostgreSQL anyway, so its commit does not
@@ -15,7 +15,7 @@
     PostgreSQL waits for a server in a transaction, for longer than a lock of that server says (ADR-0061). Whatever its state: any message
     stops the clock of an idle one. The locks are read only when there is such a wait: that stops all who take one.
   -->
-  <select id="endStalled" resultType="dev.agwp.server.storage.ReplicaMapper$Stalled" databaseId="postgresql">
+  <select id="endStalled" resultType="dev.agwp.server.storage.postgresql.ReplicaMapper$Stalled" databaseId="postgresql">
     with waiting as materialized (
       select pid, client_addr, extract(epoch from clock_timestamp() - state_change) as seconds
         from pg_stat_activity
