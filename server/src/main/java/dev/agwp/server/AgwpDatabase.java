@@ -10,6 +10,7 @@ import dev.agwp.server.job.bookmark.BookmarkMapper;
 import dev.agwp.server.job.bulk.JobChangeMapper;
 import dev.agwp.server.job.graph.DependencyMapper;
 import dev.agwp.server.job.store.JobMapper;
+import dev.agwp.server.job.write.SettledPortion;
 import dev.agwp.server.lease.LeaseMapper;
 import dev.agwp.server.lease.integration.IntegrationMapper;
 import dev.agwp.server.operations.DatabaseMapper;
@@ -54,6 +55,7 @@ public final class AgwpDatabase {
         List.of(JobMapper.class, QueueMapper.class, AttestationMapper.class, KeyMapper.class, TokenMapper.class, AuditMapper.class,
             LeaseMapper.class, IntegrationMapper.class, RemovedMapper.class, RetentionMapper.class, DatabaseMapper.class, ScheduleMapper.class,
             JobChangeMapper.class, DependencyMapper.class, WebhookMapper.class, BookmarkMapper.class),
-        Map.of(NewQueues.class, () -> new NewQueues(knownQueues), AfterCommit.class, AfterCommit::new, AuditLog.class, AuditLog::new));
+        Map.of(NewQueues.class, () -> new NewQueues(knownQueues), AfterCommit.class, AfterCommit::new, AuditLog.class, AuditLog::new,
+            SettledPortion.class, SettledPortion::new));
   }
 }

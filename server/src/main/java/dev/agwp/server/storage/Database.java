@@ -353,6 +353,7 @@ public final class Database implements AutoCloseable {
       transaction.session().commit(true);
     } catch (PersistenceException failed) {
       SQLException cause = sqlCause(failed);
+      transaction.commitFailed(kind.mayHaveCommitted(cause));
       if (kind.mayHaveCommitted(cause)) {
         hangingCommits.gaveUpAfter(Duration.ofNanos(System.nanoTime() - beganNanos));
       }

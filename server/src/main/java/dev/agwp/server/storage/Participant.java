@@ -7,4 +7,7 @@ public interface Participant {
 
   /** What the transaction wrote is stored. */
   default void afterCommit() {}
+
+  /** @param brokeOff whether the last statements and the commit were left without an answer, and not refused */
+  default void commitFailed(boolean brokeOff) {}
 }

@@ -66,4 +66,8 @@ public final class Transaction {
   void afterCommit() {
     participants.values().forEach(Participant::afterCommit);
   }
+
+  void commitFailed(boolean brokeOff) {
+    participants.values().forEach(each -> each.commitFailed(brokeOff));
+  }
 }

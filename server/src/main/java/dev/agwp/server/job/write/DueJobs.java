@@ -10,7 +10,6 @@ import io.micrometer.core.instrument.Counter;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.ibatis.exceptions.PersistenceException;
@@ -85,7 +84,7 @@ public final class DueJobs implements AutoCloseable {
   /** @return in how many milliseconds to look again */
   long look(DuePortions portions) {
     int most = portions.ofWatch();
-    List<SettledJob> settled = settle(portions, most);
+    List<SettledJob> settled = database.inTransaction(tx -> writes.settle(tx, most));
     announce(settled);
     if (settled.size() == most) {
       portions.passed(most);
@@ -98,23 +97,6 @@ public final class DueJobs implements AutoCloseable {
       portions.restIsHeld();
     }
     return Math.min(LOOK_EVERY_MS, Math.max(dueInMs, LOOK_AGAIN_MS));
-  }
-
-  /** A portion may also be too much for the end of its transaction, where its events are written. */
-  private List<SettledJob> settle(DuePortions portions, int most) {
-    AtomicBoolean foundSome = new AtomicBoolean();
-    try {
-      return database.inTransaction(tx -> {
-        List<SettledJob> settled = writes.settle(tx, most);
-        foundSome.set(!settled.isEmpty());
-        return settled;
-      });
-    } catch (ApiException | PersistenceException failure) {
-      if (foundSome.get()) {
-        portions.failed();
-      }
-      throw failure;
-    }
   }
 
   private void wakeIn(long ms) {

@@ -36,19 +36,27 @@ final class DuePortions {
 
   /** Runs the statements of one portion, which was too much if they fail after long. */
   <T> T tried(Supplier<T> portion) {
-    long beganNanos = nanoTime.getAsLong();
+    long beganNanos = nowNanos();
     try {
       return portion.get();
     } catch (PersistenceException failure) {
-      if (nanoTime.getAsLong() - beganNanos >= SLOW_NANOS) {
+      if (hasTakenLong(beganNanos)) {
         failed();
       }
       throw failure;
     }
   }
 
+  long nowNanos() {
+    return nanoTime.getAsLong();
+  }
+
+  boolean hasTakenLong(long beganNanos) {
+    return nowNanos() - beganNanos >= SLOW_NANOS;
+  }
+
   void failed() {
-    failedNanos = nanoTime.getAsLong();
+    failedNanos = nowNanos();
     ofWatch = 1;
   }
 
@@ -63,7 +71,7 @@ final class DuePortions {
 
   /** What is still due is locked: by another server that is about to fail at it or, after that time, by somebody's open transaction. */
   void restIsHeld() {
-    if (nanoTime.getAsLong() - failedNanos >= WARY_NANOS) {
+    if (nowNanos() - failedNanos >= WARY_NANOS) {
       ofWatch = OF_WATCH_MAX;
     }
   }

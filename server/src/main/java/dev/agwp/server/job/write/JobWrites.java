@@ -236,7 +236,12 @@ public final class JobWrites {
 
   /** Looks at jobs whose time has come, see {@link JobMapper#settleDue}. */
   List<SettledJob> settle(Transaction tx, int jobsMax) {
-    return duePortions.tried(() -> settleAndTell(tx, jobsMax));
+    long beganNanos = duePortions.nowNanos();
+    List<SettledJob> settled = duePortions.tried(() -> settleAndTell(tx, jobsMax));
+    if (!settled.isEmpty()) {
+      tx.participant(SettledPortion.class).of(duePortions, beganNanos);
+    }
+    return settled;
   }
 
   private List<SettledJob> settleAndTell(Transaction tx, int jobsMax) {
