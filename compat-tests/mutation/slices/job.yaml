@@ -229,7 +229,6 @@ survivors:
   job.write.DueJobs:
     - line: lock.unlock();
       change: removed call
-      times: 3
       why: Its own thread gives the lock up whenever it waits, so callers would only wait for a look to end; after close its daemon thread would stay behind.
     - line: failure.log(databaseFailed)
       change: removed call
@@ -287,9 +286,6 @@ survivors:
       change: boundary
       why: One queue more has times of its own.
   job.write.JobWrites:
-    - line: millisUntilDue(bookmarks.dueAtMin())
-      change: with 0
-      why: The server then looks for what is due as often as it may, which costs statements.
     - line: '!EventKind.JOB_HEARTBEAT.word()'
       change: with true
       why: A heartbeat then wakes claims that find nothing.
