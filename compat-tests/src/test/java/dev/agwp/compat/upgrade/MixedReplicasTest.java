@@ -116,11 +116,15 @@ final class MixedReplicasTest {
   @Order(1)
   void a_job_is_awaited_for_the_whole_time_on_a_server_that_does_not_wait() {
     String jobId = old.enqueueJob(new EnqueueJobRequest().queue("awaited")).getJobId();
-    long beganNanos = System.nanoTime();
 
-    old.withTriesMax(100).awaitJob(jobId, Duration.ofSeconds(1));
+    // The proxy gives each request a connection of its own: 1.7.0 does wait, and can take a byte of the next one (ClientConnectionTest).
+    try (FaultProxy proxy = new FaultProxy(oldServer.uri()); AgwpClient client = AgwpClient.builder(proxy.uri()).build()) {
+      long beganNanos = System.nanoTime();
 
-    assertThat(Duration.ofNanos(System.nanoTime() - beganNanos)).isGreaterThanOrEqualTo(Duration.ofSeconds(1));
+      client.withTriesMax(100).awaitJob(jobId, Duration.ofSeconds(1));
+
+      assertThat(Duration.ofNanos(System.nanoTime() - beganNanos)).isGreaterThanOrEqualTo(Duration.ofSeconds(1));
+    }
     old.cancelJob(jobId);
   }
 
