@@ -5,7 +5,7 @@ from __future__ import annotations
 import ipaddress
 import re
 import traceback
-from typing import Callable, Dict, Optional, Union
+from typing import Callable, Dict, Optional, Union, cast
 from urllib.parse import SplitResult
 
 Token = Union[str, Callable[[], str]]
@@ -31,7 +31,7 @@ class Bearer:
         if isinstance(self._token, str):
             return {"Authorization": f"Bearer {self._token}"}
         try:
-            token = self._token()
+            token = cast(object, self._token())  # Whatever its type says: os.environ.get gives None.
         except Exception as failed:  # Somebody else's code, and a heartbeat must go on with the next try. Its words may hold the token.
             raise NoToken(f"the source of the token failed: {type(failed).__name__}") from failed
         if isinstance(token, str):
