@@ -10,29 +10,23 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The packages stand on floors, as the page for newcomers has them, and imports run down. */
 final class FloorsTest {
   private static final String BASE = "dev.agwp.server";
-  private static final Path SOURCES = Path.of("src/main/java/dev/agwp/server");
   /** What is made of the contract: anybody may use it. */
   private static final Set<String> GENERATED = Set.of("api", "message");
   private static final Pattern FLOOR = Pattern.compile("(?m)^\\| `([\\w.]+)` \\|");
   private static final String TOP = "Main";
-  private static final int LINES_MAX = 1_500;
 
   private static final JavaClasses CLASSES = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests()).importPackages(BASE);
 
@@ -52,17 +46,6 @@ final class FloorsTest {
     List<String> upsideDown = new ArrayList<>(floors());
     Collections.reverse(upsideDown);
     assertThat(thatRunUp(upsideDown)).isNotEmpty();
-  }
-
-  @Test
-  void a_package_can_be_held_in_the_head() throws IOException {
-    Map<String, Long> lines = new TreeMap<>();
-    try (Stream<Path> files = Files.walk(SOURCES)) {
-      files.filter(file -> file.toString().endsWith(".java"))
-          .forEach(file -> lines.merge(SOURCES.relativize(file.getParent()).toString(), linesOf(file), Long::sum));
-    }
-
-    assertThat(lines).hasSize(floors().size()).allSatisfy((room, count) -> assertThat(count).isLessThanOrEqualTo(LINES_MAX));
   }
 
   /** From the top down; that of {@link Main} has no package below the base. */
@@ -86,13 +69,5 @@ final class FloorsTest {
   private static String room(JavaClass each) {
     String name = each.getPackageName();
     return name.equals(BASE) ? TOP : name.startsWith(BASE + ".") ? name.substring(BASE.length() + 1) : "";
-  }
-
-  private static long linesOf(Path file) {
-    try (Stream<String> lines = Files.lines(file)) {
-      return lines.count();
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
   }
 }

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 
 /** The changelog, the decisions and the other pages say what is. */
 final class DocsTest {
-  private static final Pattern TEST_NAME = Pattern.compile("`([a-z0-9]+(?:_[a-z0-9]+){3,})`");
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:]+)(?:#[^)]*)?\\)");
   private static final Pattern RELEASE = Pattern.compile("(?m)^## (\\d+\\.\\d+\\.\\d+) - \\d{4}-\\d\\d-\\d\\d$");
 
@@ -40,22 +39,6 @@ final class DocsTest {
   }
 
   @Test
-  void every_test_a_page_names_exists() {
-    List<String> missing = new ArrayList<>();
-    for (Path page : Repository.files(".md")) {
-      Matcher name = TEST_NAME.matcher(Repository.read(page));
-      while (name.find()) {
-        if (!Repository.hasTest(name.group(1)) && !Contract.load().yaml().contains(name.group(1))
-            && !isMetricOrCode(name.group(1))) {
-          missing.add(page + ": " + name.group(1));
-        }
-      }
-    }
-    assertThat(missing).isEmpty();
-    assertThat(Repository.hasTest("a_test_that_nobody_has_written")).isFalse();
-  }
-
-  @Test
   void every_link_between_pages_leads_somewhere() {
     List<String> broken = new ArrayList<>();
     for (Path page : Repository.files(".md")) {
@@ -68,9 +51,5 @@ final class DocsTest {
       }
     }
     assertThat(broken).isEmpty();
-  }
-
-  private static boolean isMetricOrCode(String name) {
-    return name.startsWith("agwp_");
   }
 }

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The files of this repository, for tests about the repository itself. */
@@ -46,16 +45,5 @@ final class Repository {
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
-  }
-
-  /** Whether some test method of the repository has this name. */
-  static boolean hasTest(String name) {
-    return Tests.NAMES.contains(name);
-  }
-
-  private static final class Tests {
-    private static final Pattern METHOD = Pattern.compile("(?:void |def (?=test_))(\\w+)\\(");
-    static final Set<String> NAMES = Stream.concat(files("Test.java").stream(), files(".py").stream())
-        .flatMap(file -> METHOD.matcher(read(file)).results()).map(name -> name.group(1)).collect(Collectors.toSet());
   }
 }

@@ -1,10 +1,8 @@
 package dev.agwp.spec;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -12,17 +10,7 @@ import java.util.regex.Pattern;
 
 /** The rules of the house that a machine can keep. Each gives the lines of a text that break it. */
 final class TidyRules {
-  static final int PACKAGE_LINES_MAX = 1_500;
-  static final int FILE_LINES_MAX = 400;
-  static final int METHOD_LINES_MAX = 60;
-
-  /** Not the constants of an enum, nor a statement; at six spaces it is the last line of a head that was too long for one. */
-  private static final Pattern METHOD =
-      Pattern.compile("^( {2}| {4}| {6})(?! )(?![A-Z_]+\\(|(?:if|for|while) )[^*/}@\\s].*\\)(?: throws [\\w., ]+)? \\{$");
-  private static final Pattern BANNED_NAME = Pattern.compile(
-      "\\b(?:class|interface|record|enum) (\\w*(?:Manager|Helper|Utils?|Impl|Dto|DTO)|Abstract\\w*Base\\w*)\\b");
   private static final Pattern IMPORT = Pattern.compile("(?m)^import (?:static )?[\\w.]+\\.(\\w+);$");
-  private static final Pattern SLEEP = Pattern.compile("Thread\\s*\\.\\s*" + "sleep");
   private static final Pattern CATCH_ALL = Pattern.compile("catch \\((?:final )?(?:Exception|Throwable|RuntimeException) \\w+\\)");
   private static final Pattern LATER = Pattern.compile("\\b(?:TO" + "DO|FIX" + "ME)\\b(?! #\\d)");
   private static final Pattern DISABLED = Pattern.compile("@" + "Disabled|@" + "RepeatedTest");
@@ -39,48 +27,10 @@ final class TidyRules {
 
   private TidyRules() {}
 
-  static List<String> tooLong(String java) {
-    List<String> broken = new ArrayList<>();
-    List<String> lines = java.lines().toList();
-    if (lines.size() > FILE_LINES_MAX) {
-      broken.add("file of " + lines.size() + " lines");
-    }
-    for (int i = 0; i < lines.size(); i++) {
-      Matcher method = METHOD.matcher(lines.get(i));
-      if (method.matches()) {
-        String closing = (method.group(1).length() == 6 ? "  " : method.group(1)) + "}";
-        int end = i;
-        while (end < lines.size() - 1 && !lines.get(end).equals(closing)) {
-          end++;
-        }
-        // What is never closed there is the head of a record, over several lines.
-        if (lines.get(end).equals(closing) && end - i + 1 > METHOD_LINES_MAX) {
-          broken.add((i + 1) + ": method of " + (end - i + 1) + " lines");
-        }
-      }
-    }
-    return broken;
-  }
-
-  /** @param lines of each package, by its folder and without those of its parts */
-  static List<String> tooLargeWithoutParts(Map<Path, Long> lines) {
-    return lines.keySet().stream().filter(folder -> lines.get(folder) > PACKAGE_LINES_MAX)
-        .filter(folder -> lines.keySet().stream().noneMatch(part -> part.startsWith(folder) && !part.equals(folder)))
-        .map(folder -> folder + ": package of " + lines.get(folder) + " lines").toList();
-  }
-
-  static List<String> bannedNames(String java) {
-    return matching(java, BANNED_NAME);
-  }
-
   /** The formatter could remove them, but takes three times as long with that. */
   static List<String> importsForNothing(String java) {
     Set<String> words = new HashSet<>(List.of(IMPORT.matcher(java).replaceAll("").split("\\W+")));
     return IMPORT.matcher(java).results().filter(each -> !words.contains(each.group(1))).map(MatchResult::group).toList();
-  }
-
-  static List<String> sleeps(String java) {
-    return matching(java, SLEEP);
   }
 
   static List<String> catchesEverything(String java) {

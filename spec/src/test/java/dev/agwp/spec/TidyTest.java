@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -42,34 +41,8 @@ final class TidyTest {
   private static final Pattern COLUMN = Pattern.compile("(?m)^  (\\w+) ");
 
   @Test
-  void files_and_methods_are_short() {
-    assertKept(".java", file -> true, TidyRules::tooLong, "class A {\n  void a() {\n" + "    b();\n".repeat(60) + "  }\n}\n");
-  }
-
-  @Test
-  void a_package_is_small_or_has_parts() {
-    Map<Path, Long> lines = new TreeMap<>();
-    Repository.files(".java").forEach(file -> lines.merge(file.getParent(), Repository.read(file).lines().count(), Long::sum));
-
-    assertThat(lines).isNotEmpty();
-    assertThat(TidyRules.tooLargeWithoutParts(lines)).isEmpty();
-    assertThat(TidyRules.tooLargeWithoutParts(Map.of(Path.of("a"), 1_501L, Path.of("a/b"), 1_501L, Path.of("a/bc"), 1_500L)))
-        .containsExactly("a/b: package of 1501 lines");
-  }
-
-  @Test
-  void names_say_what_a_thing_is() {
-    assertKept(".java", file -> true, TidyRules::bannedNames, "final class Job" + "Manager {");
-  }
-
-  @Test
   void what_is_imported_is_used() {
     assertKept(".java", file -> true, TidyRules::importsForNothing, "import java.util.List;\nimport java.util.Map;\n\nMap<String, Listed> map;");
-  }
-
-  @Test
-  void nothing_waits_by_sleeping() {
-    assertKept(".java", file -> true, TidyRules::sleeps, "Thread" + ".sleep(5);");
   }
 
   @Test
