@@ -15,6 +15,8 @@
     <okhttp.version>4.12.0</okhttp.version>
     <gson.version>2.13.2</gson.version>
     <gson-fire.version>1.9.0</gson-fire.version>
+    <skipTests>false</skipTests>
+    <jazzer.skip>${skipTests}</jazzer.skip>
     <!-- Its command line, which makes many clients in one process. -->
     <generator.jar>${project.build.directory}/openapi-generator-cli-${openapi-generator.version}.jar</generator.jar>
   </properties>
@@ -72,6 +74,13 @@
       <groupId>org.xerial</groupId>
       <artifactId>sqlite-jdbc</artifactId>
       <version>${sqlite.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- Compares the Java and Kotlin SDKs with their releases. -->
+    <dependency>
+      <groupId>com.github.siom79.japicmp</groupId>
+      <artifactId>japicmp</artifactId>
+      <version>0.27.0</version>
       <scope>test</scope>
     </dependency>
     <!-- TLC, which checks the models in spec/model. -->
@@ -156,6 +165,8 @@
           <systemPropertyVariables>
             <!-- Builds the releases of before. -->
             <agwp.maven>${maven.home}/bin/mvn</agwp.maven>
+            <agwp.generator>${generator.jar}</agwp.generator>
+            <agwp.version>${project.version}</agwp.version>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -209,7 +220,7 @@
           <execution>
             <!-- Not on the class path of the tests, which want other versions of what it is made of. -->
             <id>generator</id>
-            <phase>pre-integration-test</phase>
+            <phase>${clients.phase}</phase>
             <goals>
               <goal>copy</goal>
             </goals>
@@ -232,7 +243,7 @@
         <executions>
           <execution>
             <id>generate-clients</id>
-            <phase>pre-integration-test</phase>
+            <phase>${clients.phase}</phase>
             <goals>
               <goal>java</goal>
             </goals>
@@ -247,7 +258,7 @@
           </execution>
           <execution>
             <id>wire-drivers</id>
-            <phase>pre-integration-test</phase>
+            <phase>${clients.phase}</phase>
             <goals>
               <goal>java</goal>
             </goals>
@@ -261,7 +272,7 @@
           </execution>
           <execution>
             <id>interop</id>
-            <phase>pre-integration-test</phase>
+            <phase>${clients.phase}</phase>
             <goals>
               <goal>java</goal>
             </goals>
@@ -294,6 +305,50 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Jazzer's agent would instrument every test in its JVM, so it runs on its own, after the tests. -->
+      <id>thorough</id>
+      <activation>
+        <property>
+          <name>thorough</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>jazzer</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <skip>${jazzer.skip}</skip>
+                  <executable>${project.basedir}/fuzz/run</executable>
+                  <arguments>
+                    <argument>--short</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <jazzer.skip>true</jazzer.skip>
+      </properties>
+    </profile>
     <profile>
       <!-- Has the conversations with each release that has none yet. -->
       <id>record-conversations</id>

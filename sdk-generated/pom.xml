@@ -68,7 +68,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- A language is an execution here and a folder beside this file. In mvn verify alone: mvn package is quick and needs no toolchain. -->
+        <!-- A language is an execution here and a folder beside this file. The default test tier builds none of them. -->
         <groupId>org.openapitools</groupId>
         <artifactId>openapi-generator-maven-plugin</artifactId>
         <configuration>
@@ -81,7 +81,7 @@
         <executions>
           <execution>
             <id>python</id>
-            <phase>pre-integration-test</phase>
+            <phase>${sdks.phase}</phase>
             <goals>
               <goal>generate</goal>
             </goals>
@@ -94,7 +94,7 @@
           </execution>
           <execution>
             <id>typescript</id>
-            <phase>pre-integration-test</phase>
+            <phase>${sdks.phase}</phase>
             <goals>
               <goal>generate</goal>
             </goals>
@@ -107,7 +107,7 @@
           </execution>
           <execution>
             <id>go</id>
-            <phase>pre-integration-test</phase>
+            <phase>${sdks.phase}</phase>
             <goals>
               <goal>generate</goal>
             </goals>
@@ -120,7 +120,7 @@
           </execution>
           <execution>
             <id>kotlin</id>
-            <phase>pre-integration-test</phase>
+            <phase>${sdks.phase}</phase>
             <goals>
               <goal>generate</goal>
             </goals>
@@ -133,7 +133,7 @@
           </execution>
           <execution>
             <id>rust</id>
-            <phase>pre-integration-test</phase>
+            <phase>${sdks.phase}</phase>
             <goals>
               <goal>generate</goal>
             </goals>
@@ -152,7 +152,7 @@
         <executions>
           <execution>
             <id>packages</id>
-            <phase>pre-integration-test</phase>
+            <phase>${sdks.phase}</phase>
             <goals>
               <goal>java</goal>
             </goals>

@@ -273,7 +273,7 @@
         <executions>
           <execution>
             <id>sbom</id>
-            <phase>${release.phase}</phase>
+            <phase>${dry.run.phase}</phase>
             <goals>
               <goal>makeBom</goal>
             </goals>

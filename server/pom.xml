@@ -552,6 +552,12 @@
     <profile>
       <!-- mvn -q -DskipTests -Pdist -pl server -am package: what is handed out beside the jars. -->
       <id>dist</id>
+      <activation>
+        <!-- For the SBOM that .ci/vulnerabilities reads. -->
+        <property>
+          <name>env.CI</name>
+        </property>
+      </activation>
       <build>
         <plugins>
           <plugin>

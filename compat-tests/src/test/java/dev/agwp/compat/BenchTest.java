@@ -2,11 +2,13 @@ package dev.agwp.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agwp.testing.CiTier;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The bench is no module of the build and its figures are no test, but it uses classes of the server and of the SDK. */
+@CiTier
 final class BenchTest {
   @TempDir
   private Path classes;

@@ -9,6 +9,7 @@ import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.testing.HostedServer;
 import dev.agwp.spec.Contract;
 import dev.agwp.spec.diff.gate.ContractDiffCommand;
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Thorough;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** contract-diff on the traffic of our own SDKs, recorded by a proxy and counted by the server. */
+@CiTier
 final class ConsumerTrafficTest {
   /** A line of the report counts the consumers beyond these. */
   private static final int NAMED_MAX = 5;

@@ -17,6 +17,7 @@ import dev.agwp.sdk.model.UpdateQueueRequest;
 import dev.agwp.sdk.testing.HostedServer;
 import dev.agwp.sdk.testing.ServerProcess;
 import dev.agwp.sdks.Toolchain;
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command.Finished;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Attestations between this product and an implementation of DSSE by somebody else. */
+@CiTier
 final class InteropTest {
   private static final String HEX = "ab".repeat(32);
 

@@ -9,6 +9,7 @@ import dev.agwp.sdk.AgwpException;
 import dev.agwp.sdk.FileLease;
 import dev.agwp.sdk.model.IntegrateRequest;
 import dev.agwp.sdk.testing.HostedServer;
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The story of ADR-0021 with real processes: a holder is stopped past its lease, another takes the paths, and the first wakes up. */
+@CiTier
 final class PausedHolderTest {
   private static final Path AG_LEASE = Path.of("../sdk-java/target/ag-lease.jar");
   private static final String DIGEST = "sha256:" + "ab".repeat(32);

@@ -8,6 +8,7 @@ import dev.agwp.sdk.JobState;
 import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.testing.HostedServer;
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The story of ADR-0012 with real processes: a worker is stopped past its lease, its restart under the same label claims the job, and
  * the first wakes up.
  */
+@CiTier
 final class PausedWorkerTest {
   private static final Path WORKER = Path.of("../sdk-java/target/ag-worker.jar");
 

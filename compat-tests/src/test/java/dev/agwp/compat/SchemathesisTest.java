@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Schemathesis makes up calls from the contract alone, and holds the answers of a real server to it with all its checks. */
+@Thorough
 final class SchemathesisTest {
   private static final Path SOURCE = Path.of("fuzz/schemathesis");
   private static final Path TARGET = Path.of("target/schemathesis");
@@ -48,7 +49,6 @@ final class SchemathesisTest {
   }
 
   @Test
-  @Thorough
   void calls_made_up_from_the_contract_are_answered_as_it_says_on_sqlite(@TempDir Path folder) throws IOException {
     assertNothingIsFound("jdbc:sqlite:" + folder.resolve("agwp.db"));
   }

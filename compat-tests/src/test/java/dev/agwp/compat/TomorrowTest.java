@@ -14,6 +14,7 @@ import dev.agwp.sdk.Outcome;
 import dev.agwp.sdk.Worker;
 import dev.agwp.sdk.testing.HostedServer;
 import dev.agwp.spec.Contract;
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Thorough;
 import java.net.URI;
 import java.nio.file.Path;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A release cannot be mended once clients are generated from it: they must survive what later releases add. */
+@CiTier
 final class TomorrowTest {
   private static final Contract CONTRACT = Releases.contract(Releases.CURRENT);
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.agwp.sdk.testing.ServerProcess;
+import dev.agwp.testing.CiTier;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -38,6 +39,7 @@ final class TourTest {
   }
 
   @Test
+  @CiTier
   void the_tour_of_attestations_does_what_it_says() throws IOException, InterruptedException {
     boolean openssl = Stream.of(System.getenv("PATH").split(File.pathSeparator)).anyMatch(path -> new File(path, "openssl").canExecute());
     assumeTrue(openssl || System.getenv("CI") != null, "skipped: openssl is not on the PATH");

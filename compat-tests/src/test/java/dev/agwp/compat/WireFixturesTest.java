@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.compat.WireDifferences.Named;
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The frozen messages of every release, read and written again by what every language generates from every release. What may differ stands
  * in wire-differences.yaml.
  */
+@CiTier
 final class WireFixturesTest {
   private static final Path RELEASED = Path.of("../spec/released");
   private static final Map<String, Driver> DRIVERS = new LinkedHashMap<>();

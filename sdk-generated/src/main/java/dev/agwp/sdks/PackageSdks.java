@@ -78,8 +78,8 @@ public final class PackageSdks {
     }
   }
 
-  /** Its module makes it for a release alone. */
+  /** The sdk-java module builds it for every extent except {@link Extent#PACKAGES}. */
   private Optional<Sbom> sbomOfJava() {
-    return extent == Extent.RELEASE ? Optional.of(Sbom.read(ofJava.resolve(SBOM))) : Optional.empty();
+    return extent != Extent.PACKAGES ? Optional.of(Sbom.read(ofJava.resolve(SBOM))) : Optional.empty();
   }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
 import dev.agwp.testing.Thorough;
@@ -31,6 +32,7 @@ import org.openapitools.codegen.DefaultGenerator;
 import org.openapitools.codegen.config.CodegenConfigurator;
 
 /** The contract alone makes an SDK whole (ADR-0042): what it gains is there in each language, and nobody writes a line for it. */
+@CiTier
 final class GrownContractTest {
   private static final Path MODULE = Path.of("").toAbsolutePath();
   private static final YAMLMapper YAML = new YAMLMapper();

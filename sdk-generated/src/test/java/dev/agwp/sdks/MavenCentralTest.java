@@ -2,6 +2,7 @@ package dev.agwp.sdks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Thorough;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.xml.sax.InputSource;
 
 /** The rules of Maven Central, which has no linter that runs without an upload. */
+@CiTier
 final class MavenCentralTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
   private static final String VERSION = System.getProperty("agwp.version");

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.agwp.sdks.PackageSdks.Extent;
 import dev.agwp.spec.Contract;
+import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,11 +23,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What is handed out beside each package. The linters of the registries have run when these do: {@link PackageSdks} fails with them. */
+@CiTier
 final class PublishingTest {
   private static final Path MODULE = Path.of("").toAbsolutePath();
   private static final Path OF_JAVA = MODULE.resolveSibling("sdk-java/target");
   private static final String VERSION = System.getProperty("agwp.version");
-  /** All that this build has made is checked: in CI that is all of a release. */
+  /** How much this build has produced: reference pages exist only for a release. */
   private static final Extent MADE = Extent.valueOf(System.getProperty("agwp.sdks.extent"));
   private static final Pattern OPERATION = Pattern.compile("(?m)^      operationId: (\\w+)$");
   private static final Pattern ANCHOR = Pattern.compile("(?i)(?:id|href)=\"(?:[^\"]*[.#/])?(?!html)([a-z_-]+)(?:\"|\\(|\\.html)");
@@ -45,6 +48,7 @@ final class PublishingTest {
 
   @ParameterizedTest
   @MethodSource("sdks")
+  @Thorough
   void the_reference_of_a_language_has_every_operation(SdkFolder sdk) throws IOException {
     assumeTrue(sdk.toolchain().isInstalled() && MADE.runs("reference", sdk.toolchain().properties()));
 
@@ -52,10 +56,13 @@ final class PublishingTest {
   }
 
   @Test
-  void so_it_is_with_java() throws IOException {
-    assumeTrue(MADE == Extent.RELEASE);
-
+  void the_java_sdk_comes_with_its_sbom() throws IOException {
     assertDescribed(OF_JAVA, "java");
+  }
+
+  @Test
+  @Thorough
+  void the_java_reference_has_every_operation() throws IOException {
     assertHasEveryOperation(OF_JAVA.resolve("reports/apidocs"));
   }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.agwp.sdk.testing.HostedServer;
 import dev.agwp.sdk.testing.PrivateAuthority;
 import dev.agwp.sdk.testing.ServerProcess;
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command.Finished;
 import dev.agwp.testing.Thorough;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The packages as they were made, on a real server. */
 @Execution(ExecutionMode.CONCURRENT)
+@CiTier
 final class SdkPackagesTest {
   private static final Path MODULE = Path.of("").toAbsolutePath();
   private static final String VERSION = System.getProperty("agwp.version");

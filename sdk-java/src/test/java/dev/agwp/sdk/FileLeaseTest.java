@@ -13,6 +13,8 @@ import dev.agwp.sdk.testing.FaultProxy;
 import dev.agwp.sdk.testing.FaultProxy.Fault;
 import dev.agwp.sdk.testing.ServerProcess;
 import dev.agwp.sdk.testing.SharedServer;
+import dev.agwp.testing.Thorough;
+import dev.agwp.testing.WallClock;
 import java.io.IOError;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -108,7 +110,7 @@ final class FileLeaseTest {
       proxy.faults(request -> Fault.DROP_REQUEST);
 
       assertThat(losses.poll(60, TimeUnit.SECONDS)).contains("could not be renewed");
-      assertThat(Duration.ofNanos(System.nanoTime() - held)).isBetween(Duration.ofMillis(1900), Duration.ofSeconds(20));
+      WallClock.check(() -> assertThat(Duration.ofNanos(System.nanoTime() - held)).isBetween(Duration.ofMillis(1900), Duration.ofSeconds(20)));
       assertThat(lease.isLost()).isTrue();
     }
   }
@@ -211,6 +213,7 @@ final class FileLeaseTest {
   }
 
   @Test
+  @Thorough
   void a_lease_that_cannot_be_renewed_is_lost_in_time_to_stop_before_another_gets_it() throws InterruptedException {
     // A first call is slow, and its time would pass for the grace.
     lease("alice", 60).acquire().close();
@@ -301,6 +304,7 @@ final class FileLeaseTest {
   }
 
   @Test
+  @Thorough
   void who_asks_a_server_that_does_not_answer_gives_up_after_10_seconds() throws IOException {
     try (ServerSocket hung = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         AgwpClient asking = AgwpClient.builder(URI.create("http://127.0.0.1:" + hung.getLocalPort())).build()) {
@@ -315,6 +319,7 @@ final class FileLeaseTest {
   }
 
   @Test
+  @Thorough
   void who_waits_when_the_server_stops_answering_gives_up_10_seconds_after_the_wait() {
     ServerProcess server = anOwnServer();
     lease("alice", 3600).acquire();
@@ -347,6 +352,7 @@ final class FileLeaseTest {
   }
 
   @Test
+  @Thorough
   void a_lease_is_given_back_in_5_seconds_or_not_at_all() {
     ServerProcess server = anOwnServer();
     FileLease lease = lease("alice", 3600).acquire();

@@ -21,6 +21,7 @@ import dev.agwp.sdk.testing.FaultProxy.Fault;
 import dev.agwp.sdk.testing.RecordingServer;
 import dev.agwp.sdk.testing.RecordingServer.Answer;
 import dev.agwp.sdk.testing.SharedServer;
+import dev.agwp.testing.WallClock;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpResponse;
@@ -109,7 +110,7 @@ final class OperationsTest {
     long beganNanos = System.nanoTime();
 
     assertThat(client.withRequestTimeout(limit).withTriesMax(1).getJob(job.getJobId(), new GetJobQuery().waitSeconds(3))).isEqualTo(job);
-    assertThat(Duration.ofNanos(System.nanoTime() - beganNanos)).isGreaterThan(limit);
+    WallClock.check(() -> assertThat(Duration.ofNanos(System.nanoTime() - beganNanos)).isGreaterThan(limit));
   }
 
   @Test

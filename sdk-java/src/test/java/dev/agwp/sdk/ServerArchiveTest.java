@@ -2,12 +2,14 @@ package dev.agwp.sdk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Here, since the server's jar is made after the server's tests. */
+@CiTier
 final class ServerArchiveTest {
   @Test
   void the_archive_of_the_build_holds_what_a_job_needs_and_training_leaves_nothing(@TempDir Path temporary) {

@@ -13,6 +13,7 @@ import dev.agwp.sdk.testing.RecordingServer;
 import dev.agwp.sdk.testing.RecordingServer.Answer;
 import dev.agwp.sdk.testing.RecordingServer.Seen;
 import dev.agwp.sdk.testing.ServerProcess;
+import dev.agwp.testing.CiTier;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -226,6 +227,7 @@ final class TokenTest {
   }
 
   @Test
+  @CiTier
   void a_ca_file_says_whom_to_trust(@TempDir Path folder) throws IOException {
     PrivateAuthority authority = PrivateAuthority.in(folder);
     try (ServerProcess server = ServerProcess.startWith(folder, "--tls-cert", authority.certificate().toString(),

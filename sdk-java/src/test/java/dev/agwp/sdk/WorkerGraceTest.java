@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.agwp.sdk.testing.FaultProxy.Fault;
+import dev.agwp.testing.CiTier;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -71,6 +72,7 @@ final class WorkerGraceTest extends WorkerOnServer {
   }
 
   @Test
+  @CiTier
   void a_handler_that_outlasts_the_close_finds_its_claim_lost() {
     enqueue(1);
     CompletableFuture<ClaimedJob> held = new CompletableFuture<>();

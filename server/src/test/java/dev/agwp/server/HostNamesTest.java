@@ -7,6 +7,7 @@ import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.AgwpCommand.Running;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.Webhooks;
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands among names that a file of the test resolves. */
+@CiTier
 final class HostNamesTest {
   @TempDir
   private Path folder;

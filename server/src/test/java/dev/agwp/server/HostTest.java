@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
 import dev.agwp.testing.SmallDisk;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Machines as operators have set them up. */
+@CiTier
 final class HostTest {
   private static final Duration SOON = Duration.ofMinutes(1);
 

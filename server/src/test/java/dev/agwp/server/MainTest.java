@@ -11,6 +11,7 @@ import dev.agwp.server.testing.Certificates;
 import dev.agwp.server.testing.RawHttp;
 import dev.agwp.server.testing.Signer;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
 import java.io.File;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** The command as an operator runs it: a process of its own. */
 @Order(1)
 @Execution(ExecutionMode.CONCURRENT)
+@CiTier
 final class MainTest {
   /** For what can be tried on one server. */
   @TempDir

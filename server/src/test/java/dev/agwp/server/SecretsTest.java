@@ -9,6 +9,7 @@ import dev.agwp.server.testing.AgwpCommand.Running;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.RawHttp;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command.Finished;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a real process prints at its loudest is searched for the secrets that it was given, where all goes well and where it does not. */
+@CiTier
 final class SecretsTest {
   /** Part of every secret here but the token; of base64, so that it can be that of a webhook. */
   private static final String SECRET = "S3CRET00";

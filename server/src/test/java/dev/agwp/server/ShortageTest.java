@@ -10,6 +10,7 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.Api.Answer;
 import dev.agwp.server.testing.Webhooks;
 import dev.agwp.testing.NoThreads;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A server to which the system gives no more threads, as at the limit of processes of its container. */
 @EnabledOnOs(OS.LINUX)
+@Thorough
 final class ShortageTest {
   @TempDir
   private Path folder;

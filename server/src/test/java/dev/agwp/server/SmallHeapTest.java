@@ -9,6 +9,7 @@ import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.AgwpCommand.Running;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.Signer;
+import dev.agwp.testing.Thorough;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A server whose heap is small, and would end at the first OutOfMemoryError. */
 @Execution(ExecutionMode.CONCURRENT)
+@Thorough
 final class SmallHeapTest {
   private static final String SWELLING = "{\"queue\": \"q\", \"payload\": {\"a\": [" + "{},".repeat(80_000) + "{}]}}";
 

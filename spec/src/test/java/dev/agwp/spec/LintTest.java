@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract keeps its own conventions, which Spectral, a linter many reviewers know, reads from {@code lint/.spectral.yaml}. */
+@CiTier
 final class LintTest {
   private static final Path RULESET = Path.of("lint", ".spectral.yaml");
 

@@ -2,6 +2,7 @@ package dev.agwp.spec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.History;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code agwp.proto} against the released ones, as buf judges it: a second opinion beside our own rules. */
+@CiTier
 final class ProtoBreakingTest {
   @TempDir
   private Path folder;

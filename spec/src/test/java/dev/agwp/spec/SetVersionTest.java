@@ -2,6 +2,7 @@ package dev.agwp.spec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code spec/set-version}, on a copy of the files that have the version of today. */
+@CiTier
 final class SetVersionTest {
   private static final String TODAY = Contract.load().version();
   private static final String NEXT = "99.88.77";

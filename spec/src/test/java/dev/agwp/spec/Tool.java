@@ -1,5 +1,6 @@
 package dev.agwp.spec;
 
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,6 +22,9 @@ public final class Tool {
 
   /** Says in the log of the build which tests {@link #ofNode}, {@link #python}, {@link Command#ofChromium} and {@link Command#ofDeployment} skip. */
   public static void main(String[] args) {
+    if (!CiTier.ENABLED) {
+      return;
+    }
     if (!nodeIsInstalled() && !Command.inCi()) {
       System.out.println(SKIPPED);
     }

@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * What only {@code mvn verify -Dthorough} runs: the same promises in every combination and at full size, and tests of what tests with. Without it
- * each promise is asked once.
+ * Marks a test that only {@code mvn verify -Dthorough} runs: scale, stress, fault runs, models, fuzzing and assertions on elapsed time.
+ * CONTRIBUTING.md describes the tiers.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)

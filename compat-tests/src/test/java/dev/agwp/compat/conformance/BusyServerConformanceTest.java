@@ -6,6 +6,7 @@ import dev.agwp.compat.Driver;
 import dev.agwp.sdk.JobState;
 import dev.agwp.sdk.testing.FaultProxy.Fault;
 import dev.agwp.sdk.testing.FaultProxy.Seen;
+import dev.agwp.testing.Thorough;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass
 @MethodSource("languages")
 @Execution(ExecutionMode.CONCURRENT)
+@Thorough
 public final class BusyServerConformanceTest extends DrivenWorker {
   BusyServerConformanceTest(String language) {
     super(language);

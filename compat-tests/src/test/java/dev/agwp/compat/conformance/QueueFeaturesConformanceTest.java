@@ -11,6 +11,7 @@ import dev.agwp.compat.Driver;
 import dev.agwp.compat.Operation;
 import dev.agwp.compat.Releases;
 import dev.agwp.sdk.testing.SharedServer;
+import dev.agwp.testing.CiTier;
 import java.io.UncheckedIOException;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass
 @MethodSource("languages")
 @Execution(ExecutionMode.CONCURRENT)
+@CiTier
 public final class QueueFeaturesConformanceTest extends DrivenWorker {
   private static final YAMLMapper YAML = new YAMLMapper();
   private static final List<Operation> OPERATIONS = Operation.of(Releases.contract(Releases.CURRENT));

@@ -11,6 +11,9 @@ import dev.agwp.sdk.model.ClaimJobRequest;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.testing.FaultProxy.Fault;
 import dev.agwp.sdk.testing.SharedServer;
+import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Thorough;
+import dev.agwp.testing.WallClock;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -35,6 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass
 @MethodSource("languages")
 @Execution(ExecutionMode.CONCURRENT)
+@CiTier
 public final class RuntimeConformanceTest extends DrivenWorker {
   RuntimeConformanceTest(String language) {
     super(language);
@@ -70,6 +74,7 @@ public final class RuntimeConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @Thorough
   void a_worker_that_lets_no_claim_wait_asks_ten_times_a_second_at_most() {
     long began = System.nanoTime();
     start(startAt(proxy.uri(), 60).put("wait_seconds", 0));
@@ -197,7 +202,7 @@ public final class RuntimeConformanceTest extends DrivenWorker {
     Job renewed = await().atMost(WITHIN).until(() -> client.getJob(spent), job -> !runsOut.equals(job.getLeaseExpiresAt()));
     assertThat(renewed.getLeaseExpiresAt().minus(lease)).as("when the spent lease was renewed").isBefore(runsOut);
     awaitHeartbeats(whole, 1);
-    assertThat(Duration.ofNanos(heartbeats(whole).get(0).nanos() - beforeWholeNanos)).isGreaterThan(lease.dividedBy(6));
+    WallClock.check(() -> assertThat(Duration.ofNanos(heartbeats(whole).get(0).nanos() - beforeWholeNanos)).isGreaterThan(lease.dividedBy(6)));
     assertKeptToItsEnd(spent);
     assertKeptToItsEnd(whole);
   }

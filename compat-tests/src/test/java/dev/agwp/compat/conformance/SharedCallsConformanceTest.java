@@ -11,6 +11,8 @@ import dev.agwp.sdk.JobState;
 import dev.agwp.sdk.testing.FaultProxy;
 import dev.agwp.sdk.testing.FaultProxy.Fault;
 import dev.agwp.sdk.testing.SharedServer;
+import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass
 @MethodSource("languages")
 @Execution(ExecutionMode.CONCURRENT)
+@CiTier
 public final class SharedCallsConformanceTest extends DrivenWorker {
   private static final int AT_ONCE = 20;
   private static final String FAIL_MANY = "/v1/jobs/fail ";
@@ -206,6 +209,7 @@ public final class SharedCallsConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @Thorough
   void a_server_that_is_upgraded_gets_calls_for_many_after_two_leases() {
     Unfenced unfenced = new Unfenced();
     try (Between old = new Between(SharedServer.uri(), unfenced)) {

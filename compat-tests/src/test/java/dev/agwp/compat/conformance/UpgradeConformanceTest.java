@@ -11,6 +11,7 @@ import dev.agwp.sdk.Queries.ListJobsQuery;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.testing.FaultProxy.Fault;
 import dev.agwp.sdk.testing.ServerProcess;
+import dev.agwp.testing.CiTier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass
 @MethodSource("dev.agwp.compat.conformance.DrivenWorker#languages")
 @ExtendWith(ConformanceTable.class)
+@CiTier
 public record UpgradeConformanceTest(String language) implements ConformanceTable.Column {
   /** Within it one server must end and another start, on a busy machine. */
   private static final int LEASE_SECONDS = 30;

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The short form of {@code faults/run}: ADR-0041. */
+@Thorough
 final class FaultsTest {
   private static final List<String> SERVER = ServerProcess.program(Releases.serverJar(Releases.CURRENT));
   private static final Duration SHORT = Duration.ofSeconds(8);
@@ -50,7 +51,6 @@ final class FaultsTest {
   }
 
   @Test
-  @Thorough
   void a_server_on_sqlite_keeps_what_it_told_its_callers_whatever_fails_around_it() throws IOException, InterruptedException {
     try (Cluster cluster = Cluster.onSqlite(MortalServer.program(Duration.ZERO), SEED)) {
       assertKept(cluster);
@@ -69,7 +69,6 @@ final class FaultsTest {
   }
 
   @Test
-  @Thorough
   void clocks_of_servers_that_are_an_hour_wrong_change_nothing() throws IOException, InterruptedException {
     List<List<String>> programs = Stream.of(1, -1).map(hours -> MortalServer.program(Duration.ofHours(hours))).toList();
     try (Cluster cluster = Cluster.onPostgres(programs, SEED)) {
@@ -78,7 +77,6 @@ final class FaultsTest {
   }
 
   @Test
-  @Thorough
   void a_server_that_dies_or_is_stopped_in_the_middle_of_a_change_has_made_it_or_not() throws IOException, InterruptedException {
     List<Kind> kinds = Stream.of(Kind.values()).filter(kind -> kind.place() != null).toList();
     try (Cluster cluster = Cluster.onPostgres(Collections.nCopies(2, MortalServer.program(Duration.ZERO)), SEED)) {
@@ -92,7 +90,6 @@ final class FaultsTest {
   }
 
   @Test
-  @Thorough
   void a_job_has_one_verdict_wherever_its_completion_is_when_its_worker_is_killed_or_stopped() throws IOException, InterruptedException {
     try (Cluster cluster = Cluster.onPostgres(List.of(MortalServer.program(Duration.ZERO)), SEED); KeptDrivers drivers = new KeptDrivers()) {
       long seed = SEED;
@@ -142,7 +139,6 @@ final class FaultsTest {
     }
   }
 
-  @Thorough
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void a_disk_that_is_full_for_a_while_loses_nothing_and_what_retention_removes_is_in_the_archive(boolean onPostgres)
@@ -167,14 +163,12 @@ final class FaultsTest {
   }
 
   @Test
-  @Thorough
   void a_server_whose_connections_are_all_taken_tells_nothing_untrue() throws IOException, InterruptedException {
     // The tenth of its pool listens to other replicas.
     assertKeptWhileSessionsWait(Kind.EXHAUSTED_POOL, 9, "relation");
   }
 
   @Test
-  @Thorough
   void a_server_whose_commits_are_slow_tells_nothing_untrue() throws IOException, InterruptedException {
     assertKeptWhileSessionsWait(Kind.SLOW_COMMITS, 1, "PgSleep");
   }
@@ -192,14 +186,12 @@ final class FaultsTest {
   }
 
   @Test
-  @Thorough
   void a_standby_that_commits_wait_for_takes_over_with_all_that_was_acknowledged() throws IOException, InterruptedException {
     assertThat(failOver(Kind.FAILED_OVER_DATABASE)).isEmpty();
     assertThat(failOver(Kind.PARTITIONED_DATABASE)).isEmpty();
   }
 
   @Test
-  @Thorough
   void what_a_standby_had_not_received_when_it_took_over_is_lost_and_told() throws IOException, InterruptedException {
     assertThat(failOver(Kind.FAILED_OVER_TO_OLDER_DATABASE)).anyMatch(fault -> fault.contains("is gone"));
   }
@@ -223,7 +215,6 @@ final class FaultsTest {
     }
   }
 
-  @Thorough
   @ParameterizedTest
   @MethodSource("dev.agwp.compat.faults.SeededFault#all")
   void every_fault_that_is_put_into_the_server_is_told(SeededFault fault) throws IOException, InterruptedException {

@@ -21,7 +21,7 @@ public final class MatrixPage {
       %s Made by
 
       ```
-      mvn -pl compat-tests -am verify%s -Dtest=MatrixTest -Dsurefire.failIfNoSpecifiedTests=false
+      CI=true mvn -pl compat-tests -am verify%s -Dtest=MatrixTest -Dsurefire.failIfNoSpecifiedTests=false
       ```
 
       A cell: how many operations did what they should, and how many the server's release does not have; then what came of a heartbeat and a

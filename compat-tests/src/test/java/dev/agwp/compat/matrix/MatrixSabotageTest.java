@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What a cell of the matrix must see: servers that do one thing otherwise, each of which is named by the operations it spoils. */
+@Thorough
 final class MatrixSabotageTest {
   private static final String PROTOBUF = "application/x-protobuf";
   private static final Contract CONTRACT = Releases.contract(Releases.CURRENT);

@@ -13,6 +13,7 @@ import dev.agwp.compat.Releases;
 import dev.agwp.compat.WireFolder;
 import dev.agwp.sdk.testing.ServerProcess;
 import dev.agwp.spec.Contract;
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * tokens, of which expectations.yaml says what each cell must show.
  */
 @Order(2)
+@CiTier
 final class MatrixTest {
   private static final String OLDEST_STOCK = "1.0.0";
   private static final List<String> TOKENS = List.of("none", "zero", "current", "stale");

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Behaviours of the model in {@code spec/model/Claims.tla} are played on a server: it answers, and leaves the job, as the model says. */
+@Thorough
 final class ClaimsOnServerTest {
   private static final int BEHAVIOURS = Thorough.ASKED ? 3_000 : 500;
   private static final int STEPS_MAX = 30;

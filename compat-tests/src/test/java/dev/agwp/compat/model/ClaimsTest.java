@@ -7,6 +7,7 @@ import dev.agwp.testing.Thorough;
 import org.junit.jupiter.api.Test;
 
 /** What the model in {@code spec/model/Claims.tla} says of claims, however calls are lost, repeated and late. */
+@Thorough
 final class ClaimsTest {
   private static final String CLAIMS_MAX = "ClaimsMax = " + (Thorough.ASKED ? 4 : 3);
 
@@ -40,7 +41,6 @@ final class ClaimsTest {
   }
 
   @Test
-  @Thorough
   void whoever_was_given_a_claim_since_the_backup_is_not_heard_after_a_restore() {
     Checked checked = Tlc.check("Restored", "Restored", "LiftOfSecond = 4");
 

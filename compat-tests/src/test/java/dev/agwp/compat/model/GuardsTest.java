@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The models beside that of claims keep their promises, and without a guard break the one that the table in {@code spec/model/README.md} names. */
+@Thorough
 final class GuardsTest {
   private static final String PAGE = Tlc.read(Tlc.MODELS.resolve("README.md"));
   private static final Pattern GUARD = Pattern.compile("(?m)^\\| `(\\w+)` \\| `(\\w+ = \\w+)`.*\\| `(\\w+)` \\|$");
@@ -24,7 +25,6 @@ final class GuardsTest {
     Tlc.check(model, model).holds(statesMin);
   }
 
-  @Thorough
   @ParameterizedTest
   @CsvSource({"Leases, LeasesMax = 3", "RestoredLeases, Lift = 2", "Integrations, ChangesMax = 4", "Sealing, EventsMax = 3", "Archive, TimeMax = 3",
       "Cut, Events = 3"})

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Behaviours of {@code spec/model/Leases.tla} and {@code Integrations.tla} are played on a server, without retention, which no caller drives. */
+@Thorough
 final class LeasesOnServerTest {
   private static final int BEHAVIOURS = Thorough.ASKED ? 500 : 100;
   private static final int STEPS_MAX = 25;
@@ -62,7 +63,6 @@ final class LeasesOnServerTest {
   }
 
   @Test
-  @Thorough
   void a_server_that_knows_no_repeated_acquire_or_no_base_is_found_out() {
     assertThatThrownBy(() -> leases.playWithout("request_id", sqlite())).isInstanceOf(AssertionError.class).hasMessageContaining(" before\"");
     assertThatThrownBy(() -> integrations.playWithout("base", sqlite())).isInstanceOf(AssertionError.class)

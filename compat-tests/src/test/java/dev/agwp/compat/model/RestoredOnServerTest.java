@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Behaviours of {@code spec/model/Restored.tla} and {@code RestoredLeases.tla} are played on servers, with {@code agwp-server restored} between. */
+@Thorough
 final class RestoredOnServerTest {
   private static final int BEHAVIOURS = 100;
   private static final int FIRST_RESTORE = 7;
@@ -63,7 +64,6 @@ final class RestoredOnServerTest {
   }
 
   @Test
-  @Thorough
   void a_restored_server_on_postgresql_does_with_jobs_and_leases_what_the_models_say() throws SQLException {
     Restores.play(Backstage.ofThisBuild(), Postgres.emptyDatabase(), jobs, leases);
   }
@@ -83,7 +83,6 @@ final class RestoredOnServerTest {
   }
 
   @Test
-  @Thorough
   void a_database_that_is_backed_up_again_after_its_restore_does_with_jobs_what_the_model_says() throws SQLException {
     Behaviours backedUpAgain = jobs("BackUpsAt = {4, 10}");
 
@@ -92,7 +91,6 @@ final class RestoredOnServerTest {
   }
 
   @Test
-  @Thorough
   void a_repo_that_the_backup_does_not_know_gives_the_tokens_that_the_model_says() throws SQLException {
     Behaviours backedUpEmpty = leases(STEPS_MAX, "BackUpsAt = {1}");
 
@@ -101,13 +99,11 @@ final class RestoredOnServerTest {
   }
 
   @Test
-  @Thorough
   void a_model_in_which_leases_outlast_a_restore_is_found_out() {
     assertThatThrownBy(() -> Restores.play(Backstage.ofThisBuild(), sqlite(), leases(FIRST_RESTORE + 1, "EndsLeases = FALSE")))
         .isInstanceOf(AssertionError.class).hasMessageContainingAll("restore -> applied]]", "held");
   }
 
-  @Thorough
   @ParameterizedTest
   @CsvSource(delimiter = '|', value = {
       "job/store/JobMapper.xml | then attempts + #{by} | then attempts | restore -> applied]]",

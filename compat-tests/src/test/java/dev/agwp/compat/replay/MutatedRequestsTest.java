@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Calls that the last release took are sent with some of their bytes changed, where the server is ready for the real one. */
+@Thorough
 final class MutatedRequestsTest {
   private static final long SEED = Long.getLong("seed", 1);
   /** Of each operation in each format. */
@@ -71,13 +72,11 @@ final class MutatedRequestsTest {
   }
 
   @Test
-  @Thorough
   void no_changed_request_is_left_waiting_or_is_the_fault_of_a_server_on_sqlite(@TempDir Path folder) throws IOException {
     sendAll("jdbc:sqlite:" + folder.resolve("agwp.db"));
   }
 
   @Test
-  @Thorough
   void a_server_that_fails_at_what_it_cannot_read_and_keeps_an_object_of_each_refusal_is_told_of_both(@TempDir Path folder) throws IOException {
     Path broken = PatchedServer.jar(List.of(
         new Patch("dev/agwp/server/problem/ErrorCode.java", "INVALID_ARGUMENT(400,", "INVALID_ARGUMENT(500,"),

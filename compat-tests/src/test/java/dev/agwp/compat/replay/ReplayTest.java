@@ -11,6 +11,7 @@ import dev.agwp.compat.replay.answers.Difference;
 import dev.agwp.sdk.testing.HostedServer;
 import dev.agwp.sdk.testing.ServerProcess;
 import dev.agwp.spec.Contract.Operation;
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.net.URI;
@@ -77,6 +78,7 @@ final class ReplayTest {
   }
 
   @Test
+  @CiTier
   void what_each_release_answered_is_answered_today_on_postgresql() throws IOException {
     Map<String, String> urls = new HashMap<>();
     Releases.released().forEach(release -> urls.put(release, Postgres.emptyDatabase()));
@@ -85,6 +87,7 @@ final class ReplayTest {
 
   @ParameterizedTest
   @MethodSource("releases")
+  @CiTier
   void what_a_release_answered_is_answered_by_it_and_today_in_turn_on_one_database(String release) throws IOException {
     String url = Postgres.emptyDatabase();
     // Today's first, so that the old one serves a schema that it does not know.
@@ -97,6 +100,7 @@ final class ReplayTest {
   /** ADR-0071. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Thorough
   void it_is_answered_the_same_where_every_transaction_is_undone_once_and_begun_again(boolean isEachAlone) throws IOException {
     String release = Releases.newest();
     Path jar = PatchedServer.jar(isEachAlone ? List.of(UNDONE_ONCE, EACH_ALONE) : List.of(UNDONE_ONCE), folder);

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The replay finds what it is for: a server of today that does one thing wrong is told by the exchange that shows it. */
+@Thorough
 final class SabotageTest {
   private static final Path TODAY = Releases.serverJar(Releases.CURRENT);
   private static final Transcoder TODAYS = new Transcoder(WireSchema.of(Contract.load()));
@@ -33,13 +34,11 @@ final class SabotageTest {
   private Path folder;
 
   @Test
-  @Thorough
   void a_server_that_does_nothing_wrong_is_not_told() throws IOException {
     assertThat(differences("1.0.0", Wrong.NOTHING, name -> name.contains(COMPLETE) || name.contains("job."))).isEmpty();
   }
 
   @Test
-  @Thorough
   void the_check_of_1_4_0_put_back_is_told_of_every_release_that_had_it_not() throws IOException {
     Corpus corpus = Corpus.read("1.3.0");
     String url = "jdbc:sqlite:" + folder.resolve("agwp.db");
@@ -87,7 +86,6 @@ final class SabotageTest {
   }
 
   @Test
-  @Thorough
   void a_limit_that_is_tighter_by_one_is_told() throws IOException {
     String longest = "\"summary\":\"" + "a".repeat(4096) + "\"";
 
@@ -96,7 +94,6 @@ final class SabotageTest {
   }
 
   @Test
-  @Thorough
   void an_unknown_field_that_is_refused_is_told() throws IOException {
     Wrong wrong = Wrong.refusing((path, body) -> text(body).contains("\"tomorrow\":"));
 
@@ -105,7 +102,6 @@ final class SabotageTest {
   }
 
   @Test
-  @Thorough
   void a_number_of_a_field_that_moved_is_told() throws IOException {
     Contract moved = Contract.of(Contract.load().document().deepCopy());
     ((ObjectNode) moved.schema("Job").at("/properties/summary")).put("x-protobuf-index", 99);
@@ -118,7 +114,6 @@ final class SabotageTest {
   }
 
   @Test
-  @Thorough
   void a_reason_that_changed_is_told() throws IOException {
     Wrong wrong = Wrong.answering((path, type, body) -> text(body).replace("stale_fencing_token", "not_holder").getBytes(StandardCharsets.UTF_8));
 
@@ -128,7 +123,6 @@ final class SabotageTest {
   }
 
   @Test
-  @Thorough
   void a_scope_that_no_longer_suffices_is_told() throws IOException {
     AtomicInteger asked = new AtomicInteger();
     // With the scopes in their order: enqueue, operate, and read, which is the one that suffices.

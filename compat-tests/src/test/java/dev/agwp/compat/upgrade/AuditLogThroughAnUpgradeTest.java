@@ -13,6 +13,7 @@ import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.model.HeartbeatJobRequest;
 import dev.agwp.sdk.model.JobOutcome;
 import dev.agwp.sdk.testing.ServerProcess;
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * until they are sealed (ADR-0028).
  */
 @Execution(ExecutionMode.CONCURRENT)
+@CiTier
 final class AuditLogThroughAnUpgradeTest {
   private static final Path TODAY = Releases.serverJar(Releases.CURRENT);
   private static final int PRODUCERS = 6;

@@ -34,6 +34,7 @@ import dev.agwp.sdk.testing.FaultProxy;
 import dev.agwp.sdk.testing.FaultProxy.Seen;
 import dev.agwp.sdk.testing.HostedServer;
 import dev.agwp.sdk.testing.ServerProcess;
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Thorough;
 import java.nio.file.Path;
@@ -59,6 +60,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass
 @MethodSource("releases")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@CiTier
 final class MixedReplicasTest {
   private static final Path TODAY = Releases.serverJar(Releases.CURRENT);
 
@@ -114,6 +116,7 @@ final class MixedReplicasTest {
 
   @Test
   @Order(1)
+  @Thorough
   void a_job_is_awaited_for_the_whole_time_on_a_server_that_does_not_wait() {
     String jobId = old.enqueueJob(new EnqueueJobRequest().queue("awaited")).getJobId();
 
@@ -253,6 +256,7 @@ final class MixedReplicasTest {
 
   @Test
   @Order(7)
+  @Thorough
   void a_worker_of_today_loses_nothing_on_a_server_that_knows_neither_many_heartbeats_nor_claim_next() {
     List<String> jobs = IntStream.range(0, 4)
         .mapToObj(i -> old.enqueueJob(new EnqueueJobRequest().queue("worker")).getJobId()).toList();

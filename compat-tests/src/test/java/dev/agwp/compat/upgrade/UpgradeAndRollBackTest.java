@@ -14,6 +14,7 @@ import dev.agwp.sdk.AgwpClient;
 import dev.agwp.sdk.JobState;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.testing.ServerProcess;
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Thorough;
 import java.io.IOException;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * replica is killed and not asked to end, and every worker has a job in its hands when that happens.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@CiTier
 final class UpgradeAndRollBackTest {
   private static final Path TODAY = Releases.serverJar(Releases.CURRENT);
   private static final Path WORKER_OF_TODAY = Path.of("../sdk-java/target/ag-worker.jar");

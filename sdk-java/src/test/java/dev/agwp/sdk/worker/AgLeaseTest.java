@@ -15,6 +15,7 @@ import dev.agwp.sdk.testing.RecordingServer.Answer;
 import dev.agwp.sdk.testing.RecordingServer.Seen;
 import dev.agwp.sdk.testing.ServerProcess;
 import dev.agwp.sdk.testing.SharedServer;
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
 import java.io.IOException;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** ag-lease as its users run it: a process, with real commands. */
 @Execution(ExecutionMode.CONCURRENT)
+@CiTier
 final class AgLeaseTest {
   private static final Answer LEASE = new Answer(201, "{\"lease_id\": \"l\", \"repo\": \"r\", \"paths\": [\"a\"], \"holder\": \"ci|h\", "
       + "\"fencing_token\": 1, \"acquired_at\": \"2026-12-01T10:00:00Z\", \"expires_at\": \"2026-12-01T10:00:03Z\", \"state\": \"held\"}");

@@ -14,6 +14,7 @@ import dev.agwp.sdk.testing.RecordingServer.Answer;
 import dev.agwp.sdk.testing.RecordingServer.Seen;
 import dev.agwp.sdk.testing.ServerProcess;
 import dev.agwp.sdk.testing.SharedServer;
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
 import java.io.IOException;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** ag-worker as its users run it: a process, with real commands. */
 @Execution(ExecutionMode.CONCURRENT)
+@CiTier
 final class AgWorkerTest {
   private static final Answer NO_JOBS = new Answer(200, "{\"jobs\":[]}");
   private static final String DIGEST = "sha256:" + "ab".repeat(32);

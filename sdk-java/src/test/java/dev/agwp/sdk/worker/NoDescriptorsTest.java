@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
+import dev.agwp.testing.Thorough;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.condition.OS;
 
 /** A command while its worker may open no more files. */
 @EnabledOnOs(OS.LINUX)
+@Thorough
 final class NoDescriptorsTest {
   private static final int BY_SIGTERM = 143;
 

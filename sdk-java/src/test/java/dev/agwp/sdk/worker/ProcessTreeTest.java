@@ -3,6 +3,7 @@ package dev.agwp.sdk.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.agwp.testing.CiTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** How ag-worker and ag-lease end a command. Each of these says a line when it is ready for that. */
 @EnabledOnOs(OS.LINUX)
 @Execution(ExecutionMode.CONCURRENT)
+@CiTier
 final class ProcessTreeTest {
   @TempDir
   private Path folder;

@@ -14,6 +14,7 @@ import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.model.UpdateQueueRequest;
 import dev.agwp.sdk.testing.ServerProcess;
 import dev.agwp.sdk.testing.SharedServer;
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
 import java.io.IOException;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** ag-worker on a queue that requires signed attestations, with the keys as an operator handles them. */
 @Execution(ExecutionMode.CONCURRENT)
+@CiTier
 final class SigningWorkerTest {
   private static final String HEX = "ab".repeat(32);
 

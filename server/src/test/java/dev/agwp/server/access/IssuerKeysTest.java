@@ -21,6 +21,8 @@ import com.sun.net.httpserver.HttpServer;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.LogLines;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -49,6 +51,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Where the keys of an issuer come from, and what becomes of a server whose issuer misbehaves. */
+@CiTier
 final class IssuerKeysTest {
   private static final TestIssuer ISSUER = new TestIssuer();
   private static final TestIssuer NEXT = new TestIssuer();
@@ -227,6 +230,7 @@ final class IssuerKeysTest {
   }
 
   @Test
+  @Thorough
   void while_keys_are_slow_to_come_one_token_waits_for_them_and_those_of_known_keys_are_served() throws Exception {
     SlowSource source = new SlowSource();
     IssuerKeys keys = new IssuerKeys(source, 60_000, 30_000, 0, 120_000);
@@ -361,6 +365,7 @@ final class IssuerKeysTest {
   @ParameterizedTest
   @CsvSource({"'HTTP/1.1 200 OK\r\nX: ', a, 200, no answer within 5 seconds",
       "'', 'HTTP/1.1 103 Early Hints\r\n\r\n', 0, it sends more than"})
+  @Thorough
   void a_url_whose_headers_never_end_is_given_up(String first, String again, int everyMs, String why) throws Exception {
     try (ServerSocket issuer = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       IssuerKeys keys = IssuerKeys.of("http://127.0.0.1:" + issuer.getLocalPort() + "/jwks");

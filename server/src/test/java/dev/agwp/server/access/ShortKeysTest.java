@@ -11,6 +11,7 @@ import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
 import dev.agwp.server.testing.LogLines;
+import dev.agwp.testing.CiTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Keys of an issuer that RFC 7518 forbids, and that released servers take. */
+@CiTier
 final class ShortKeysTest {
   private static final JWSHeader ANY = new JWSHeader(JWSAlgorithm.RS256);
 

@@ -14,6 +14,7 @@ import dev.agwp.server.testing.AnswerRoom;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Small requests with large answers. */
 @Execution(ExecutionMode.CONCURRENT)
+@Thorough
 final class AnswerMemoryTest {
   private static final String LARGE = "{\"a\": \"" + "x".repeat(250 * 1024) + "\"}";
   /** What 8 MiB hold of them. */

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** Each fault of a database, and each row of the table of time-outs in docs/limits.md, from which the seconds are read. */
 @Timed
+@Thorough
 final class DeadlinesTest {
   private static final CallLimits SHORT = CallLimits.ofTime(ofSeconds(2));
   private static final CallLimits LONG = CallLimits.ofTime(ofSeconds(60));
@@ -183,7 +184,6 @@ final class DeadlinesTest {
   }
 
   @Test
-  @Thorough
   void a_statement_is_waited_for_as_the_table_says_and_nothing_is_done() throws IOException {
     try (TestDatabase database = TestDatabase.postgresql()) {
       Api api = database.serve(LONG);
@@ -200,7 +200,6 @@ final class DeadlinesTest {
   }
 
   @Test
-  @Thorough
   void a_silent_database_is_waited_for_as_the_table_says() throws IOException {
     try (TestDatabase database = TestDatabase.postgresql(); DatabaseLine line = new DatabaseLine(database)) {
       Api api = line.serve(LONG);

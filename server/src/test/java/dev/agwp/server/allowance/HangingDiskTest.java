@@ -13,6 +13,7 @@ import dev.agwp.server.testing.LogLines;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Timed;
 import dev.agwp.server.testing.faults.HangingDisk;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -28,6 +29,7 @@ import org.slf4j.event.KeyValuePair;
 
 /** A thread that waits for a disk is deaf to interrupts, and SQLite has no connection that could be ended. */
 @Timed
+@Thorough
 final class HangingDiskTest {
   private static final CallLimits SHORT = CallLimits.ofTime(ofSeconds(2));
   /** The second that limits.md adds, and some for a busy machine. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import dev.agwp.server.background.FileWatchdog;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.SmallDisk;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An archive on a disk that gets full. */
+@Thorough
 final class FullArchiveTest {
   @Test
   void a_file_does_not_count_as_kept_when_the_disk_takes_only_a_part_of_its_digest(@TempDir Path folder) throws IOException {

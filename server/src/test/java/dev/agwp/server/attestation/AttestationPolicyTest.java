@@ -14,6 +14,7 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.Signer;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.CiTier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -137,6 +138,7 @@ final class AttestationPolicyTest {
   }
 
   @EveryDatabase
+  @CiTier
   void a_new_key_counts_within_seconds_on_a_server_that_runs(TestDatabase database) {
     Api api = database.serve();
     Signer signer = Signer.ed25519();

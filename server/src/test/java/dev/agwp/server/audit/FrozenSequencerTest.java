@@ -12,6 +12,7 @@ import dev.agwp.server.testing.Timed;
 import dev.agwp.spec.audit.Event;
 import dev.agwp.spec.audit.EventKind;
 import dev.agwp.testing.Command;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** On PostgreSQL: a server on SQLite is the only one. */
 @Timed
+@Thorough
 final class FrozenSequencerTest {
   private static final String NAME = "agwp-frozen";
   /** So many that a server is at them long enough to be caught. */

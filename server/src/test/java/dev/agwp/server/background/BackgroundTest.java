@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.testing.LogLines;
 import dev.agwp.server.waiting.RepeatedWork;
+import dev.agwp.testing.WallClock;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -45,7 +46,7 @@ final class BackgroundTest {
 
     assertThat(thread.isAlive()).isFalse();
     assertThat(runs).hasValue(2);
-    assertThat(System.nanoTime() - began).isGreaterThanOrEqualTo(ofSeconds(1).toNanos());
+    WallClock.check(() -> assertThat(System.nanoTime() - began).isGreaterThanOrEqualTo(ofSeconds(1).toNanos()));
   }
 
   @Test

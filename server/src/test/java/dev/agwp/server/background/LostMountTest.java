@@ -8,6 +8,7 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.Certificates;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.testing.Command;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A named pipe stands for a file on a mount that is lost: who opens it hangs, deaf to interrupts, until somebody opens its other end. */
+@Thorough
 final class LostMountTest {
   private static final Duration SOON = Duration.ofMinutes(1);
 

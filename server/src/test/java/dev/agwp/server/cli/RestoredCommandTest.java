@@ -14,6 +14,7 @@ import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.Signer;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.spec.audit.CheckpointKey;
+import dev.agwp.testing.CiTier;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** {@code agwp-server restored}: the drill of docs/recovery.md (ADR-0032). */
 @Execution(ExecutionMode.CONCURRENT)
+@CiTier
 final class RestoredCommandTest {
   @TempDir
   private Path folder;

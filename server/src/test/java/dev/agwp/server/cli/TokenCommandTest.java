@@ -10,6 +10,7 @@ import dev.agwp.server.testing.AgwpCommand.Ran;
 import dev.agwp.server.testing.AgwpCommand.Running;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.CiTier;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -38,6 +39,7 @@ import picocli.CommandLine.ArgGroup;
 /** {@code agwp-server token} and the options of access, as an operator uses them. */
 @Order(2)
 @Execution(ExecutionMode.CONCURRENT)
+@CiTier
 final class TokenCommandTest {
   private static final String A_TOKEN = "agwp_[0-9a-f]{16}_[A-Za-z0-9_-]{43}\\R";
 

@@ -4,6 +4,7 @@ import static dev.agwp.server.testing.AgwpCommand.here;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agwp.server.testing.AgwpCommand.Ran;
+import dev.agwp.testing.CiTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands that have no database to make, with a mistyped {@code --db}. */
+@CiTier
 final class WrongDatabaseTest {
   @ParameterizedTest
   @ValueSource(strings = {"index", "audit verify", "queues pause q"})

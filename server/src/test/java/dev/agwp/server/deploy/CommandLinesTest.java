@@ -11,6 +11,7 @@ import dev.agwp.server.testing.AgwpCommand.Running;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.Certificates;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Thorough;
 import java.io.File;
@@ -42,6 +43,7 @@ import org.sqlite.util.OSInfo;
 
 /** The command lines in server/deploy start the server of today: as they are written, but in a folder and on a port of the test's. */
 @Execution(ExecutionMode.CONCURRENT)
+@CiTier
 final class CommandLinesTest {
   private static final int IN_FLIGHT_SECONDS = 10;
   private static final String PORT = Main.commandLine("serve").getSubcommands().get("serve").getCommandSpec().findOption("--port").defaultValue();

@@ -3,6 +3,7 @@ package dev.agwp.server.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The container file, the chart and the unit, before their linters. */
+@CiTier
 final class LintedFilesTest {
   private static final String ALL_ELSE = ",imagePullSecrets={pull},extraArgs={--archive=/archive},extraVolumes[0].name=archive,"
       + "extraVolumes[0].persistentVolumeClaim.claimName=archive,extraVolumeMounts[0].name=archive,extraVolumeMounts[0].mountPath=/archive,"

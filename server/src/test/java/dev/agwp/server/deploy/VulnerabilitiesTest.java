@@ -2,6 +2,7 @@ package dev.agwp.server.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code .ci/vulnerabilities} with the real scanner, and a database whose entries are made up here. */
+@CiTier
 final class VulnerabilitiesTest {
   private static final String LOG4J = "org.apache.logging.log4j:log4j-core";
   /** It has no libraries. */

@@ -19,6 +19,7 @@ import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.spec.audit.Event;
 import dev.agwp.spec.audit.EventKind;
+import dev.agwp.testing.Thorough;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -198,6 +199,7 @@ final class WatchEventsTest {
   }
 
   @Test
+  @Thorough
   void who_is_at_the_end_of_the_log_does_not_wait_for_all_who_are_far_behind() {
     try (TestDatabase database = TestDatabase.sqlite(); Database log = AgwpDatabase.open(database.url());
         EventWaiters waiters = new EventWaiters(log)) {
@@ -219,6 +221,7 @@ final class WatchEventsTest {
 
   @Test
   @Timeout(300)
+  @Thorough
   void where_no_more_may_wait_a_call_still_finds_what_is_there() {
     try (TestDatabase database = TestDatabase.sqlite()) {
       Api api = database.serve();
@@ -238,6 +241,7 @@ final class WatchEventsTest {
 
   @Test
   @Timeout(300)
+  @Thorough
   void streams_keep_nothing_of_what_their_readers_have_taken(@TempDir Path folder) throws IOException {
     try (Running server = new AgwpCommand(folder).serveWithHeap(96)) {
       Api api = Api.at(server.address());

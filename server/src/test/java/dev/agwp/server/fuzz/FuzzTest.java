@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The short form of fuzzing: what {@code compat-tests/fuzz/run} has Jazzer do for minutes, blindly and the same each time. */
+@Thorough
 final class FuzzTest {
   private static final int MUTANTS = Thorough.ASKED ? 10_000 : 200;
 

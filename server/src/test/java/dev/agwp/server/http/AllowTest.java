@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.agwp.server.testing.RawHttp;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.spec.Contract;
+import dev.agwp.testing.CiTier;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What `Allow` says of a path is what the path does. */
+@CiTier
 final class AllowTest {
   private static final TestDatabase DATABASE = TestDatabase.sqlite();
   private static final Set<String> METHODS =

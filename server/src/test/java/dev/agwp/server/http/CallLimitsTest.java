@@ -8,6 +8,7 @@ import dev.agwp.server.http.entrance.Shedding;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.Thorough;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -28,6 +29,7 @@ final class CallLimitsTest {
   private static final int MANY = 200;
 
   @Test
+  @Thorough
   void a_call_is_answered_in_its_time_though_the_database_does_not_answer() throws SQLException {
     try (TestDatabase database = TestDatabase.postgresql(); Connection holds = database.connect()) {
       Api api = database.serve(CallLimits.ofTime(Duration.ofSeconds(1)));

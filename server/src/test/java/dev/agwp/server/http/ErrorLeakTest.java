@@ -6,6 +6,7 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.RawHttp;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Timed;
+import dev.agwp.testing.CiTier;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whatever is thrown at the server, a client sees a problem of the contract and no page, trace, statement or class name. */
 @Timed
+@CiTier
 public final class ErrorLeakTest {
   private static final TestDatabase DATABASE = TestDatabase.sqlite();
   private static Api api;

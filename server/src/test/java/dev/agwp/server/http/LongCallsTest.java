@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Timed;
+import dev.agwp.testing.Thorough;
 import java.net.http.HttpRequest;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** However long the calls of others take, a thread and a connection are left for holders. A lock makes them long, for up to 5 s. */
 @Timed
 @Isolated("all is to happen before PostgreSQL gives up a lock")
+@Thorough
 final class LongCallsTest {
   private static final int LEFT_WAITING = 10;
 

@@ -14,6 +14,7 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.RawHttp;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Timed;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Whatever others use up, holders and supervisors are answered. */
 @Timed
 @Isolated("its load needs the machine for itself")
+@Thorough
 final class OverloadTest {
   private static final String JOB = "{\"queue\": \"other\"}";
   private static final String HOLDER = "{\"worker\": \"w\"}";

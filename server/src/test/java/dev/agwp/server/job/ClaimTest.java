@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.CiTier;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -73,6 +74,7 @@ final class ClaimTest {
   }
 
   @EveryDatabase
+  @CiTier
   void a_claim_ends_at_8_mib_of_payloads_and_the_next_one_goes_on(TestDatabase database) {
     Api api = database.serve();
     List<String> jobs = IntStream.range(0, 40).mapToObj(i -> api.aQueuedJob(LARGE_PAYLOAD)).toList();

@@ -10,6 +10,7 @@ import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.Signer;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.CiTier;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -65,6 +66,7 @@ final class CoalescedCallsTest {
   }
 
   @EveryDatabase
+  @CiTier
   void of_claims_together_each_is_given_a_job_though_payloads_are_large(TestDatabase database) throws SQLException {
     Api api = database.serve();
     List<String> jobs = IntStream.range(0, 40).mapToObj(i -> api.aQueuedJob(ClaimTest.LARGE_PAYLOAD)).toList();

@@ -24,6 +24,7 @@ import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.Thorough;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.Collections;
@@ -32,6 +33,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** ADR-0058: whichever call is answered with a large job holds memory for it, so that the answers of others are shorter. */
+@Thorough
 final class LargeAnswersTest {
   private static final Map<String, Object> LARGE = Map.of("a", "x".repeat(40_000));
 

@@ -9,6 +9,7 @@ import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.spec.audit.Event.Field;
+import dev.agwp.testing.CiTier;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -165,6 +166,7 @@ final class LeaseExpiryTest {
   /** The trigger stands for a statement that runs out of time, as when thousands of jobs come after each. */
   @ParameterizedTest(name = "while others claim: {0}")
   @ValueSource(booleans = {false, true})
+  @CiTier
   void jobs_that_cannot_be_ended_all_at_once_die_a_few_at_a_time(boolean othersClaim) {
     try (TestDatabase database = TestDatabase.postgresql()) {
       Api api = database.serve();
@@ -200,6 +202,7 @@ final class LeaseExpiryTest {
   }
 
   @Test
+  @CiTier
   void after_a_failure_twice_as_many_die_each_time_and_all_at_once_again_when_none_was_left() {
     try (TestDatabase database = TestDatabase.postgresql()) {
       Api api = database.serve();

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.CiTier;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -60,6 +61,7 @@ final class ListJobsTest {
   }
 
   @EveryDatabase
+  @CiTier
   void a_page_of_large_jobs_is_cut_and_the_next_one_goes_on_there(TestDatabase database) {
     Api api = database.serve();
     String payload = "\"payload\": {\"a\": \"" + "x".repeat(250_000) + "\"}";

@@ -13,6 +13,8 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Timed;
+import dev.agwp.testing.Thorough;
+import dev.agwp.testing.WallClock;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.net.Socket;
@@ -45,7 +47,7 @@ final class LongPollTest {
     Api.Answer answer = api.post("/v1/jobs/claim", WAIT.formatted("w1", 1));
 
     assertThat(answer.ok().get("jobs")).isEmpty();
-    assertThat(Duration.ofNanos(System.nanoTime() - began)).isBetween(Duration.ofMillis(950), Duration.ofSeconds(5));
+    WallClock.check(() -> assertThat(Duration.ofNanos(System.nanoTime() - began)).isBetween(Duration.ofMillis(950), Duration.ofSeconds(5)));
   }
 
   @EveryDatabase
@@ -82,6 +84,7 @@ final class LongPollTest {
   }
 
   @EveryDatabase
+  @Thorough
   void many_waiting_claims_hold_no_threads_and_each_job_wakes_one(TestDatabase database) {
     Api api = database.serve();
     // More than the server has threads for requests.
@@ -166,6 +169,7 @@ final class LongPollTest {
   }
 
   @EveryDatabase
+  @Thorough
   void many_claims_that_wait_are_served_in_few_transactions_and_the_longest_waiting_first(TestDatabase database) {
     Api api = database.serve();
     List<CompletableFuture<Api.Answer>> claims = new ArrayList<>();
@@ -198,6 +202,7 @@ final class LongPollTest {
   }
 
   @EveryDatabase
+  @Thorough
   void a_wait_ends_in_time_while_the_database_is_out_of_reach(TestDatabase file) throws InterruptedException {
     ExecutorService others = Executors.newCachedThreadPool();
     // As many as there are connections to read with.
@@ -247,6 +252,7 @@ final class LongPollTest {
   }
 
   @Test
+  @Thorough
   void a_client_that_resets_its_connection_while_it_waits_does_not_hold_up_the_stop() throws IOException {
     try (TestDatabase database = TestDatabase.sqlite()) {
       Api api = database.serve();

@@ -13,6 +13,7 @@ import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.faults.DatabaseLine;
 import dev.agwp.spec.audit.Event.Field;
 import dev.agwp.spec.audit.EventKind;
+import dev.agwp.testing.CiTier;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Requests for many jobs, of a worker that has lost them. */
 @Execution(ExecutionMode.CONCURRENT)
+@CiTier
 final class LostCallsTest {
   private static final List<String> OPERATIONS = List.of("heartbeat", "fail", "complete");
 

@@ -10,6 +10,7 @@ import dev.agwp.server.job.claim.ClaimWaiters;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.Thorough;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -28,6 +29,7 @@ import org.postgresql.PGConnection;
 
 /** A waiting claim gets its job at once, and not when the server next looks for itself. */
 @Isolated("half a second is for the server, not for tests beside it")
+@Thorough
 final class PromptClaimTest {
   @EveryDatabase
   void a_waiting_claim_gets_a_job_the_moment_it_is_enqueued(TestDatabase database) {

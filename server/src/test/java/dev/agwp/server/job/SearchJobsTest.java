@@ -8,6 +8,7 @@ import dev.agwp.server.caller.Scope;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.CiTier;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -110,6 +111,7 @@ final class SearchJobsTest {
   }
 
   @EveryDatabase
+  @CiTier
   void a_search_looks_at_so_many_jobs_at_a_time_and_misses_none(TestDatabase database) {
     Api api = database.serve();
     String first = api.aQueuedJob("\"labels\": [\"all\", \"first\"]");

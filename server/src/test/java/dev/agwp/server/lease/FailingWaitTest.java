@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Timed;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.net.Socket;
 import java.sql.Connection;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
 
 /** The paths that an acquire waits for come free, and the database does not let it have them. */
 @Timed
+@Thorough
 final class FailingWaitTest {
   private static final String HOLD = "begin; select from lease_repo where repo = 'r' for no key update";
 

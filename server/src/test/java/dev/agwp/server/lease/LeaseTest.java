@@ -9,6 +9,7 @@ import dev.agwp.server.http.entrance.CallLimits;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.Thorough;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
@@ -228,6 +229,7 @@ final class LeaseTest {
 
   /** More than a statement takes parameters on PostgreSQL. */
   @EveryDatabase
+  @Thorough
   void a_folder_is_leased_whatever_number_of_expired_leases_is_in_it(TestDatabase database) {
     assertAFolderIsLeasedOver(66_000, database);
   }
@@ -238,6 +240,7 @@ final class LeaseTest {
   }
 
   @Test
+  @Thorough
   void a_folder_is_leased_though_to_end_its_expired_leases_takes_longer_than_a_call_may() {
     try (TestDatabase database = TestDatabase.postgresql()) {
       Leases leases = withExpiredLeases(1_500, database, database.serve(CallLimits.ofTime(Duration.ofSeconds(5))));
@@ -281,6 +284,7 @@ final class LeaseTest {
   }
 
   @EveryDatabase
+  @Thorough
   void a_page_of_leases_on_many_long_paths_is_cut_and_the_next_one_goes_on_there(TestDatabase database) {
     Api api = database.serve();
     Leases leases = Leases.of(api);

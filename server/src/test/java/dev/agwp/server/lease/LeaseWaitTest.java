@@ -11,6 +11,9 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Timed;
+import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Thorough;
+import dev.agwp.testing.WallClock;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -94,7 +97,7 @@ final class LeaseWaitTest {
 
     refused.refused(409, "failed_precondition");
     assertThat(refused.json().get("detail").asText()).contains("local|alice");
-    assertThat(Duration.ofNanos(System.nanoTime() - began)).isBetween(Duration.ofMillis(950), Duration.ofSeconds(5));
+    WallClock.check(() -> assertThat(Duration.ofNanos(System.nanoTime() - began)).isBetween(Duration.ofMillis(950), Duration.ofSeconds(5)));
     assertThat(database.everything()).isEqualTo(before);
   }
 
@@ -114,6 +117,7 @@ final class LeaseWaitTest {
   }
 
   @EveryDatabase
+  @CiTier
   void a_ticket_whose_server_died_ends_by_itself(TestDatabase database) {
     Leases leases = Leases.of(database.serve());
     leases.given("alice", "a");
@@ -148,6 +152,7 @@ final class LeaseWaitTest {
   }
 
   @EveryDatabase
+  @Thorough
   void many_waiting_acquires_hold_no_threads(TestDatabase database) {
     Leases leases = Leases.of(database.serve());
     ObjectNode held = leases.given("alice", "a/");
@@ -169,6 +174,7 @@ final class LeaseWaitTest {
   }
 
   @EveryDatabase
+  @Thorough
   void what_is_waited_for_has_a_limit(TestDatabase database) {
     Leases leases = Leases.of(database.serve());
     ObjectNode held = leases.given("alice", "d/");
@@ -248,6 +254,7 @@ final class LeaseWaitTest {
 
   /** One thread looks for those of all repos, each second. Pair by pair these are twenty million rows. */
   @EveryDatabase
+  @Thorough
   void of_many_that_wait_for_the_same_many_paths_the_first_is_found_at_once(TestDatabase file) {
     Leases.of(file.serve()).given("alice", "other");
     List<String> paths = IntStream.range(0, 100).mapToObj(i -> "f" + i).toList();

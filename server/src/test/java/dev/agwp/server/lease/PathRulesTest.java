@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.Thorough;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -62,6 +63,7 @@ final class PathRulesTest {
   }
 
   @EveryDatabase
+  @Thorough
   void what_the_paths_of_a_request_and_their_folders_take_together_has_a_limit(TestDatabase database) {
     Leases leases = Leases.of(database.serve());
     List<String> usual = IntStream.range(0, 1000).mapToObj(i -> "folder-012/".repeat(13) + "file-" + (1000 + i)).toList();

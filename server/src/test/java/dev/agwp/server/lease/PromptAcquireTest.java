@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.Thorough;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Who waits for paths, or for a job that validates a change, is woken at once, and not when the server next looks for itself. */
 @Isolated("half a second is for the server, not for tests beside it")
+@Thorough
 final class PromptAcquireTest {
   @EveryDatabase
   void a_waiting_acquire_gets_its_lease_the_moment_the_paths_are_released(TestDatabase database) {

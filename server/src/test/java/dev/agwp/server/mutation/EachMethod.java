@@ -5,7 +5,6 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectUniqueId;
 import static org.junit.platform.launcher.EngineFilter.includeEngines;
-import static org.junit.platform.launcher.TagFilter.excludeTags;
 
 import dev.agwp.server.testing.TestDatabase;
 import java.io.IOException;
@@ -72,7 +71,7 @@ public final class EachMethod implements TestPluginFactory, Configuration {
   }
 
   private static LauncherDiscoveryRequest request(DiscoverySelector selector) {
-    return LauncherDiscoveryRequestBuilder.request().selectors(selector).filters(includeEngines("junit-jupiter"), excludeTags("thorough"))
+    return LauncherDiscoveryRequestBuilder.request().selectors(selector).filters(includeEngines("junit-jupiter"))
         .configurationParameter("junit.jupiter.execution.parallel.enabled", "false").build();
   }
 

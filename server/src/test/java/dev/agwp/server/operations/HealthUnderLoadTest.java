@@ -10,6 +10,7 @@ import dev.agwp.server.testing.RawHttp;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Timed;
 import dev.agwp.server.testing.faults.DatabaseLine;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A server in a process of its own that has just started, and a supervisor that connects anew for each probe. */
 @Timed
 @Isolated
+@Thorough
 final class HealthUnderLoadTest {
   private static final int CLAIMS = 3_500;
   private static final String CLAIM = "{\"queues\": [\"q\"], \"worker\": \"w\", \"wait_seconds\": 60}";

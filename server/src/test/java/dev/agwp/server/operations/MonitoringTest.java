@@ -9,6 +9,7 @@ import dev.agwp.server.http.tls.TlsFiles;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.Certificates;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import java.io.IOException;
 import java.net.URI;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The alerts for Prometheus and the dashboard for Grafana, held against the metrics of a server. */
+@CiTier
 final class MonitoringTest {
   private static final Path DEPLOY = Path.of("deploy");
   private static final Pattern METRIC = Pattern.compile("\\bagwp_[a-z_]+");

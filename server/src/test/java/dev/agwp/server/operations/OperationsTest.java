@@ -12,6 +12,8 @@ import dev.agwp.server.testing.RawHttp;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.faults.DatabaseLine;
 import dev.agwp.spec.Contract;
+import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @Execution(ExecutionMode.CONCURRENT)
+@CiTier
 final class OperationsTest {
 
   @EveryDatabase
@@ -111,6 +114,7 @@ final class OperationsTest {
   }
 
   @Test
+  @Thorough
   void a_supervisor_is_answered_soon_though_the_database_does_not_answer_and_all_workers_wait_for_it() throws SQLException {
     try (TestDatabase database = TestDatabase.postgresql(); Connection holds = database.connect(); Statement statement = holds.createStatement()) {
       Api api = database.serve();
@@ -151,6 +155,7 @@ final class OperationsTest {
   }
 
   @Test
+  @Thorough
   void while_the_database_is_away_one_call_waits_for_it_and_all_after_it_are_refused_at_once() {
     try (TestDatabase database = TestDatabase.postgresql()) {
       Api api = database.serve();

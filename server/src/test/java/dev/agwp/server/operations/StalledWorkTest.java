@@ -8,8 +8,10 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Webhooks;
+import dev.agwp.testing.CiTier;
 
 /** Webhooks and schedules that stand still fail no call and leave no job waiting. */
+@CiTier
 final class StalledWorkTest {
   private static final String WEBHOOK = "/v1/webhooks/hook";
   private static final String SCHEDULE = "/v1/schedules/yearly";

@@ -12,6 +12,7 @@ import dev.agwp.server.testing.LogLines;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Timed;
 import dev.agwp.server.testing.faults.DatabaseLine;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** ADR-0073: on PostgreSQL a claim may have read a queue's settings before they were changed, and commit after that. */
 @Timed
+@Thorough
 final class ClaimsUnderWayTest {
   private static final String PAUSED = "\"paused\": true";
   private static final String HOLD = "begin; update job set priority = 1";

@@ -9,6 +9,7 @@ import dev.agwp.server.testing.AgwpCommand.Running;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -52,6 +53,7 @@ final class EndedCountsTest {
   private Path folder;
 
   @EveryDatabase
+  @Thorough
   void at_every_moment_as_many_jobs_have_ended_as_counting_tells(TestDatabase database) throws InterruptedException, ExecutionException {
     List<Api> servers = database.isPostgresql() ? List.of(database.serve(), database.serve()) : List.of(database.serve());
     ExecutorService threads = Executors.newFixedThreadPool(CALLERS);
@@ -74,6 +76,7 @@ final class EndedCountsTest {
   }
 
   @EveryDatabase
+  @Thorough
   void a_server_that_is_killed_while_jobs_end_and_are_removed_leaves_the_counts_exact(TestDatabase database) throws IOException {
     database.change("insert into queue (name, created_at) values ('old', 1)");
     database.change(LONG_DEAD);

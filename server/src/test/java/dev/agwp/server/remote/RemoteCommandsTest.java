@@ -11,6 +11,7 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Webhooks;
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands that call a server, against one that runs. */
+@CiTier
 final class RemoteCommandsTest {
   private static final Pattern TASK = Pattern.compile("(?m)^\\| .+ \\| `agwp(?:-server)? (.+)` \\|$");
 

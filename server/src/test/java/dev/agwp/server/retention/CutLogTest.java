@@ -28,6 +28,7 @@ import dev.agwp.spec.audit.Checkpoint;
 import dev.agwp.spec.audit.CheckpointKey;
 import dev.agwp.spec.audit.Event;
 import dev.agwp.spec.audit.EventKind;
+import dev.agwp.testing.CiTier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -49,6 +50,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A log that was cut goes on being verified, and who tampers with it, its cut or its archive is found out (ADR-0035). */
 @Execution(ExecutionMode.CONCURRENT)
+@CiTier
 final class CutLogTest {
   private static final Duration MOMENT = Duration.ofSeconds(1);
   private static final Retention FOR_A_MOMENT = new Retention(null, null, null, null, null, null, MOMENT, null, true);

@@ -15,6 +15,7 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -224,6 +225,7 @@ final class EndedJobsTest {
   }
 
   @Test
+  @Thorough
   void an_sqlite_file_gets_smaller_once_much_was_removed() throws IOException {
     try (TestDatabase database = TestDatabase.sqlite()) {
       Path file = Path.of(database.url().substring("jdbc:sqlite:".length()));

@@ -19,6 +19,7 @@ import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.spec.audit.Event.Field;
+import dev.agwp.testing.CiTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Attestations, leases and integrations are kept for a time of their own (ADR-0036). */
 @Execution(ExecutionMode.CONCURRENT)
+@CiTier
 final class OldRecordsTest {
   private static final Duration MOMENT = Duration.ofSeconds(1);
   private static final Duration DAY = Duration.ofDays(1);

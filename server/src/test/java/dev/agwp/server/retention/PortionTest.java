@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is large is removed in more transactions, each of which tells the audit log how much it took. */
+@Thorough
 final class PortionTest {
   private static final Duration MOMENT = Duration.ofSeconds(1);
   private static final Retention JOBS = new Retention(MOMENT, null, null, null, null, null, null, null);
@@ -77,7 +78,6 @@ final class PortionTest {
   }
 
   @Test
-  @Thorough
   void a_file_of_the_archive_is_closed_after_the_thousand_jobs_that_take_it_beyond_256_mebibytes() throws IOException {
     try (TestDatabase database = TestDatabase.postgresql()) {
       succeeded(database, 1_001, 270_000);
@@ -90,7 +90,6 @@ final class PortionTest {
   }
 
   @Test
-  @Thorough
   void a_file_of_attestations_is_closed_after_the_thousand_that_take_it_beyond_256_mebibytes() throws IOException {
     try (TestDatabase database = TestDatabase.postgresql()) {
       database.change("insert into attestation (job_id, queue, attempts, media_type, digest, body, stored_at) select '00' || n, 'q', 1, "

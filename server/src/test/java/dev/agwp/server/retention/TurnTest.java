@@ -17,6 +17,8 @@ import dev.agwp.server.testing.LogLines;
 import dev.agwp.server.testing.Signer;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.spec.audit.CheckpointKey;
+import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Thorough;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One at a time removes what is old, of all replicas that may. */
+@CiTier
 final class TurnTest {
   private static final Duration MOMENT = Duration.ofSeconds(1);
 
@@ -80,6 +83,7 @@ final class TurnTest {
   }
 
   @EveryDatabase
+  @Thorough
   void a_server_without_an_archive_removes_nothing_where_one_has_had_an_archive_until_it_is_told_to(TestDatabase database) throws Exception {
     Api archives = database.serve(new Retention(null, null, null, null, null, null, null, folder.resolve("archive")));
     archives.cancel(archives.aQueuedJob()).ok();

@@ -10,6 +10,7 @@ import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.CiTier;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.Month;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A schedule is changed when its time has come, and no server has looked yet. */
 @Execution(ExecutionMode.CONCURRENT)
+@CiTier
 final class DueRunTest {
   private static final Instant NEW_YEAR = Instant.parse("2020-01-01T00:00:00Z");
 

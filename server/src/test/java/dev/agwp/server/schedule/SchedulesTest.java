@@ -13,6 +13,8 @@ import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.LogLines;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Webhooks;
+import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
@@ -280,6 +282,7 @@ final class SchedulesTest {
   }
 
   @Test
+  @Thorough
   void many_large_jobs_that_are_due_at_once_do_not_use_up_the_heap(@TempDir Path folder) throws IOException {
     try (TestDatabase database = TestDatabase.sqlite(); Running server = new AgwpCommand(folder).serveWithHeap(96, "--db", database.url())) {
       Api api = Api.at(server.address());
@@ -296,6 +299,7 @@ final class SchedulesTest {
   }
 
   @Test
+  @CiTier
   void a_schedule_that_needs_a_row_which_somebody_holds_keeps_no_other_from_running() throws SQLException {
     try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Statement typed = prompt.createStatement()) {
       Api api = database.serve();

@@ -9,6 +9,7 @@ import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Timed;
+import dev.agwp.testing.Thorough;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** What takes long has only a part of the connections. */
 @Timed
+@Thorough
 final class BulkheadsTest {
   private static final int MANY = 12;
 

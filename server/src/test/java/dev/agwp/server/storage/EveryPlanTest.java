@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
  * ADR-0023, of all statements that there are: PostgreSQL took its statistics at night, when it had done much and had nothing to do. It then believes
  * the indexes of what is under way to be empty, and keeps what it plans through the day.
  */
+@Thorough
 final class EveryPlanTest {
   private static final String SERVER = "dev.agwp.server.";
   private static final Set<String> GROWING =

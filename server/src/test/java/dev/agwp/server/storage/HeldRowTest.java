@@ -9,6 +9,7 @@ import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.Signer;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Timed;
+import dev.agwp.testing.Thorough;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** ADR-0067: somebody's prompt holds the rows of a job and its queue, and their callers come again and again. */
 @Timed
+@Thorough
 final class HeldRowTest {
   private static final int MORE_THAN_CONNECTIONS = 15;
   private static final String OF_SAME_KEY = "{\"queue\": \"held\", \"unique_key\": \"k\"}";

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What a call costs when very many jobs wait, told by the plan and not by a clock; {@code -Dbacklog.jobs=1000000} has a million wait. */
+@Thorough
 final class LargeBacklogTest {
   private static final int JOBS = Integer.getInteger("backlog.jobs", Thorough.ASKED ? 100_000 : 10_000);
   private static final String JOB_MAPPER = "dev.agwp.server.job.store.JobMapper.";

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
  * What it costs to tell the depth of queues in which very many jobs have ended, told by the rows that are read and not by a clock;
  * {@code -Dended.jobs=10000000} has ten million, and the output of the test then says how long it takes.
  */
+@Thorough
 final class ManyEndedJobsTest {
   private static final int JOBS = Integer.getInteger("ended.jobs", Thorough.ASKED ? 1_000_000 : 20_000);
   private static final int QUEUES = 1_000;

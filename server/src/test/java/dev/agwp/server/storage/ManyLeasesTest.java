@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a call on a lease costs when a repo has seen very many, told by the plan and not by a clock. */
+@Thorough
 final class ManyLeasesTest {
   private static final int LEASES = Thorough.ASKED ? 100_000 : 10_000;
   private static final List<String> TABLES = List.of(

@@ -12,6 +12,7 @@ import dev.agwp.server.operations.DatabaseMapper;
 import dev.agwp.server.operations.SetUp;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.CiTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** PostgreSQL as operators have set it up, and not as it comes. */
 @Execution(ExecutionMode.CONCURRENT)
+@CiTier
 final class PostgresSetUpTest {
   private static final String PUBLISH = "create publication everything for all tables";
   private static final String OF_SERVER =

@@ -9,6 +9,8 @@ import dev.agwp.server.queue.QueueMapper;
 import dev.agwp.server.queue.QueueSignals;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.faults.DatabaseLine;
+import dev.agwp.testing.Thorough;
+import dev.agwp.testing.WallClock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -88,6 +90,7 @@ final class ReplicaSignalsTest {
   }
 
   @Test
+  @Thorough
   void a_listener_whose_connection_the_network_has_dropped_without_a_word_listens_again() throws InterruptedException, IOException {
     try (TestDatabase file = TestDatabase.postgresql(); DatabaseLine line = new DatabaseLine(file);
         Replica here = new Replica(line.url() + "&socketTimeout=3"); Replica there = new Replica(file)) {
@@ -131,7 +134,7 @@ final class ReplicaSignalsTest {
       long again = listening.remove();
       ended.set(true);
 
-      assertThat(Duration.ofNanos(again - cut)).isGreaterThanOrEqualTo(Duration.ofSeconds(1));
+      WallClock.check(() -> assertThat(Duration.ofNanos(again - cut)).isGreaterThanOrEqualTo(Duration.ofSeconds(1)));
       assertThat(reads).allSatisfy(read -> assertThat(read.get()).isPositive());
     } finally {
       ended.set(true);

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** {@code agwp-server index} (ADR-0052); {@code -Dthorough} asks among a million. */
 @Execution(ExecutionMode.CONCURRENT)
+@Thorough
 final class SearchIndexesTest {
   private static final int JOBS = Thorough.ASKED ? 1_000_000 : 21_000;
   private static final int PAGE = 10;

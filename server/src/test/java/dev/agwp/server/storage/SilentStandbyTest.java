@@ -18,6 +18,7 @@ import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.TestPostgresql;
 import dev.agwp.server.testing.Timed;
+import dev.agwp.testing.Thorough;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.time.Duration;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** ADR-0072: the commits of a PostgreSQL wait for a standby that is not there. That is set for all its databases, so each test has its own. */
 @Timed
+@Thorough
 final class SilentStandbyTest {
   private static final Duration WITHIN = ofSeconds(30);
   private static final String HANGING = "select count(*) from pg_stat_activity where wait_event = 'SyncRep'";

@@ -14,6 +14,7 @@ import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Timed;
 import dev.agwp.server.testing.faults.DatabaseLine;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** ADR-0061: a server stands still where no time-out of PostgreSQL counts. */
 @Timed
+@Thorough
 final class StalledTransactionsTest {
   private static final Duration STATEMENT = ofSeconds(15);
   /** For a busy machine. */

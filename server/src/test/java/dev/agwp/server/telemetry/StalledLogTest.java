@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.Api;
 import dev.agwp.testing.Command;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Standard error is a pipe that nobody reads, as under a log driver whose collector is away. */
+@Thorough
 final class StalledLogTest {
   /** Its line is so long that a few fill a pipe. */
   private static final String LONG_PATH = "/v1/" + "x".repeat(15_000);

@@ -12,6 +12,7 @@ import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.AgwpCommand.Ran;
 import dev.agwp.server.testing.AgwpCommand.Running;
 import dev.agwp.server.testing.Api;
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
 import io.opentelemetry.proto.metrics.v1.HistogramDataPoint;
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a server in a process of its own sends to a collector, and writes to its log. */
+@CiTier
 final class TelemetryTest {
   private static final String PRODUCERS_SPAN = "00f067aa0ba902b7";
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.agwp.spec.Tool;
 import dev.agwp.spec.audit.Event.Field;
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.History;
 import java.io.IOException;
@@ -69,6 +70,7 @@ final class AuditVectorsTest {
   }
 
   @Test
+  @CiTier
   void a_program_in_another_language_gives_the_same_bytes_and_hashes() throws IOException {
     List<String> command = new ArrayList<>(List.of(Tool.python(), "src/test/python/check_audit_vectors.py"));
     folders().forEach(folder -> command.add(folder.toString()));

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.spec.Contract;
+import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +48,7 @@ final class OwnKeysTest {
   }
 
   @Test
+  @Thorough
   void no_own_key_of_the_contract_is_removed_or_changed_unseen() throws IOException {
     Set<String> needNone = ofThePage().entrySet().stream().filter(row -> row.getValue().startsWith("none: ")).map(Map.Entry::getKey)
         .collect(Collectors.toSet());
@@ -61,6 +64,7 @@ final class OwnKeysTest {
   }
 
   @Test
+  @CiTier
   void no_scope_of_the_contract_is_tightened_unseen() {
     for (Place place : ownKeys().stream().filter(each -> each.key().equals("x-scopes")).toList()) {
       assertThat(changed(place, owner -> owner.putArray(place.key()).add("another"))).as(place.toString()).extracting(Change::rule)
@@ -69,6 +73,7 @@ final class OwnKeysTest {
   }
 
   @Test
+  @CiTier
   void no_limit_of_what_is_sent_is_tightened_by_one_unseen() {
     List<Place> limits = all().stream().filter(place -> LIMITS.containsKey(place.key()) && !place.pointer().contains("/example")).toList();
     assertThat(limits).hasSizeGreaterThan(100);

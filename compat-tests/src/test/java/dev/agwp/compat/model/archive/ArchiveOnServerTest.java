@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Behaviours of {@code spec/model/Archive.tla} are played on the retention of a server, with a job, a lease and an integration as the record. */
+@Thorough
 final class ArchiveOnServerTest {
   private static final int BEHAVIOURS = 400;
   private static final int PLAYED_IN_FULL = Thorough.ASKED ? 30 : 0;
@@ -94,7 +95,6 @@ final class ArchiveOnServerTest {
   }
 
   @Test
-  @Thorough
   void retention_on_postgresql_archives_and_removes_what_the_model_says() throws SQLException {
     new Replicas(Backstage.ofThisBuild(), Postgres.emptyDatabase(), folder).play(behaviours, Kind.values());
   }
@@ -114,7 +114,6 @@ final class ArchiveOnServerTest {
         .isInstanceOf(AssertionError.class).hasMessageContainingAll("remove -> idle]]", "expected: \"gone\"");
   }
 
-  @Thorough
   @ParameterizedTest
   @MethodSource("lostGuards")
   void a_server_that_lacks_a_guard_of_the_archive_is_found_out(Kind kind, Patch patch, String told) {

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Behaviours of {@code spec/model/Sealing.tla} and {@code Cut.tla} are played on the server's classes, statement by statement. */
+@Thorough
 final class LogInServerTest {
   private static final int BEHAVIOURS = Thorough.ASKED ? 300 : 60;
   private static final int STEPS_MAX = 40;
@@ -63,7 +64,6 @@ final class LogInServerTest {
         "to the cut -> reading", "reading -> missing", "missing -> to the cut", "reading -> intact");
   }
 
-  @Thorough
   @ParameterizedTest
   @CsvSource({"Sealing, ChecksHead, events sealed", "Sealing, CountsDropped, events sealed", "Sealing, TakesOver, unsealed",
       "Cut, OnlyForward, what it does next", "Cut, LooksAgain, what verify does next"})
@@ -73,7 +73,6 @@ final class LogInServerTest {
     assertThatThrownBy(() -> InServer.play(model, unguarded, SERVER, folder)).hasMessageContainingAll("they differ at", "[" + differing + "]");
   }
 
-  @Thorough
   @ParameterizedTest
   @MethodSource("faults")
   void a_server_without_a_guard_is_found_out_by_the_step_that_shows_it(String model, Patch fault, String step) {

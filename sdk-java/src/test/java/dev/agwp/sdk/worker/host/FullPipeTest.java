@@ -9,6 +9,7 @@ import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.testing.SharedServer;
 import dev.agwp.testing.Command;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** ag-worker whose output nobody reads, as when a collector of logs hangs. */
 @EnabledOnOs(OS.LINUX)
 @Execution(ExecutionMode.CONCURRENT)
+@Thorough
 final class FullPipeTest {
   private static final Duration WITHIN = Duration.ofMinutes(1);
   /** A pipe holds 16 pages. */

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.agwp.sdk.testing.FaultProxy;
 import dev.agwp.sdk.testing.FaultProxy.Fault;
 import dev.agwp.sdk.testing.SharedServer;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** ag-lease whose standard error nobody reads, as in {@code ag-lease -- make 2>&1 | less}. */
 @EnabledOnOs(OS.LINUX)
 @Execution(ExecutionMode.CONCURRENT)
+@Thorough
 final class LeaseWithFullPipeTest {
   private static final Duration WITHIN = Duration.ofMinutes(1);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.agwp.sdk.AgwpClient;
 import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.testing.SharedServer;
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** ag-worker as cron or a bare container starts it, without a locale. */
+@CiTier
 final class LocaleTest {
   @ParameterizedTest
   @CsvSource({"C.UTF-8, b\u00fccher, b\u00fccher", "C, b\\u00FCcher, none"})

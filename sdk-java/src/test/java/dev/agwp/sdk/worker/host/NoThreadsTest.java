@@ -10,6 +10,7 @@ import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.testing.SharedServer;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.NoThreads;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** ag-worker while the system gives it no thread. */
 @EnabledOnOs(OS.LINUX)
 @Execution(ExecutionMode.CONCURRENT)
+@Thorough
 final class NoThreadsTest {
   private static final Duration WITHIN = Duration.ofMinutes(1);
   private static final int LEASE_SECONDS = 9;

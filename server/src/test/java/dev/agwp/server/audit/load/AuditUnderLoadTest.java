@@ -12,6 +12,7 @@ import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.spec.audit.Event;
 import dev.agwp.spec.audit.Event.Field;
+import dev.agwp.testing.Thorough;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Whatever is done, by however many callers and servers: the log holds what was accepted, once, and causes before their effects. */
+@Thorough
 final class AuditUnderLoadTest {
   private static final int CALLERS = 6;
   private static final int CALLS = 80;

@@ -12,6 +12,7 @@ import dev.agwp.server.testing.Webhooks;
 import dev.agwp.spec.audit.Event;
 import dev.agwp.spec.audit.Event.Field;
 import dev.agwp.spec.audit.EventKind;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Many read a thousand events with long texts at once. The server's heap is small, and it ends at the first OutOfMemoryError. */
+@Thorough
 final class LargeEventsTest {
   @TempDir
   private Path folder;

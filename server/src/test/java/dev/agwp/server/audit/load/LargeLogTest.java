@@ -10,12 +10,14 @@ import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.spec.audit.Event;
 import dev.agwp.spec.audit.Event.Field;
 import dev.agwp.spec.audit.EventKind;
+import dev.agwp.testing.Thorough;
 import java.time.Duration;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Seals and verifies many events of the usual size, and prints how long it took; audit.md has the command and the figures. */
 @Isolated("measures time, or needs the machine for itself")
+@Thorough
 final class LargeLogTest {
   private static final long EVENTS = Long.getLong("audit.events", 50_000);
   private static final int EVENTS_PER_TRANSACTION = 1_000;

@@ -8,6 +8,7 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.RawHttp;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Timed;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** Clients that send slowly, read slowly or only hold connections are cut off at a limit, and nobody else notices them. */
 @Timed
+@Thorough
 final class HostileClientsTest {
   private static final Duration LONG = Duration.ofSeconds(60);
   private static final Duration SHORT = Duration.ofMillis(400);

@@ -10,6 +10,7 @@ import dev.agwp.server.testing.AgwpCommand.Running;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.Certificates;
 import dev.agwp.testing.Command;
+import dev.agwp.testing.Thorough;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A stranger cannot fill the heap by what it sends or leaves unread. The server's heap is small, and it ends at the first OutOfMemoryError. */
+@Thorough
 final class PinnedMemoryTest {
   private static final byte[] HEAD_OF_A_RECORD = {0x17, 3, 3, 0x40, 0};
   /** So that each byte is read by itself. */

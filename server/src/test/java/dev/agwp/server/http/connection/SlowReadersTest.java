@@ -11,6 +11,7 @@ import dev.agwp.server.testing.AgwpCommand.Running;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.Certificates;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nobody can fill the heap by what it asks for and does not take. */
+@Thorough
 final class SlowReadersTest {
   /** More than any request can store: on the loopback the kernel takes up to 4 MiB off the server, where on a network it takes little. */
   private static final int BYTES = 6_000_000;

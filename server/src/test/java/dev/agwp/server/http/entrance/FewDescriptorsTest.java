@@ -7,6 +7,7 @@ import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.AgwpCommand.Running;
 import dev.agwp.server.testing.Certificates;
 import dev.agwp.server.testing.RawHttp;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A server that may open fewer files than its callers open connections. */
 @EnabledOnOs(OS.LINUX)
+@Thorough
 final class FewDescriptorsTest {
   private static final int LIMIT = 1_024;
   /** Less than it takes until idle connections are closed. */

@@ -9,6 +9,7 @@ import dev.agwp.server.testing.AgwpCommand.Running;
 import dev.agwp.server.testing.RawHttp;
 import dev.agwp.server.testing.Timed;
 import dev.agwp.testing.Command;
+import dev.agwp.testing.Thorough;
 import java.io.BufferedInputStream;
 import java.io.File;
 import java.io.IOException;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** More connections at once than a server reads in a moment: they come while it is stopped, and it finds them all when it goes on. */
 @Timed
+@Thorough
 final class RushTest {
   private static final int MANY = 1_500;
   private static final int ANSWER_MS_MAX = 60_000;

@@ -12,6 +12,7 @@ import dev.agwp.server.testing.Certificates;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Timed;
 import dev.agwp.testing.Command;
+import dev.agwp.testing.Thorough;
 import java.io.File;
 import java.io.IOException;
 import java.net.Socket;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** More handshakes are asked for at once than a server makes in a second: all with one hello, which costs this test next to nothing. */
 @Timed
 @Isolated("its handshakes take all processors")
+@Thorough
 final class TlsRushTest {
   private static final int MANY = Math.min(4_000, 600 * Runtime.getRuntime().availableProcessors());
   private static final int RECORD_OF_HANDSHAKE = 22;

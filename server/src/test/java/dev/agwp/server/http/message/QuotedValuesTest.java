@@ -7,6 +7,8 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.RawHttp;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.spec.Contract;
+import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Thorough;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A refusal shows the value that it refuses: each field and each parameter of the contract, with values that break each kind of rule. */
 @Order(4)
+@CiTier
 final class QuotedValuesTest {
   private static final TestDatabase DATABASE = TestDatabase.sqlite();
   private static final String LONG = "a|".repeat(617);
@@ -103,6 +106,7 @@ final class QuotedValuesTest {
 
   @ParameterizedTest(name = "{1} {2}")
   @MethodSource("fields")
+  @Thorough
   void a_refused_field_shows_its_value_whole_or_cut(String method, String path, String field, String form) {
     Set<String> refusals = new LinkedHashSet<>();
     SHOWN.forEach((value, shown) -> {

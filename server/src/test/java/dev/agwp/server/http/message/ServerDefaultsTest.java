@@ -9,6 +9,7 @@ import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Webhooks;
 import dev.agwp.spec.Contract;
+import dev.agwp.testing.WallClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -32,7 +33,16 @@ final class ServerDefaultsTest {
       does.putAll(ofSchedules(api));
       does.putAll(ofPages(api));
 
-      assertThat(does).isEqualTo(ofTheContract());
+      Map<String, String> stated = ofTheContract();
+      assertThat(does.keySet()).isEqualTo(stated.keySet());
+      assertThat(stated).allSatisfy((field, value) -> {
+        Runnable matches = () -> assertThat(does).containsEntry(field, value);
+        if (field.endsWith(".wait_seconds")) {
+          WallClock.check(matches);
+        } else {
+          matches.run();
+        }
+      });
     }
   }
 

@@ -12,6 +12,7 @@ import static org.awaitility.Awaitility.await;
 import dev.agwp.server.http.connection.Limits;
 import dev.agwp.server.testing.Certificates;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.CiTier;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Clients that keep to the form of TLS, and not to its sense. */
+@CiTier
 final class HostileTlsTest {
   private static final byte[] WARNING_NO_CERTIFICATE = {1, 41};
   private static final byte[] WARNING_USER_CANCELED = {1, 90};

@@ -13,6 +13,7 @@ import dev.agwp.server.testing.Certificates;
 import dev.agwp.server.testing.LogLines;
 import dev.agwp.server.testing.RawHttp;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.CiTier;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** HTTPS: which certificates are served, how they change, and whom a client's certificate names. */
+@CiTier
 final class TlsTest {
   private static final Limits LIMITS = Limits.of(1_000, 1_000);
   private static final byte TLS_ALERT = 0x15;

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.Thorough;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** ADR-0059: somebody holds a snapshot of PostgreSQL, under which thousands of jobs have been claimed. */
 @Execution(ExecutionMode.CONCURRENT)
+@Thorough
 final class HeldSnapshotTest {
   private static final int GONE = 5_000;
   private static final int CLAIMS = 200;

@@ -10,6 +10,7 @@ import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.store.Stretch;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.CiTier;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** ADR-0059: a claim that begins at bookmarks gets what one from the head would, whoever has written what since the look that found them. */
+@CiTier
 final class WatchTest {
   private static final List<String> QUEUES = List.of("q", "r");
   private static final List<Integer> PRIORITIES = List.of(Integer.MAX_VALUE, 5, 1, 0, -1, -3, Integer.MIN_VALUE);

@@ -10,6 +10,7 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.CiTier;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -219,6 +220,7 @@ final class JobChangesTest {
   }
 
   @Test
+  @CiTier
   void a_change_that_needs_a_held_job_keeps_no_other_waiting_and_goes_on_when_that_is_free() throws SQLException {
     try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect(); Statement typed = prompt.createStatement()) {
       Api api = database.serve();

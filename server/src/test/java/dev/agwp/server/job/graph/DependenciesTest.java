@@ -13,6 +13,7 @@ import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.faults.DatabaseLine;
+import dev.agwp.testing.CiTier;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -222,6 +223,7 @@ final class DependenciesTest {
   }
 
   @Test
+  @CiTier
   void no_job_waits_for_ever_for_one_that_ended_on_another_replica_as_it_was_enqueued() {
     try (TestDatabase database = TestDatabase.postgresql()) {
       Api one = database.serve();

@@ -8,6 +8,7 @@ import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.sqlite.DiskReserve;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.Thorough;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.assertj.core.util.introspection.FieldSupport;
 import org.junit.jupiter.api.Test;
 
 /** What is left of the disk of an SQLite file is kept for jobs to end. */
+@Thorough
 final class AlmostFullDiskTest {
   private static final String VALIDATED = "\"validation\": {\"queue\": \"q\"}";
 

@@ -9,6 +9,7 @@ import dev.agwp.server.lease.Leases;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.Thorough;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -276,6 +277,7 @@ final class IntegrateTest {
   }
 
   @EveryDatabase
+  @Thorough
   void a_page_of_integrations_of_many_long_paths_is_cut_and_the_next_one_goes_on_there(TestDatabase database) {
     Api api = database.serve();
     Leases leases = Leases.of(api);

@@ -12,6 +12,7 @@ import dev.agwp.server.testing.Signer;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Webhooks;
 import dev.agwp.spec.audit.CheckpointKey;
+import dev.agwp.testing.CiTier;
 import java.io.IOException;
 import java.net.URI;
 import java.security.GeneralSecurityException;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /** The dashboard, in a real browser and on a real server. */
+@CiTier
 final class DashboardTest {
   private static final String MARKUP = "<img src=x onerror=alert(1)>";
 

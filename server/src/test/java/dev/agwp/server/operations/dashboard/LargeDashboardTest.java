@@ -13,6 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The dashboard of a server with many jobs: more than one call looks at, and under {@code -Dthorough} 100,000. */
+@Thorough
 final class LargeDashboardTest {
   private static final int JOBS = Thorough.ASKED ? 100_000 : 12_000;
   /** Of a hundred 1 is claimed, 9 are dead, 40 queued and 50 succeeded; queues take turns by the hundred. */

@@ -21,6 +21,7 @@ import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.Signer;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.spec.audit.CheckpointKey;
+import dev.agwp.testing.CiTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** What is removed is in an archive before (ADR-0035). */
 @Execution(ExecutionMode.CONCURRENT)
+@CiTier
 public final class ArchiveTest {
   private static final Duration MOMENT = Duration.ofSeconds(1);
 

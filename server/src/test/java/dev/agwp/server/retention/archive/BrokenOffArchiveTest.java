@@ -9,6 +9,7 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.LogLines;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.CiTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Retention goes on after a failure that nobody foresaw, but not as if its file had been written. */
+@CiTier
 final class BrokenOffArchiveTest {
   @EveryDatabase
   void no_job_is_removed_whose_file_was_broken_off_and_the_turn_is_given_back(TestDatabase database, @TempDir Path archive) throws IOException {

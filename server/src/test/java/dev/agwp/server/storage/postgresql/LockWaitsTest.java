@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.Thorough;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** For how long a server waits only briefly (ADR-0067). */
+@Thorough
 final class LockWaitsTest {
   private static final SQLException IN_VAIN = new SQLException("lock timeout", "55P03");
   private static final String OLDEST = "select txid_snapshot_xmin(txid_current_snapshot())";

@@ -2,6 +2,7 @@ package dev.agwp.spec.diff.gate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -31,6 +32,7 @@ final class ChangelogTest {
   }
 
   @Test
+  @CiTier
   void a_changelog_has_a_section_for_each_release_in_the_history() throws IOException {
     Command.installed("git", "git");
     write("old.yaml", "1.0.0", "a");
@@ -58,6 +60,7 @@ final class ChangelogTest {
   }
 
   @Test
+  @CiTier
   void how_somebody_has_set_up_git_changes_no_changelog() throws IOException {
     Command.installed("git", "git");
     Path api = Files.createDirectory(folder.resolve("api"));

@@ -3,6 +3,7 @@ package dev.agwp.spec.diff.gate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -73,6 +74,7 @@ final class HostileInputTest {
   }
 
   @Test
+  @CiTier
   void a_file_that_is_named_as_the_base_does_not_stand_in_for_it() throws IOException {
     assumeTrue(Command.isInstalled("git") || Command.inCi(), "git is not installed");
     compareWith("paths: {/y: {get: {}}}", "--format=table");

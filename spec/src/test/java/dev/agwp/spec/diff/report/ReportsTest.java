@@ -9,6 +9,7 @@ import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.dialect.Dialects;
 import dev.agwp.spec.Tool;
 import dev.agwp.spec.diff.gate.ContractDiffCommand;
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -156,6 +157,7 @@ final class ReportsTest {
   }
 
   @Test
+  @CiTier
   void sarif_is_as_its_published_schema_wants_it() throws IOException {
     Path installed = Tool.ofNode("spectral").getParent().getParent().getParent();
     write("sarif.json", report("sarif"));

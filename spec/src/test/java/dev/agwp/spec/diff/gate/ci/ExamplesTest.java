@@ -8,6 +8,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.agwp.spec.Tool;
 import dev.agwp.spec.diff.gate.ContractDiffCommand;
 import dev.agwp.spec.diff.gate.Run;
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Thorough;
 import java.io.File;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The examples for other people's CI do what they say, in a clone as a CI makes it. */
+@CiTier
 final class ExamplesTest {
   private static final Path EXAMPLES = Path.of("contract-diff").toAbsolutePath();
   private static final String GIT = "git -c user.name=a -c user.email=a@agwp.example";

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.agwp.spec.diff.gate.ContractDiffCommand;
 import dev.agwp.spec.diff.gate.Run;
 import dev.agwp.spec.diff.source.Git;
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The gate in the repository of a team: revisions of git, its settings, and what it decided for itself. */
+@CiTier
 final class GateInCiTest {
   private static final String SHOP = """
       openapi: 3.0.3
