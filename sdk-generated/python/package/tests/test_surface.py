@@ -10,17 +10,11 @@ import unittest
 from pathlib import Path
 
 import agwp
-from surface import surface
 
 HERE = Path(__file__).resolve().parent
 
 
 class SurfaceTest(unittest.TestCase):
-    def test_what_the_released_package_offers_is_offered(self) -> None:
-        released = set((HERE / "released.txt").read_text().splitlines())
-        self.assertGreater(len(released), 800)
-        self.assertEqual([], sorted(released - surface()))
-
     def test_a_name_that_is_none_is_an_error(self) -> None:
         with self.assertRaises(AttributeError):
             agwp.Clinet  # type: ignore[attr-defined]

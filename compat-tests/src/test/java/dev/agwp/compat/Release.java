@@ -1,6 +1,7 @@
 package dev.agwp.compat;
 
 import dev.agwp.testing.Command;
+import dev.agwp.testing.Command.Finished;
 import dev.agwp.testing.History;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,10 +13,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
-/** The server and the worker of a release, built from exactly its commit and kept under target/ by that. */
+/**
+ * The server and the worker of a release, built from exactly its commit. A commit never changes, so its build is kept in the user's cache.
+ *
+ * @param version a version in spec/released, or one of {@link Releases#RELEASED_COMMITS}
+ */
 public record Release(String version, Path folder) {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
-  private static final Path BUILT = Path.of("target/released").toAbsolutePath();
+  private static final Path BUILT = Path.of(System.getenv().getOrDefault("XDG_CACHE_HOME", System.getProperty("user.home") + "/.cache"))
+      .resolve("agwp/releases");
   private static final List<String> MODULES = List.of("spec", "server", "sdk-java");
 
   public Path serverJar() {
@@ -28,7 +34,7 @@ public record Release(String version, Path folder) {
 
   /** Skips the test where this folder has no history to build from; in CI that fails. */
   public static synchronized Release of(String version) {
-    if (!Files.isDirectory(ROOT.resolve("spec/released").resolve(version))) {
+    if (!Releases.promised().contains(version)) {
       throw new AssertionError("there is no release " + version + " in spec/released");
     }
     Optional<Release> found = find(version);
@@ -51,8 +57,15 @@ public record Release(String version, Path folder) {
   }
 
   private static Optional<Release> find(String version) {
-    return History.commitsThatAdded(ROOT, "spec/released/" + version + "/SHA256SUMS").stream().findFirst()
-        .map(commit -> new Release(version, BUILT.resolve(commit)));
+    return commitOf(version).map(commit -> new Release(version, BUILT.resolve(commit)));
+  }
+
+  private static Optional<String> commitOf(String version) {
+    if (Releases.RELEASED_COMMITS.containsKey(version)) {
+      Finished parsed = Command.run(ROOT, List.of("git", "rev-parse", "--verify", version + "^{commit}"));
+      return parsed.status() == 0 ? Optional.of(parsed.output().strip()) : Optional.empty();
+    }
+    return History.commitsThatAdded(ROOT, "spec/released/" + version + "/SHA256SUMS").stream().findFirst();
   }
 
   private boolean isBuilt() {
@@ -61,7 +74,9 @@ public record Release(String version, Path folder) {
 
   /** With all others that are run, in one run of Maven: most of what a build takes by itself is its start. */
   private static void buildWhatIsMissing(String asked) {
-    List<Release> missing = Stream.concat(Stream.of(asked), Releases.built().stream()).distinct().flatMap(version -> find(version).stream())
+    // A released commit has the Maven coordinates of the release before it, so the two cannot share a reactor.
+    List<String> others = Releases.RELEASED_COMMITS.containsKey(asked) ? List.of() : Releases.built();
+    List<Release> missing = Stream.concat(Stream.of(asked), others.stream()).distinct().flatMap(version -> find(version).stream())
         .filter(release -> !release.isBuilt()).toList();
     StringBuilder told = new StringBuilder();
     missing.forEach(release -> told.append(release.unpack()));

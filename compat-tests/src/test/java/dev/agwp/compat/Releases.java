@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 /** The releases there are: a folder each in spec/released, from the oldest on, and {@code current}, which is what stands here today. */
 public final class Releases {
   public static final String CURRENT = "current";
+  /** Commits of main that count as released, with the version that each reports. */
+  static final Map<String, String> RELEASED_COMMITS = Map.of("c026766b", "1.5.0", "d35a6153", "1.7.0");
   private static final Path SPEC = Path.of("../spec").toAbsolutePath().normalize();
   private static final Map<String, Contract> CONTRACTS = new ConcurrentHashMap<>();
 
@@ -28,6 +30,16 @@ public final class Releases {
 
   static List<String> releasedIn(Path spec) {
     return History.releases(spec.resolve("released")).stream().map(folder -> folder.getFileName().toString()).toList();
+  }
+
+  /** Everything that programs may have been written against: the releases, and the commits of main that count as released. */
+  public static List<String> promised() {
+    return Stream.concat(released().stream(), RELEASED_COMMITS.keySet().stream().sorted()).toList();
+  }
+
+  /** The version that a release or a released commit reports. */
+  public static String versionOf(String release) {
+    return RELEASED_COMMITS.getOrDefault(release, release);
   }
 
   public static String newest() {

@@ -43,7 +43,7 @@ public record SdkFolder(String language, Path folder, Path target, Toolchain too
   }
 
   /** Lays the hand-written part over the generated one, with the version, the {@code .proto} and the licence of this release. */
-  void putTogether(String version) {
+  public void putTogether(String version) {
     Path source = folder.resolve("package");
     try (Stream<Path> files = Files.walk(source); InputStream proto = SdkFolder.class.getResourceAsStream(PROTO)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {

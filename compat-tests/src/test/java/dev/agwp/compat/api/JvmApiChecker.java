@@ -1,0 +1,116 @@
+package dev.agwp.compat.api;
+
+import dev.agwp.compat.Release;
+import dev.agwp.compat.Releases;
+import japicmp.cmp.JApiCmpArchive;
+import japicmp.cmp.JarArchiveComparator;
+import japicmp.cmp.JarArchiveComparatorOptions;
+import japicmp.model.AccessModifier;
+import japicmp.model.JApiBehavior;
+import japicmp.model.JApiClass;
+import japicmp.model.JApiCompatibility;
+import japicmp.model.JApiCompatibilityChangeType;
+import japicmp.model.JApiParameter;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Compares jars with japicmp. A change counts if it breaks binary or source compatibility. */
+final class JvmApiChecker implements ApiChecker {
+  /** The packages of users. The commands in {@code worker} are not a library, and {@code internal.stock} is not promised. */
+  private static final Pattern PUBLIC_API = Pattern.compile("dev\\.agwp\\.(attestation|kotlin|sdk)\\.(?!worker\\.|internal\\.stock\\.).*");
+  /** A client gains a method with each operation, so classes that stand in for one are not promised (spec/compatibility.md). */
+  private static final Pattern CLIENT_INTERFACE = Pattern.compile("dev\\.agwp\\.kotlin\\.apis\\.\\w+Api");
+
+  private final String language;
+  private final String firstRelease;
+
+  private JvmApiChecker(String language, String firstRelease) {
+    this.language = language;
+    this.firstRelease = firstRelease;
+  }
+
+  static JvmApiChecker java() {
+    return new JvmApiChecker("java", "1.0.0");
+  }
+
+  static JvmApiChecker kotlin() {
+    return new JvmApiChecker("kotlin", "1.3.0");
+  }
+
+  @Override
+  public String language() {
+    return language;
+  }
+
+  @Override
+  public String firstRelease() {
+    return firstRelease;
+  }
+
+  @Override
+  public List<String> breakingChangesSince(Release release) throws IOException {
+    if (language.equals("kotlin")) {
+      ReleasedSdks.buildKotlin(release);
+    }
+    JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
+    options.setAccessModifier(AccessModifier.PROTECTED);
+    options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
+    List<JApiClass> classes = new JarArchiveComparator(options)
+        .compare(jars(release.folder(), Releases.versionOf(release.version())), jars(Path.of(".."), System.getProperty("agwp.version")));
+
+    List<JApiClass> compared = classes.stream().filter(JvmApiChecker::wasPublicApi).toList();
+    if (compared.isEmpty()) {
+      throw new IllegalStateException("the " + language + " SDK of " + release.version() + " has no public class");
+    }
+    return compared.stream().flatMap(type -> breakingChanges(type).stream()).toList();
+  }
+
+  private List<JApiCmpArchive> jars(Path root, String version) {
+    Stream<String> names = language.equals("kotlin")
+        ? Stream.of("sdk-generated/target/dist/agwp-kotlin")
+        : Stream.of("sdk-java/target/agwp-sdk", "spec/target/agwp-spec");
+    return names.map(name -> new JApiCmpArchive(root.resolve(name + "-" + version + ".jar").toFile(), version)).toList();
+  }
+
+  private static boolean wasPublicApi(JApiClass type) {
+    return PUBLIC_API.matcher(type.getFullyQualifiedName()).matches()
+        && type.getAccessModifier().getOldModifier().filter(access -> access.getLevel() >= AccessModifier.PROTECTED.getLevel()).isPresent();
+  }
+
+  private static List<String> breakingChanges(JApiClass type) {
+    String name = type.getFullyQualifiedName();
+    List<String> changes = new ArrayList<>(describe(name, type));
+    if (type.getNewClass().isEmpty()) {
+      return changes;
+    }
+    changes.addAll(describe(name, type.getSuperclass()));
+    type.getInterfaces().forEach(implemented -> changes.addAll(describe(name + " implements " + implemented.getFullyQualifiedName(), implemented)));
+    type.getFields().forEach(field -> changes.addAll(describe(name + "." + field.getName(), field)));
+    type.getConstructors().forEach(constructor -> changes.addAll(describe("new " + name + parameters(constructor), constructor)));
+    type.getMethods().forEach(method -> {
+      String signature = name + "." + method.getName() + parameters(method);
+      changes.addAll(describe(signature, method));
+      changes.addAll(describe(signature + " result", method.getReturnType()));
+      method.getParameters().forEach(parameter -> changes.addAll(describe(signature + " parameter", parameter)));
+    });
+    if (CLIENT_INTERFACE.matcher(name).matches()) {
+      changes.removeIf(change -> change.endsWith(JApiCompatibilityChangeType.METHOD_ADDED_TO_INTERFACE.name()));
+    }
+    return changes;
+  }
+
+  private static List<String> describe(String name, JApiCompatibility element) {
+    return element.getCompatibilityChanges().stream().filter(change -> !change.isBinaryCompatible() || !change.isSourceCompatible())
+        .map(change -> name + " " + change.getType()).toList();
+  }
+
+  private static String parameters(JApiBehavior behavior) {
+    return behavior.getParameters().stream().map(JApiParameter::getType).map(type -> type.substring(type.lastIndexOf('.') + 1))
+        .collect(Collectors.joining(", ", "(", ")"));
+  }
+}

@@ -1,0 +1,40 @@
+package dev.agwp.compat.api;
+
+import dev.agwp.compat.Release;
+import dev.agwp.testing.Command;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Compares the Python package with griffe, through {@code api/python/breaking_changes.py}. */
+final class PythonApiChecker implements ApiChecker {
+  private static final Path SCRIPTS = Path.of("api/python").toAbsolutePath();
+  private static final Path GRIFFE = Path.of("target/api/griffe").toAbsolutePath();
+
+  @Override
+  public String language() {
+    return "python";
+  }
+
+  @Override
+  public String firstRelease() {
+    return "1.3.0";
+  }
+
+  @Override
+  public List<String> breakingChangesSince(Release release) throws IOException {
+    Command.installed("python3", "python3");
+    Path current = ReleasedSdks.current(language());
+    // The environment of the SDK has the libraries that the package imports.
+    String python = current.resolve(".venv/bin/python").toString();
+    if (!Files.isDirectory(GRIFFE)) {
+      Command.run(SCRIPTS, List.of(python, "-m", "pip", "install", "--quiet", "--disable-pip-version-check", "--require-hashes",
+          "--requirement", "requirements-lock.txt", "--target", GRIFFE.toString())).orThrow();
+    }
+    ProcessBuilder compare = new ProcessBuilder(python, "-B", SCRIPTS.resolve("breaking_changes.py").toString(),
+        ReleasedSdks.sources(release, language()).toString(), current.toString());
+    compare.environment().put("PYTHONPATH", GRIFFE.toString());
+    return Command.run(compare).orThrow().lines().toList();
+  }
+}
