@@ -11,29 +11,46 @@ import sys
 import griffe
 
 PUBLIC_MODULES = ("agwp", "agwp.testing")
+PRINT_EXPORTS = """
+import importlib, sys
+module = importlib.import_module(sys.argv[1])
+for name in module.__all__:
+    value = getattr(module, name)
+    print(name, value.__module__ + "." + value.__qualname__)
+"""
 
 
-def exported_names(directory: str, module: str) -> list[str]:
-    """The package computes ``__all__`` when it is imported, which static analysis cannot see."""
-    script = f"import {module}; print(*{module}.__all__)"
-    return subprocess.run([sys.executable, "-B", "-c", script], cwd=directory, stdout=subprocess.PIPE, text=True, check=True).stdout.split()
+def exports(directory: str, module: str) -> dict[str, str]:
+    """Where each exported name is defined. The package imports its names on first use, which static analysis cannot follow."""
+    printed = subprocess.run([sys.executable, "-B", "-c", PRINT_EXPORTS, module], cwd=directory, stdout=subprocess.PIPE, text=True, check=True)
+    return dict(line.split() for line in printed.stdout.splitlines())
 
 
 def load(directory: str) -> griffe.Module:
-    loader = griffe.GriffeLoader(search_paths=[directory], allow_inspection=False, extensions=griffe.load_extensions())
+    loader = griffe.GriffeLoader(search_paths=[directory], allow_inspection=False)
     package = loader.load("agwp")
     for path in PUBLIC_MODULES:
-        if path == "agwp" or path.removeprefix("agwp.") in package.modules:
-            module = loader.modules_collection[path]
-            module.exports = exported_names(directory, path)
-            module.public = True
+        if path != "agwp" and path.removeprefix("agwp.") not in package.modules:
+            continue
+        module = loader.modules_collection[path]
+        module.public = True
+        definitions = exports(directory, path)
+        module.exports = list(definitions)
+        for name, definition in definitions.items():
+            if definition != f"{path}.{name}":
+                module.members[name] = griffe.Alias(name, definition, parent=module)
     loader.resolve_aliases(implicit=True, external=False)
     return package
 
 
+def describe(breakage: griffe.Breakage) -> str:
+    parameter = next((value for value in (breakage.old_value, breakage.new_value) if isinstance(value, griffe.Parameter)), None)
+    return f"{breakage.obj.path}{f'({parameter.name})' if parameter else ''} {breakage.kind.name}"
+
+
 def main(old: str, new: str) -> None:
     for breakage in griffe.find_breaking_changes(load(old), load(new)):
-        print(breakage.obj.path, breakage.kind.name, breakage.old_value, breakage.new_value)
+        print(describe(breakage))
 
 
 if __name__ == "__main__":

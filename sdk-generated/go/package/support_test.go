@@ -18,6 +18,9 @@ import (
 	agwp "agwp.dev/go"
 )
 
+// Assertions on elapsed time run in the thorough tier only.
+var checksElapsedTime = os.Getenv("AGWP_TEST_ELAPSED_TIME") == "true"
+
 const deadline = 20 * time.Second
 
 // server is the address of a real AGWP server.

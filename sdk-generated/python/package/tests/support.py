@@ -19,6 +19,8 @@ import agwp
 logging.getLogger("agwp").setLevel(logging.CRITICAL)
 
 SERVER = os.environ.get("AGWP_SERVER", "")
+# Assertions on elapsed time run in the thorough tier only.
+CHECKS_ELAPSED_TIME = os.environ.get("AGWP_TEST_ELAPSED_TIME") == "true"
 
 JOB: Dict[str, Any] = {
     "job_id": "j1",

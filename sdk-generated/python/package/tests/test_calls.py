@@ -12,7 +12,7 @@ from typing import Any, Dict, List
 
 import agwp
 from agwp._connection import Alarm, Alarms
-from support import JOB, LOST, SERVER, Stub, a_queue, answer, problem
+from support import CHECKS_ELAPSED_TIME, JOB, LOST, SERVER, Stub, a_queue, answer, problem
 
 TAKEN = answer(200, JOB)
 
@@ -118,7 +118,8 @@ class OptionsTest(unittest.TestCase):
             began = time.monotonic()
             with self.assertRaisesRegex(agwp.NoAnswer, "within the time allowed"):
                 client.get_job("j1", timeout=0.1, tries_max=1)
-            self.assertLess(time.monotonic() - began, 5)
+            if CHECKS_ELAPSED_TIME:
+                self.assertLess(time.monotonic() - began, 5)
 
     def test_a_time_without_end_is_taken(self) -> None:
         with Stub(TAKEN) as stub, agwp.Client(stub.url, connect_timeout=float("inf")) as client:

@@ -9,7 +9,7 @@ import unittest
 from typing import Any
 
 import agwp
-from support import JOB, LOST, SERVER, Stub, a_queue, answer, problem
+from support import CHECKS_ELAPSED_TIME, JOB, LOST, SERVER, Stub, a_queue, answer, problem
 
 TAKEN = answer(200, JOB)
 
@@ -262,7 +262,8 @@ class RepeatTest(unittest.TestCase):
         with Stub(problem(429, "resource_exhausted", Retry_After="1"), TAKEN) as stub, agwp.Client(stub.url) as client:
             began = time.monotonic()
             client.retry_job("j1")
-            self.assertGreaterEqual(time.monotonic() - began, 1.0)
+            if CHECKS_ELAPSED_TIME:
+                self.assertGreaterEqual(time.monotonic() - began, 1.0)
 
     def test_a_refused_connection_is_tried_again_whatever_the_call(self) -> None:
         with socket.socket() as bound:
@@ -271,7 +272,8 @@ class RepeatTest(unittest.TestCase):
                 began = time.monotonic()
                 with self.assertRaisesRegex(agwp.NoAnswer, "refused"):
                     client.retry_job("j1")
-                self.assertLess(time.monotonic() - began, 5)
+                if CHECKS_ELAPSED_TIME:
+                    self.assertLess(time.monotonic() - began, 5)
 
     def test_an_answer_that_trickles_ends_with_the_time_allowed(self) -> None:
         def trickle(handler: Any) -> None:
@@ -285,7 +287,8 @@ class RepeatTest(unittest.TestCase):
             began = time.monotonic()
             with self.assertRaisesRegex(agwp.NoAnswer, "within the time allowed"):
                 client.get_job("j1")
-            self.assertLess(time.monotonic() - began, 3)
+            if CHECKS_ELAPSED_TIME:
+                self.assertLess(time.monotonic() - began, 3)
 
     def test_a_closed_client_pauses_no_more(self) -> None:
         with Stub(problem(429, "resource_exhausted", Retry_After="10")) as stub, agwp.Client(stub.url) as client:

@@ -15,7 +15,7 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Any, Callable, Dict, List, Optional
 
 import agwp
-from support import SERVER, Heard, Proxy, Stub, a_job, a_queue, eventually, problem
+from support import CHECKS_ELAPSED_TIME, SERVER, Heard, Proxy, Stub, a_job, a_queue, eventually, problem
 
 PASSED = agwp.Outcome.passed("fine")
 
@@ -256,7 +256,8 @@ class WorkerTest(unittest.TestCase):
             self.proxy.down = True
             why = running.heard.await_word("lost", 6)[2]
             self.assertIn("lease ran out", why)
-            self.assertLess(time.monotonic() - claimed_at, 3.5)
+            if CHECKS_ELAPSED_TIME:
+                self.assertLess(time.monotonic() - claimed_at, 3.5)
             self.proxy.down = False
         self.assertEqual([], self.proxy.calls("/complete"))
 
@@ -395,7 +396,8 @@ class WorkerTest(unittest.TestCase):
         with Running(self.client, self.queue, handler, grace=0.2, wait_seconds=20, concurrency=2) as running:
             running.heard.await_word("claimed")
             began = time.monotonic()
-        self.assertLess(time.monotonic() - began, 3)
+        if CHECKS_ELAPSED_TIME:
+            self.assertLess(time.monotonic() - began, 3)
         self.assertTrue(handler.was_stopped.is_set())
         self.assertEqual(["claimed", "released"], running.heard.words())
         self.assertEqual(("queued", 1), (self.job(job_id).state, self.job(job_id).attempts))
@@ -414,7 +416,8 @@ class WorkerTest(unittest.TestCase):
         with Running(self.through, self.queue, Slow()) as running:
             eventually(lambda: self.job(job_id).state == "claimed")
             began = time.monotonic()
-        self.assertLess(time.monotonic() - began, 3)
+        if CHECKS_ELAPSED_TIME:
+            self.assertLess(time.monotonic() - began, 3)
         self.assertEqual(["released"], running.heard.words())
         self.assertEqual(("queued", 1), (self.job(job_id).state, self.job(job_id).attempts))
         first, second = self.proxy.calls("/claim")
@@ -732,7 +735,8 @@ class AsyncWorkerTest(unittest.IsolatedAsyncioTestCase):
             with self.assertRaises(asyncio.CancelledError):
                 await running
             began = time.monotonic()
-        self.assertLess(time.monotonic() - began, 3)
+        if CHECKS_ELAPSED_TIME:
+            self.assertLess(time.monotonic() - began, 3)
 
     async def test_a_blocked_loop_keeps_its_claim(self) -> None:
         job_id = a_job(self.client, self.queue)

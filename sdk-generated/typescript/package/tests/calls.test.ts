@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { NoAnswer } from '@agwp/sdk';
 import type { AgwpClient, ListJobsResponse } from '@agwp/sdk';
-import { aClient, answerJson, aQueue, aStub, FaultProxy, JOB } from './support.js';
+import { CHECKS_ELAPSED_TIME, aClient, answerJson, aQueue, aStub, FaultProxy, JOB } from './support.js';
 
 async function all<T>(items: AsyncIterable<T>): Promise<T[]> {
   const seen: T[] = [];
@@ -86,7 +86,9 @@ test('jobs_are_found_by_labels_and_times_and_waited_for_beside_the_time_limit', 
   assert.deepEqual(await all(client.listJobs({ queue, createdBefore: new Date(1000) })), []);
   const beganMs = performance.now();
   assert.deepEqual(await client.getJob(job.jobId, { waitSeconds: 3, requestTimeoutSeconds: 2.5, triesMax: 1 }), job);
-  assert.ok(performance.now() - beganMs > 2500);
+  if (CHECKS_ELAPSED_TIME) {
+    assert.ok(performance.now() - beganMs > 2500);
+  }
 });
 
 test('a_missing_parameter_and_a_mistyped_field_within_a_schedule_are_refused', async () => {

@@ -4,7 +4,7 @@ import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import { test } from 'node:test';
 import { AgwpClient, LostClaim, NoAnswer } from '@agwp/sdk';
-import { aClient, answerJson, aQueue, aStub, completions, FaultProxy, JOB, refused, serverUrl } from './support.js';
+import { CHECKS_ELAPSED_TIME, aClient, answerJson, aQueue, aStub, completions, FaultProxy, JOB, refused, serverUrl } from './support.js';
 
 test('every_operation_reaches_the_server', async () => {
   const client = aClient();
@@ -227,7 +227,9 @@ test('retry_after_is_waited_and_the_tries_have_a_limit', async (t) => {
   const error = await refused(new AgwpClient(stub.url, { triesMax: 2 }).retryJob('j'));
 
   assert.deepEqual([error.status, error.code, stub.seen.length], [429, 'internal', 2]);
-  assert.ok(performance.now() - beganMs >= 1000);
+  if (CHECKS_ELAPSED_TIME) {
+    assert.ok(performance.now() - beganMs >= 1000);
+  }
 });
 
 test('a_refused_connection_is_tried_again_for_every_operation', async (t) => {
@@ -242,7 +244,9 @@ test('a_refused_connection_is_tried_again_for_every_operation', async (t) => {
 
   assert.ok(error instanceof NoAnswer);
   assert.match(error.message, /the connection was refused.*that the server runs \(.*(ECONNREFUSED|Connection refused)/);
-  assert.ok(performance.now() - beganMs < 5000);
+  if (CHECKS_ELAPSED_TIME) {
+    assert.ok(performance.now() - beganMs < 5000);
+  }
   const { createServer: http } = await import('node:http');
   const late = http((_request, response) => answerJson(response, JOB));
   const answer = aClient(`http://localhost:${port}`).retryJob('j');

@@ -12,6 +12,8 @@ import { AgwpClient, AgwpError, Worker } from '@agwp/sdk';
 import type { CompleteJobRequest, CompleteJobsRequest, Job, Outcome, WorkerListener, WorkerOptions } from '@agwp/sdk';
 
 const AWAIT_MS_MAX = 20_000;
+/** Assertions on elapsed time run in the thorough tier only. */
+export const CHECKS_ELAPSED_TIME = process.env['AGWP_TEST_ELAPSED_TIME'] === 'true';
 
 export function serverUrl(): string {
   const server = process.env['AGWP_SERVER'];

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { inspect, isDeepStrictEqual } from 'node:util';
 import { Outcome, UnfencedServer } from '@agwp/sdk';
 import type { ClaimedJob } from '@agwp/sdk';
-import { aClient, answerJson, aQueue, aStub, aWorker, eventually, FaultProxy, untilAborted } from './support.js';
+import { CHECKS_ELAPSED_TIME, aClient, answerJson, aQueue, aStub, aWorker, eventually, FaultProxy, untilAborted } from './support.js';
 
 async function aJob(queue: string, more: { payload?: { [key: string]: unknown }; maxAttempts?: number } = {}): Promise<string> {
   return (await aClient().enqueueJob({ queue, ...more })).jobId;
@@ -226,7 +226,9 @@ test('a_lease_that_ran_out_while_the_server_was_unreachable_loses_the_claim', as
   const { heard } = aWorker(t, aClient(proxy.url), { queues: [queue], leaseSeconds: 2, handler: (job) => untilAborted(job.signal) });
 
   assert.match(await eventually('it is lost', () => heard.lost[0]), /lease ran out/);
-  assert.ok(performance.now() - beganMs >= 2000);
+  if (CHECKS_ELAPSED_TIME) {
+    assert.ok(performance.now() - beganMs >= 2000);
+  }
   assert.equal(proxy.count('/fail'), 0);
 });
 
@@ -409,7 +411,9 @@ test('close_ends_a_long_poll_at_once', async (t) => {
 
   await worker.close();
 
-  assert.ok(performance.now() - beganMs < 5000);
+  if (CHECKS_ELAPSED_TIME) {
+    assert.ok(performance.now() - beganMs < 5000);
+  }
   assert.equal(await ran, undefined);
   await assert.rejects(worker.run(), /runs once/);
 });

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.agwp.sdk.testing.ServerProcess;
 import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Command;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -48,6 +49,8 @@ final class TourTest {
   }
 
   private String outputOf(String page, int steps) throws IOException, InterruptedException {
+    Command.installed("curl", "curl");
+    Command.installed("sha256sum", "coreutils");
     StringBuilder script = new StringBuilder("set -eu\n");
     Matcher step = STEP.matcher(Files.readString(ROOT.resolve(page)));
     int found = 0;

@@ -7,8 +7,8 @@ import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.AgwpCommand.Running;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.Webhooks;
-import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands among names that a file of the test resolves. */
-@CiTier
+@Thorough
 final class HostNamesTest {
   @TempDir
   private Path folder;

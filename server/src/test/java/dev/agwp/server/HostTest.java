@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.TestDatabase;
-import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
 import dev.agwp.testing.SmallDisk;
+import dev.agwp.testing.Thorough;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Machines as operators have set them up. */
-@CiTier
+@Thorough
 final class HostTest {
   private static final Duration SOON = Duration.ofMinutes(1);
 

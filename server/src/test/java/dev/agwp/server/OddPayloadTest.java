@@ -10,7 +10,7 @@ import dev.agwp.server.archive.ArchiveLines;
 import dev.agwp.server.testing.AgwpCommand.Ran;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.TestDatabase;
-import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Thorough;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A payload within the contract's limits is taken, and whatever reads its job later can. */
-@CiTier
+@Thorough
 final class OddPayloadTest {
   private static final String JSON = "application/json";
   private static final String PROTOBUF = "application/x-protobuf";

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.agwp.testing.CiTier;
 import dev.agwp.testing.History;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,6 +32,7 @@ final class ReleasesTest {
   }
 
   @Test
+  @CiTier
   void a_release_has_one_commit() {
     for (Path release : History.releases(RELEASES)) {
       Path conversations = release.resolve(CutRelease.CONVERSATIONS);

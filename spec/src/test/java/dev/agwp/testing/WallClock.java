@@ -10,4 +10,9 @@ public final class WallClock {
       assertion.run();
     }
   }
+
+  /** A deadline for something that the product promises within so many seconds: that time with {@code -Dthorough}, and a generous one otherwise. */
+  public static int seconds(int promised) {
+    return Thorough.ASKED ? promised : Math.max(promised, 30);
+  }
 }

@@ -9,7 +9,6 @@ import japicmp.model.AccessModifier;
 import japicmp.model.JApiBehavior;
 import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
-import japicmp.model.JApiCompatibilityChangeType;
 import japicmp.model.JApiParameter;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,8 +22,12 @@ import java.util.stream.Stream;
 final class JvmApiChecker implements ApiChecker {
   /** The packages of users. The commands in {@code worker} are not a library, and {@code internal.stock} is not promised. */
   private static final Pattern PUBLIC_API = Pattern.compile("dev\\.agwp\\.(attestation|kotlin|sdk)\\.(?!worker\\.|internal\\.stock\\.).*");
-  /** A client gains a method with each operation, so classes that stand in for one are not promised (spec/compatibility.md). */
-  private static final Pattern CLIENT_INTERFACE = Pattern.compile("dev\\.agwp\\.kotlin\\.apis\\.\\w+Api");
+  /**
+   * Not promised (spec/compatibility.md): a client interface gains a method with each operation, and {@code copy} of a Kotlin message gains a
+   * parameter with each field.
+   */
+  private static final Pattern NOT_PROMISED =
+      Pattern.compile("dev\\.agwp\\.kotlin\\.(apis\\..* METHOD_ADDED_TO_INTERFACE|models\\.\\w+\\.copy\\(.* METHOD_REMOVED)");
 
   private final String language;
   private final String firstRelease;
@@ -67,7 +70,7 @@ final class JvmApiChecker implements ApiChecker {
     if (compared.isEmpty()) {
       throw new IllegalStateException("the " + language + " SDK of " + release.version() + " has no public class");
     }
-    return compared.stream().flatMap(type -> breakingChanges(type).stream()).toList();
+    return compared.stream().flatMap(type -> breakingChanges(type).stream()).filter(NOT_PROMISED.asMatchPredicate().negate()).toList();
   }
 
   private List<JApiCmpArchive> jars(Path root, String version) {
@@ -91,16 +94,15 @@ final class JvmApiChecker implements ApiChecker {
     changes.addAll(describe(name, type.getSuperclass()));
     type.getInterfaces().forEach(implemented -> changes.addAll(describe(name + " implements " + implemented.getFullyQualifiedName(), implemented)));
     type.getFields().forEach(field -> changes.addAll(describe(name + "." + field.getName(), field)));
-    type.getConstructors().forEach(constructor -> changes.addAll(describe("new " + name + parameters(constructor), constructor)));
+    // Kotlin's synthetic constructor for default arguments changes with each new field, and no source code can name it.
+    type.getConstructors().stream().filter(constructor -> !parameters(constructor).endsWith("DefaultConstructorMarker)"))
+        .forEach(constructor -> changes.addAll(describe("new " + name + parameters(constructor), constructor)));
     type.getMethods().forEach(method -> {
       String signature = name + "." + method.getName() + parameters(method);
       changes.addAll(describe(signature, method));
       changes.addAll(describe(signature + " result", method.getReturnType()));
       method.getParameters().forEach(parameter -> changes.addAll(describe(signature + " parameter", parameter)));
     });
-    if (CLIENT_INTERFACE.matcher(name).matches()) {
-      changes.removeIf(change -> change.endsWith(JApiCompatibilityChangeType.METHOD_ADDED_TO_INTERFACE.name()));
-    }
     return changes;
   }
 

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @MethodSource("languages")
 @Execution(ExecutionMode.CONCURRENT)
 @CiTier
+@Order(0)
 public final class KeptLeasesConformanceTest extends DrivenWorker {
   private static final int LEASE_SECONDS = 4;
 

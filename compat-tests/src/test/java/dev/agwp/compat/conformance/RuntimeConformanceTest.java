@@ -28,6 +28,7 @@ import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @MethodSource("languages")
 @Execution(ExecutionMode.CONCURRENT)
 @CiTier
+@Order(2)
 public final class RuntimeConformanceTest extends DrivenWorker {
   RuntimeConformanceTest(String language) {
     super(language);
@@ -200,7 +202,7 @@ public final class RuntimeConformanceTest extends DrivenWorker {
     claimed(spent, 1);
     claimed(whole, 1);
     Job renewed = await().atMost(WITHIN).until(() -> client.getJob(spent), job -> !runsOut.equals(job.getLeaseExpiresAt()));
-    assertThat(renewed.getLeaseExpiresAt().minus(lease)).as("when the spent lease was renewed").isBefore(runsOut);
+    WallClock.check(() -> assertThat(renewed.getLeaseExpiresAt().minus(lease)).as("when the spent lease was renewed").isBefore(runsOut));
     awaitHeartbeats(whole, 1);
     WallClock.check(() -> assertThat(Duration.ofNanos(heartbeats(whole).get(0).nanos() - beforeWholeNanos)).isGreaterThan(lease.dividedBy(6)));
     assertKeptToItsEnd(spent);

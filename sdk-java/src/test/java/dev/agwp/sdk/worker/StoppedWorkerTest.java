@@ -11,7 +11,6 @@ import dev.agwp.sdk.model.Lease;
 import dev.agwp.sdk.testing.FaultProxy;
 import dev.agwp.sdk.testing.FaultProxy.Fault;
 import dev.agwp.sdk.testing.SharedServer;
-import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Thorough;
 import java.io.File;
@@ -35,7 +34,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** ag-worker --once as a step of a pipeline, which may be broken off at any moment. */
 @Execution(ExecutionMode.CONCURRENT)
-@CiTier
+@Thorough
 final class StoppedWorkerTest {
   private static final Duration WITHIN = Duration.ofMinutes(1);
   private static final int MORE_THAN_A_CALL_TRIES = 8;
@@ -88,7 +87,6 @@ final class StoppedWorkerTest {
   }
 
   @Test
-  @Thorough
   void where_the_server_hangs_it_says_before_it_ends_that_the_verdict_is_not_delivered() throws IOException {
     try (FaultProxy proxy = new FaultProxy(SharedServer.uri())) {
       proxy.faults(request -> request.line().contains(jobId) ? Fault.STALLED_BODY : Fault.PASS);

@@ -23,6 +23,7 @@ import dev.agwp.server.testing.LogLines;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Thorough;
+import dev.agwp.testing.WallClock;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -124,10 +125,11 @@ final class IssuerKeysTest {
 
       Files.writeString(file, "{\"keys\": [");
       api.as(ISSUER.token(AS_EVER)).get("/v1/queues").ok();
-      await().during(3, SECONDS).atMost(5, SECONDS).until(() -> api.as(ISSUER.token(AS_EVER)).get("/v1/queues").status() == 200);
+      await().during(3, SECONDS).atMost(WallClock.seconds(5), SECONDS)
+          .until(() -> api.as(ISSUER.token(AS_EVER)).get("/v1/queues").status() == 200);
 
       Files.writeString(file, NEXT.jwks());
-      await().atMost(5, SECONDS).until(() -> api.as(NEXT.token(AS_EVER)).get("/v1/queues").status() == 200);
+      await().atMost(WallClock.seconds(5), SECONDS).until(() -> api.as(NEXT.token(AS_EVER)).get("/v1/queues").status() == 200);
       api.as(ISSUER.token(Map.of("jti", "another"))).get("/v1/queues").refused(401, "unauthenticated");
     }
   }

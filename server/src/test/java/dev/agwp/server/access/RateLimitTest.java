@@ -10,7 +10,7 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.RawHttp;
 import dev.agwp.server.testing.TestDatabase;
-import dev.agwp.testing.Thorough;
+import dev.agwp.testing.WallClock;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
@@ -62,7 +62,7 @@ final class RateLimitTest {
       RawHttp raw = new RawHttp(api.base());
       await().until(() -> raw.send("GET /v1/queues HTTP/1.1", "Authorization: Bearer " + token + "\r\n", new byte[0])
           .startsWith("HTTP/1.1 429 Too Many Requests\r\n"));
-      await().atMost(Thorough.ASKED ? 3 : 30, SECONDS).until(() -> busy.get("/v1/queues").status() == 200);
+      await().atMost(WallClock.seconds(3), SECONDS).until(() -> busy.get("/v1/queues").status() == 200);
     }
   }
 }

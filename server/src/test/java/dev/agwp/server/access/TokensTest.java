@@ -10,6 +10,7 @@ import dev.agwp.server.caller.Scope;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.WallClock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Bearer tokens, as their holders meet them. */
 final class TokensTest {
   /** What "within seconds" is held to. */
-  private static final int FELT_WITHIN_SECONDS = 4;
+  private static final int FELT_WITHIN_SECONDS = WallClock.seconds(4);
   private static final Scope[] EVERY_SCOPE = Scope.values();
 
   @EveryDatabase

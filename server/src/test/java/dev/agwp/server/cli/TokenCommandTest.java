@@ -11,6 +11,7 @@ import dev.agwp.server.testing.AgwpCommand.Running;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.testing.CiTier;
+import dev.agwp.testing.WallClock;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -71,7 +72,7 @@ final class TokenCommandTest {
       assertThat(output).matches(A_TOKEN);
       String token = output.strip();
       String id = token.split("_", 3)[1];
-      await().atMost(5, SECONDS).until(() -> enqueue(server, null, "shared").statusCode() == 401);
+      await().atMost(WallClock.seconds(5), SECONDS).until(() -> enqueue(server, null, "shared").statusCode() == 401);
       assertThat(enqueue(server, token, "shared").statusCode()).isEqualTo(201);
       assertThat(enqueue(server, token, "other").statusCode()).isEqualTo(403);
 
@@ -83,7 +84,7 @@ final class TokenCommandTest {
       Ran revoked = here("token", "revoke", "--db", database.url(), id);
       assertThat(revoked.status()).isZero();
       assertThat(revoked.output()).contains("The token " + id + " of ci is revoked since ");
-      await().atMost(5, SECONDS).until(() -> enqueue(server, token, "shared").statusCode() == 401);
+      await().atMost(WallClock.seconds(5), SECONDS).until(() -> enqueue(server, token, "shared").statusCode() == 401);
       assertThat(here("token", "revoke", "--db", database.url(), id).output()).isEqualTo(revoked.output());
     }
   }

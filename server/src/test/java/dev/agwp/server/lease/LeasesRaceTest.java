@@ -7,7 +7,7 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Timed;
-import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Thorough;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -21,7 +21,7 @@ import java.util.stream.LongStream;
 
 /** Many holders at once on overlapping folders; what the tables tell afterwards is held against what must be true at every instant. */
 @Timed
-@CiTier
+@Thorough
 final class LeasesRaceTest {
   private static final int HOLDERS = 32;
   private static final int ROUNDS = 20;

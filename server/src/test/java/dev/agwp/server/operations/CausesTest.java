@@ -10,7 +10,7 @@ import dev.agwp.server.testing.AgwpCommand.Running;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
-import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What somebody does to the database of a running server is named, by its log, by /readyz or by the doctor. */
 @Execution(ExecutionMode.CONCURRENT)
-@CiTier
+@Thorough
 final class CausesTest {
   private static final Duration WITHIN = Duration.ofMinutes(1);
   private static final String REPLACED = "the file of the database was deleted or replaced";

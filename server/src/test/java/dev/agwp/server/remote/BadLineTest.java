@@ -8,7 +8,7 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Webhooks;
 import dev.agwp.server.testing.faults.Gateway;
-import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Thorough;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The commands that call a server, through a gateway that loses answers. */
-@CiTier
+@Thorough
 final class BadLineTest {
   private final TestDatabase database = TestDatabase.sqlite();
   private final Api api = database.serve(Webhooks.LOOPBACK);

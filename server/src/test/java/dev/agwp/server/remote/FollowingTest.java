@@ -10,7 +10,7 @@ import dev.agwp.server.testing.AgwpCommand.Ran;
 import dev.agwp.server.testing.AgwpCommand.Running;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.TestDatabase;
-import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands that follow something, while their server or its database is away. */
-@CiTier
+@Thorough
 final class FollowingTest {
   private static final Duration LONG = Duration.ofSeconds(60);
 

@@ -12,7 +12,6 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
-import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Thorough;
 import java.io.File;
 import java.io.IOException;
@@ -29,7 +28,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** What went wrong in other job systems after years, tried here. */
 @Execution(ExecutionMode.CONCURRENT)
-@CiTier
+@Thorough
 final class PublicReportsTest {
   private static final Duration DAY = Duration.ofDays(1);
   private static final Retention ALL_FOR_A_DAY = new Retention(DAY, DAY, DAY, null, null, null, null, null);
@@ -234,7 +233,6 @@ final class PublicReportsTest {
 
   // As Akash Console #2739.
   @EveryDatabase
-  @Thorough
   void servers_that_end_soon_after_they_started_get_on_with_it_all_the_same(TestDatabase database) {
     Api api = database.serve();
     enqueue(api, 120);

@@ -12,6 +12,7 @@ import dev.agwp.server.caller.Scope;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.WallClock;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -30,7 +31,7 @@ final class RollOutTest {
 
       database.aToken("ci", Scope.READ);
 
-      await().atMost(4, SECONDS).until(() -> api.get("/v1/queues").status() == 401);
+      await().atMost(WallClock.seconds(4), SECONDS).until(() -> api.get("/v1/queues").status() == 401);
     }
   }
 

@@ -13,6 +13,7 @@ import dev.agwp.server.http.connection.Limits;
 import dev.agwp.server.testing.Certificates;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Thorough;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -83,6 +84,7 @@ final class HostileTlsTest {
   }
 
   @Test
+  @Thorough
   void a_session_is_not_resumed_once_its_certificate_has_expired() throws Exception {
     URI server = serve(1_000_000);
     authority.signEndingSoon("short-lived", "CN=worker", 20);
@@ -115,6 +117,7 @@ final class HostileTlsTest {
 
   @ParameterizedTest
   @CsvSource({"2, true", "205, false"})
+  @Thorough
   void a_record_full_of_key_updates_ends_its_connection(int updates, boolean toBeAnswered) throws Exception {
     try (HandMadeClient client = stranger(serve(1_000_000))) {
       assertEnds(() -> {
@@ -126,6 +129,7 @@ final class HostileTlsTest {
 
   @ParameterizedTest
   @CsvSource({"false", "true"})
+  @Thorough
   void a_connection_has_a_kibibyte_of_key_updates(boolean toBeAnswered) throws Exception {
     try (HandMadeClient client = stranger(serve(1_000_000))) {
       for (int i = 0; i < 204; i++) {
@@ -141,6 +145,7 @@ final class HostileTlsTest {
   }
 
   @Test
+  @Thorough
   void a_request_may_come_a_byte_in_each_record() throws Exception {
     try (HandMadeClient client = stranger(serve(1_000_000))) {
       for (byte next : ("GET /healthz HTTP/1.1\r\nHost: " + "x".repeat(200) + "\r\n\r\n").getBytes(US_ASCII)) {
@@ -152,6 +157,7 @@ final class HostileTlsTest {
   }
 
   @Test
+  @Thorough
   void a_request_that_comes_together_with_the_end_of_its_client_is_answered() throws Exception {
     try (HandMadeClient client = stranger(serve(1_000_000))) {
       client.send(client.get("/healthz"), client.sealed(ALERT, CLOSE_NOTIFY, 4_000));
@@ -162,6 +168,7 @@ final class HostileTlsTest {
 
   /** For each of them the JDK would copy all before, on a thread that reads for all. */
   @Test
+  @Thorough
   void a_hello_in_endless_crumbs_ends_its_connection() throws IOException {
     try (Socket client = halfAHello(serve(1_000_000))) {
       assertEnds(() -> {
@@ -174,6 +181,7 @@ final class HostileTlsTest {
   }
 
   @Test
+  @Thorough
   void a_handshake_that_is_blown_up_with_warnings_ends_its_connection() throws Exception {
     try (HandMadeClient client = new HandMadeClient(serve(1_000_000))) {
       assertEnds(() -> {
@@ -188,6 +196,7 @@ final class HostileTlsTest {
   }
 
   @Test
+  @Thorough
   void where_unfinished_records_take_the_memory_for_them_who_has_stalled_is_closed_and_who_comes_is_served() throws Exception {
     URI server = serve(40_000);
     try (Socket one = halfAHello(server); Socket other = halfAHello(server); HandMadeClient honest = stranger(server)) {
