@@ -11,6 +11,8 @@ import sys
 import griffe
 
 PUBLIC_MODULES = ("agwp", "agwp.testing")
+# The generator's pydantic validators have public names, but only pydantic calls them.
+VALIDATOR_SUFFIX = "_validate_regular_expression"
 PRINT_EXPORTS = """
 import importlib, sys
 module = importlib.import_module(sys.argv[1])
@@ -21,7 +23,7 @@ for name in module.__all__:
 
 
 def exports(directory: str, module: str) -> dict[str, str]:
-    """Where each exported name is defined. The package imports its names on first use, which static analysis cannot follow."""
+    """Where each exported name is defined. For a module that computes ``__all__``, which static analysis cannot follow."""
     printed = subprocess.run([sys.executable, "-B", "-c", PRINT_EXPORTS, module], cwd=directory, stdout=subprocess.PIPE, text=True, check=True)
     return dict(line.split() for line in printed.stdout.splitlines())
 
@@ -34,6 +36,8 @@ def load(directory: str) -> griffe.Module:
             continue
         module = loader.modules_collection[path]
         module.public = True
+        if module.exports:
+            continue
         definitions = exports(directory, path)
         module.exports = list(definitions)
         for name, definition in definitions.items():
@@ -50,7 +54,8 @@ def describe(breakage: griffe.Breakage) -> str:
 
 def main(old: str, new: str) -> None:
     for breakage in griffe.find_breaking_changes(load(old), load(new)):
-        print(describe(breakage))
+        if not breakage.obj.name.endswith(VALIDATOR_SUFFIX):
+            print(describe(breakage))
 
 
 if __name__ == "__main__":

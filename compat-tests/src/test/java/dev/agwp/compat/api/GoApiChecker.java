@@ -30,6 +30,7 @@ final class GoApiChecker implements ApiChecker {
     String released = TARGET.resolve("go-" + release.version() + ".export").toString();
     Command.run(ReleasedSdks.sources(release, language()), List.of(apidiff, "-m", "-w", released, MODULE)).orThrow();
     String report = Command.run(ReleasedSdks.current(language()), List.of(apidiff, "-m", "-incompatible", released, MODULE)).orThrow();
-    return report.lines().filter(line -> !line.startsWith("Ignoring internal package")).map(line -> line.replaceFirst("^- ", "")).toList();
+    return report.lines().filter(line -> !line.startsWith("Ignoring internal package") && !line.startsWith("- Version: value changed"))
+        .map(line -> line.replaceFirst("^- ", "")).toList();
   }
 }

@@ -23,11 +23,11 @@ final class JvmApiChecker implements ApiChecker {
   /** The packages of users. The commands in {@code worker} are not a library, and {@code internal.stock} is not promised. */
   private static final Pattern PUBLIC_API = Pattern.compile("dev\\.agwp\\.(attestation|kotlin|sdk)\\.(?!worker\\.|internal\\.stock\\.).*");
   /**
-   * Not promised (spec/compatibility.md): a client interface gains a method with each operation, and {@code copy} of a Kotlin message gains a
-   * parameter with each field.
+   * Not promised (spec/compatibility.md): classes that implement a client interface, which changes with each operation, and {@code copy} of a
+   * Kotlin message, which gains a parameter with each field.
    */
-  private static final Pattern NOT_PROMISED =
-      Pattern.compile("dev\\.agwp\\.kotlin\\.(apis\\..* METHOD_ADDED_TO_INTERFACE|models\\.\\w+\\.copy\\(.* METHOD_REMOVED)");
+  private static final Pattern NOT_PROMISED = Pattern.compile(
+      "dev\\.agwp\\.kotlin\\.(apis\\..* METHOD_(ADDED_TO_INTERFACE|ABSTRACT_NOW_DEFAULT)|models\\.\\w+\\.copy\\(.* METHOD_REMOVED)");
 
   private final String language;
   private final String firstRelease;
@@ -85,6 +85,11 @@ final class JvmApiChecker implements ApiChecker {
         && type.getAccessModifier().getOldModifier().filter(access -> access.getLevel() >= AccessModifier.PROTECTED.getLevel()).isPresent();
   }
 
+  /** japicmp also compares a method that was private and has become public. */
+  private static boolean wasHidden(JApiBehavior behavior) {
+    return behavior.getAccessModifier().getOldModifier().filter(access -> access.getLevel() < AccessModifier.PROTECTED.getLevel()).isPresent();
+  }
+
   private static List<String> breakingChanges(JApiClass type) {
     String name = type.getFullyQualifiedName();
     List<String> changes = new ArrayList<>(describe(name, type));
@@ -97,7 +102,7 @@ final class JvmApiChecker implements ApiChecker {
     // Kotlin's synthetic constructor for default arguments changes with each new field, and no source code can name it.
     type.getConstructors().stream().filter(constructor -> !parameters(constructor).endsWith("DefaultConstructorMarker)"))
         .forEach(constructor -> changes.addAll(describe("new " + name + parameters(constructor), constructor)));
-    type.getMethods().forEach(method -> {
+    type.getMethods().stream().filter(method -> !wasHidden(method)).forEach(method -> {
       String signature = name + "." + method.getName() + parameters(method);
       changes.addAll(describe(signature, method));
       changes.addAll(describe(signature + " result", method.getReturnType()));

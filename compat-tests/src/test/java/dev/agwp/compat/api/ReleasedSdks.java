@@ -8,6 +8,7 @@ import dev.agwp.testing.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Builds the SDKs of a release from its own contract, templates and hand-written code, once, in the directory of that release. */
@@ -25,8 +26,12 @@ final class ReleasedSdks {
         .findFirst().orElseThrow();
     Path done = sdk.target().resolveSibling(language + ".assembled");
     if (!Files.exists(done)) {
-      Command.run(sdk.folder(), Command.java("-jar", System.getProperty("agwp.generator"), "generate", "--config", "generator.yaml",
-          "--template-dir", "templates", "--input-spec", "../../spec/openapi.yaml", "--output", sdk.target().toString())).orThrow();
+      List<String> generate = new ArrayList<>(Command.java("-jar", System.getProperty("agwp.generator"), "generate", "--config", "generator.yaml",
+          "--input-spec", "../../spec/openapi.yaml", "--output", sdk.target().toString()));
+      if (Files.isDirectory(sdk.folder().resolve("templates"))) {
+        generate.addAll(List.of("--template-dir", "templates"));
+      }
+      Command.run(sdk.folder(), generate).orThrow();
       sdk.putTogether(Releases.versionOf(release.version()));
       Files.createFile(done);
     }
