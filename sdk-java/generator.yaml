@@ -14,6 +14,9 @@ additionalProperties:
   generateConstructorWithAllArgs: false
   dateLibrary: java8
   sourceFolder: java
+# Kotlin would enforce JSpecify's annotation, and reject code that compiled against earlier releases.
+importMappings:
+  Nullable: dev.agwp.sdk.nullness.Nullable
 # claimJob was released with a bare list for its answer, and Java cannot overload by the answer: see AgwpClient.
 operationIdNameMappings:
   claimJob: claimJobWith

@@ -48,6 +48,7 @@
       <version>${jakarta.annotation.version}</version>
     </dependency>
     <dependency>
+      <!-- Programs have received it through this jar, and may use it without a dependency of their own. -->
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
       <version>${jspecify.version}</version>

@@ -73,6 +73,14 @@ class Page(Answer):
     # Where the items are, where it says what comes next (in a list: its last item), and the parameter that asks for that.
     _page: ClassVar[Tuple[str, str, str]]
 
+    def keys(self) -> List[str]:
+        """The names of the fields. ``dict(page)`` uses them, and so gives the fields although iterating gives the items."""
+        return [name for name, _ in super().__iter__()]
+
+    def __getitem__(self, name: str) -> Any:
+        """The value of the field with that name; raises ``KeyError`` if there is none."""
+        return dict(super().__iter__())[name]
+
     def __copy__(self) -> Self:
         return self._going_on(super().__copy__())
 

@@ -82,6 +82,13 @@ class PagesTest(unittest.TestCase):
             self.assertEqual(1, len(stub.requests))
             self.assertEqual(page, agwp.ListJobsResponse.from_json(page.to_json()))
 
+    def test_dict_of_a_page_gives_its_fields_without_another_request(self) -> None:
+        with Stub(*THREE_PAGES) as stub, agwp.Client(stub.url) as client:
+            page = client.list_jobs(queue="q", page_size=2)
+            fields = dict(page)
+        self.assertEqual((page.jobs, "a"), (fields["jobs"], fields["next_page_token"]))
+        self.assertEqual(1, len(stub.requests))
+
     def test_the_audit_log_goes_on_after_the_last_event(self) -> None:
         def events(*seqs: int) -> Any:
             hashes = {"preimage": "AA==", "leaf_hash": "sha256:00", "chain_hash": "sha256:00"}

@@ -10,6 +10,7 @@ module dev.agwp.sdk {
 
   exports dev.agwp.sdk;
   exports dev.agwp.sdk.model;
+  exports dev.agwp.sdk.nullness;
   exports dev.agwp.sdk.testing;
   // The raw calls, which the jar has offered since it was an automatic module.
   exports dev.agwp.sdk.internal;

@@ -1,6 +1,6 @@
 package dev.agwp.sdk;
 
-import org.jspecify.annotations.NullMarked;
+import dev.agwp.sdk.nullness.NullMarked;
 
 /**
  * The server does not know the caller, code {@code unauthenticated}, or does not let it do this, {@code permission_denied}. Nothing was

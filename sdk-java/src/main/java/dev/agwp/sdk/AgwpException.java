@@ -1,9 +1,9 @@
 package dev.agwp.sdk;
 
 import dev.agwp.sdk.model.Error;
+import dev.agwp.sdk.nullness.NullMarked;
+import dev.agwp.sdk.nullness.Nullable;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A call that was refused, or whose fate is not known.

@@ -1,9 +1,9 @@
 package dev.agwp.sdk;
 
 import dev.agwp.sdk.model.Job;
+import dev.agwp.sdk.nullness.NullMarked;
+import dev.agwp.sdk.nullness.Nullable;
 import java.util.Map;
-import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** A job this worker holds. */
 @NullMarked

@@ -1,5 +1,6 @@
 package dev.agwp.sdk;
 
+import dev.agwp.sdk.nullness.NullMarked;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -8,7 +9,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Keeps a stale worker from writing to a database of yours: remembers the largest fencing token seen for a job and lets a write pass only

@@ -5,6 +5,7 @@ import dev.agwp.sdk.model.AcquireLeaseRequest;
 import dev.agwp.sdk.model.Lease;
 import dev.agwp.sdk.model.ReleaseLeaseRequest;
 import dev.agwp.sdk.model.RenewLeaseRequest;
+import dev.agwp.sdk.nullness.NullMarked;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +15,6 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,5 +1,7 @@
 package dev.agwp.sdk;
 
+import dev.agwp.sdk.nullness.NullMarked;
+import dev.agwp.sdk.nullness.Nullable;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -9,8 +11,6 @@ import java.util.Spliterators;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
-import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Every item of a list. Each iteration begins anew, asks for a page when its first item is needed, and throws {@link AgwpException} there

@@ -1,6 +1,6 @@
 package dev.agwp.sdk;
 
-import org.jspecify.annotations.NullMarked;
+import dev.agwp.sdk.nullness.NullMarked;
 
 /** Does the work of one job. */
 @FunctionalInterface

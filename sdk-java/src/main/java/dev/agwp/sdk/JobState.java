@@ -1,6 +1,6 @@
 package dev.agwp.sdk;
 
-import org.jspecify.annotations.NullMarked;
+import dev.agwp.sdk.nullness.NullMarked;
 
 /**
  * The values of {@code Job.state} this release knows. It is text and not an enum, so that a value of a later release does not break

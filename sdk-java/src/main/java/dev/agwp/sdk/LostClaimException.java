@@ -1,8 +1,8 @@
 package dev.agwp.sdk;
 
 import dev.agwp.sdk.model.Error;
-import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
+import dev.agwp.sdk.nullness.NullMarked;
+import dev.agwp.sdk.nullness.Nullable;
 
 /** The server said that the caller does not hold the job (any more). Stop working on it: somebody else may. */
 @NullMarked

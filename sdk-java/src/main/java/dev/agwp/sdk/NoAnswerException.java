@@ -1,7 +1,7 @@
 package dev.agwp.sdk;
 
-import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
+import dev.agwp.sdk.nullness.NullMarked;
+import dev.agwp.sdk.nullness.Nullable;
 
 /**
  * No answer came, so whether the server did what was asked is not known. Its code is {@code unavailable} and its status 0.

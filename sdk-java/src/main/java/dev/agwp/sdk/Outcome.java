@@ -5,11 +5,11 @@ import dev.agwp.sdk.model.Attestation;
 import dev.agwp.sdk.model.CompleteJobRequest;
 import dev.agwp.sdk.model.FailJobRequest;
 import dev.agwp.sdk.model.JobOutcome;
+import dev.agwp.sdk.nullness.NullMarked;
+import dev.agwp.sdk.nullness.Nullable;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * How an attempt ended: with a verdict ({@link #passed}, {@link #failed}), which completes the job, or without one

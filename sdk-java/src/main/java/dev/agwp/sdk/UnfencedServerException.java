@@ -1,6 +1,6 @@
 package dev.agwp.sdk;
 
-import org.jspecify.annotations.NullMarked;
+import dev.agwp.sdk.nullness.NullMarked;
 
 /**
  * A worker that requires fencing met a server that does not say it checks fencing tokens: one before release 1.2.0. The jobs it gave

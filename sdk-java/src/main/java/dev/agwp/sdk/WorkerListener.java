@@ -1,7 +1,7 @@
 package dev.agwp.sdk;
 
 import dev.agwp.sdk.model.Job;
-import org.jspecify.annotations.NullMarked;
+import dev.agwp.sdk.nullness.NullMarked;
 
 /** Hears what a {@link Worker} does, for logs and progress lines. Called on the worker's threads; be quick. What it throws is logged. */
 @NullMarked

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.agwp.sdk.model.Job;
+import dev.agwp.sdk.nullness.NullMarked;
+import dev.agwp.sdk.nullness.Nullable;
 import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.AnnotatedParameterizedType;
@@ -15,17 +17,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Kotlin, NullAway and the like are told what may be null. */
+/** The public API declares what may be null, for NullAway and for its reference pages. */
 final class NullnessTest {
   private static final Path CLASSES = Path.of("target/classes");
 
   @Test
   void every_public_class_but_the_raw_calls_says_what_may_be_null() throws IOException, ClassNotFoundException {
-    List<Class<?>> offered = classes().stream().filter(type -> Modifier.isPublic(type.getModifiers())).toList();
+    List<Class<?>> offered = classes().stream().filter(type -> Modifier.isPublic(type.getModifiers()) && !type.isAnnotation()).toList();
 
     assertThat(offered).contains(Job.class, Worker.Builder.class)
         .allSatisfy(type -> assertThat(isMarked(type)).as(type.getName()).isNotEqualTo(type.getPackageName().contains(".internal")));

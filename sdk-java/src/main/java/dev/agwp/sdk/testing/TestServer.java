@@ -1,6 +1,7 @@
 package dev.agwp.sdk.testing;
 
 import dev.agwp.sdk.AgwpClient;
+import dev.agwp.sdk.nullness.NullMarked;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * A real server for the tests of your handlers: a process of its own, on a free port of this machine, with an empty SQLite file and no
