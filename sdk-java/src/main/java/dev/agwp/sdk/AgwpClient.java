@@ -1,5 +1,6 @@
 package dev.agwp.sdk;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.agwp.sdk.Queries.ListAuditEventsQuery;
 import dev.agwp.sdk.Queries.ListIntegrationsQuery;
 import dev.agwp.sdk.Queries.ListJobsQuery;
@@ -21,6 +22,8 @@ import dev.agwp.sdk.model.ListIntegrationsResponse;
 import dev.agwp.sdk.model.ListJobsResponse;
 import dev.agwp.sdk.model.ListLeasesResponse;
 import dev.agwp.sdk.model.ListQueuesResponse;
+import dev.agwp.sdk.nullness.NullMarked;
+import dev.agwp.sdk.nullness.Nullable;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,8 +31,6 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
-import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A client of one server, with a method for each operation of the contract. Threads may share it.
@@ -63,7 +64,7 @@ public final class AgwpClient extends Operations implements AutoCloseable {
     private int triesMax = TRIES_MAX_DEFAULT;
     private @Nullable Supplier<String> token;
     private boolean insecureToken;
-    private boolean exactDecimals;
+    private ObjectMapper json = Transport.JSON;
     private @Nullable SSLContext sslContext;
 
     private Builder(URI server) {
@@ -126,7 +127,16 @@ public final class AgwpClient extends Operations implements AutoCloseable {
      * each with a fraction or an exponent is a {@code Double}.
      */
     public Builder exactDecimals() {
-      exactDecimals = true;
+      json = ExactDecimals.JSON;
+      return this;
+    }
+
+    /**
+     * Reads every number of a payload or result that has a fraction or an exponent as a {@code BigDecimal}, which prints as the server returned it:
+     * 3.10 stays 3.10. Use this to pass a payload on unchanged. It replaces {@link #exactDecimals}; the later call wins.
+     */
+    public Builder verbatimDecimals() {
+      json = VerbatimDecimals.JSON;
       return this;
     }
 
@@ -138,7 +148,7 @@ public final class AgwpClient extends Operations implements AutoCloseable {
       }
       boolean staysHere = token != null && !insecureToken && server.getScheme().equals("http");
       return new AgwpClient(new Transport(server, ClientOptions.connections(connectTimeout, sslContext, staysHere), new Bearer(token),
-          exactDecimals ? ExactDecimals.JSON : Transport.JSON, requestTimeout, triesMax));
+          json, requestTimeout, triesMax));
     }
   }
 

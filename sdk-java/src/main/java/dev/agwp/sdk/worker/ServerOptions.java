@@ -40,7 +40,7 @@ final class ServerOptions {
   AgwpClient client() {
     AgwpClient.Builder client;
     try {
-      client = AgwpClient.builder(server).exactDecimals();
+      client = AgwpClient.builder(server).verbatimDecimals();
     } catch (IllegalArgumentException wrong) {
       throw new ParameterException(command.commandLine(), "--server: " + wrong.getMessage(), wrong);
     }

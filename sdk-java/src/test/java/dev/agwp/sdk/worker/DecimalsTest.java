@@ -9,6 +9,7 @@ import dev.agwp.testing.Command;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +39,22 @@ final class DecimalsTest {
           "--server", SharedServer.uri().toString(), "--queue", queue, "--once", "--", "cat"))).orThrow();
 
       assertThat(client.getJob(jobId).getSummary()).isEqualTo("{\"n\":[12345678901234567.89,1E+400,0.1]}");
+    }
+  }
+
+  @Test
+  void the_command_of_ag_worker_gets_numbers_as_the_server_returns_them() {
+    try (AgwpClient client = AgwpClient.builder(SharedServer.uri()).build()) {
+      Map<String, Object> payload = new TreeMap<>(
+          Map.of("amount", new BigDecimal("12345678.90"), "rate", new BigDecimal("0.0005"), "version", new BigDecimal("3.10")));
+      String jobId = client.enqueueJob(new EnqueueJobRequest().queue(queue).payload(payload)).getJobId();
+
+      Command.run(new ProcessBuilder(Command.java("-cp", System.getProperty("java.class.path"), AgWorker.class.getName(),
+          "--server", SharedServer.uri().toString(), "--queue", queue, "--once", "--",
+          "sh", "-c", "echo $AGWP_PAYLOAD_AMOUNT $AGWP_PAYLOAD_RATE $AGWP_PAYLOAD_VERSION; echo $AGWP_PAYLOAD; cat"))).orThrow();
+
+      String json = "{\"amount\":12345678.90,\"rate\":0.0005,\"version\":3.10}";
+      assertThat(client.getJob(jobId).getSummary().lines()).containsExactly("12345678.90 0.0005 3.10", json, json);
     }
   }
 
