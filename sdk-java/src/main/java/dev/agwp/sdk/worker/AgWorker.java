@@ -38,9 +38,9 @@ import picocli.CommandLine.Spec;
         "Claims jobs and runs COMMAND for each.",
         "",
         "COMMAND gets the payload as JSON on standard input, and in its environment AGWP_JOB_ID, AGWP_QUEUE, AGWP_ATTEMPTS, "
-            + "AGWP_SUBJECT_DIGEST and TRACEPARENT (when the job has them). A payload of at most 64 KiB is there too: as AGWP_PAYLOAD, and as "
-            + "AGWP_PAYLOAD_<NAME> for each text, number or boolean NAME at its top, in upper case, if the locale has its characters; of two "
-            + "names that differ in case alone it is either.",
+            + "AGWP_SUBJECT_DIGEST and TRACEPARENT (when the job has them). AGWP_PAYLOAD is the payload, and AGWP_PAYLOAD_<KEY> is each "
+            + "top-level string, number or boolean: commit-sha becomes AGWP_PAYLOAD_COMMIT_SHA. A variable holds up to 128 KiB. "
+            + "AGWP_OMITTED_FIELDS is set if a field has no variable, and lists those keys as a JSON array.",
         "It says what it found by its exit status: 0 passed, 1 failed, anything else or a signal: no verdict, try again. The last 4,096 "
             + "characters of its output become the summary.",
         "A job with a subject_digest is completed with an in-toto Statement about that digest, which --key signs.",

@@ -52,7 +52,13 @@ final class ProcessTree implements AutoCloseable {
    * @throws IOException when it cannot be started
    */
   static ProcessTree start(List<String> command, Consumer<ProcessBuilder> prepare) throws IOException {
-    List<String> line = new ArrayList<>(command);
+    return start(List.of(), command, prepare);
+  }
+
+  /** @param launcher a program, with its arguments, that replaces itself with the command; may be empty */
+  static ProcessTree start(List<String> launcher, List<String> command, Consumer<ProcessBuilder> prepare) throws IOException {
+    List<String> line = new ArrayList<>(launcher);
+    line.addAll(command);
     if (File.separatorChar == '/') {
       // setsid would say "no such file" with a status of its own, which would pass for the command's, and without it both faults are one.
       requireProgram(command.get(0));

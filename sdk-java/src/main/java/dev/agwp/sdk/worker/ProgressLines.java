@@ -12,6 +12,7 @@ import java.net.URI;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** What the worker does, a line at a time, for a person or (with {@code --json}) for a program. */
 final class ProgressLines implements WorkerListener {
@@ -41,9 +42,17 @@ final class ProgressLines implements WorkerListener {
     say(event("no_attestation", job), job.getJobId() + " has no subject_digest, so nothing is attested");
   }
 
-  void notInLocale(Job job, String variable) {
-    say(event("not_in_locale", job).put("variable", variable),
-        job.getJobId() + " runs without " + variable + ", which holds characters that this locale does not have; set LC_ALL=C.UTF-8");
+  /** Names what the command finds on standard input only. */
+  void omittedVariables(Job job, PayloadVariables variables) {
+    if (!variables.values().containsKey(PayloadVariables.WHOLE_PAYLOAD)) {
+      say(event("payload_variable_omitted", job),
+          job.getJobId() + " runs without " + PayloadVariables.WHOLE_PAYLOAD + ": the payload is larger than 128 KiB");
+    }
+    if (!variables.omitted().isEmpty()) {
+      String fields = variables.omitted().entrySet().stream().map(field -> PayloadVariables.asciiJson(field.getKey()) + " (" + field.getValue() + ")")
+          .collect(Collectors.joining(", "));
+      say(event("fields_omitted", job).putPOJO("fields", variables.omitted()), job.getJobId() + " runs without a variable for " + fields);
+    }
   }
 
   @Override

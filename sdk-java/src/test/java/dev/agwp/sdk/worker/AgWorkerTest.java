@@ -123,8 +123,8 @@ final class AgWorkerTest {
     List<String> lines = client.getJob(jobId).getSummary().lines().toList();
     assertThat(new ObjectMapper().readTree(lines.get(0)).get("path").asText()).isEqualTo("a b.txt");
     assertThat(lines).contains("AGWP_JOB_ID=" + jobId, "AGWP_QUEUE=" + queue, "AGWP_ATTEMPTS=1", "AGWP_SUBJECT_DIGEST=" + DIGEST,
-        "AGWP_PAYLOAD_PATH=a b.txt", "AGWP_PAYLOAD_COUNT=3");
-    assertThat(lines).noneMatch(line -> line.startsWith("AGWP_PAYLOAD_DEEP") || line.contains("NOT"));
+        "AGWP_PAYLOAD_PATH=a b.txt", "AGWP_PAYLOAD_COUNT=3", "AGWP_PAYLOAD_NOT_A_NAME=x", "AGWP_OMITTED_FIELDS=[\"deep\"]");
+    assertThat(lines).noneMatch(line -> line.startsWith("AGWP_PAYLOAD_DEEP"));
   }
 
   @Test
@@ -145,6 +145,19 @@ final class AgWorkerTest {
     once("--", "printf", "<%s>", "@" + file, "@@x");
 
     assertThat(client.getJob(jobId).getSummary()).isEqualTo("<@" + file + "><@@x>");
+  }
+
+  @Test
+  void a_large_payload_keeps_the_variables_that_fit_and_names_the_others() throws IOException {
+    int largest = 128 * 1024 - "AGWP_PAYLOAD_DIFF=".length() - 1;
+    String jobId = enqueue(new EnqueueJobRequest().payload(Map.of("dir", "change", "diff", "x".repeat(largest), "logs", "x".repeat(largest / 2))));
+    once("--", "sh", "-c", "echo $AGWP_PAYLOAD_DIR ${#AGWP_PAYLOAD_DIFF} ${AGWP_OMITTED_FIELDS:-none}");
+    assertThat(client.getJob(jobId).getSummary()).isEqualTo("change " + largest + " none");
+
+    String tooLarge = enqueue(new EnqueueJobRequest().payload(Map.of("dir", "change", "diff", "x".repeat(largest + 1))));
+    Finished worker = once("--", "sh", "-c", "echo $AGWP_PAYLOAD_DIR ${#AGWP_PAYLOAD_DIFF} \"$AGWP_OMITTED_FIELDS\"");
+    assertThat(client.getJob(tooLarge).getSummary()).isEqualTo("change 0 [\"diff\"]");
+    assertThat(worker.output()).contains("runs without AGWP_PAYLOAD:", "runs without a variable for \"diff\" (larger than 128 KiB)");
   }
 
   @Test
