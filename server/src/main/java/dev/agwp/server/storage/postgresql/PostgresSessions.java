@@ -46,10 +46,16 @@ public final class PostgresSessions {
     PGProperty.OPTIONS.set(driver, settings.stream().map(setting -> "-c " + setting).collect(joining(" ")));
     // Not by the pool, which would allow a slow database half a second for it.
     return new UnpooledDataSource(Driver.class.getName(), url, driver) {
+      private volatile boolean poolerChecked;
+
       @Override
       public Connection getConnection() throws SQLException {
         Connection connection = super.getConnection();
         try (Statement statement = connection.createStatement()) {
+          if (!poolerChecked) {
+            PoolerCheck.requireOwnSession(connection, url);
+            poolerChecked = true;
+          }
           statement.execute(first);
           return connection;
         } catch (SQLException failed) {
