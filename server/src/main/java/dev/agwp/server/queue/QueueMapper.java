@@ -35,6 +35,13 @@ public interface QueueMapper {
   /** Those from before the period of its rate_limit. */
   int forgetClaims(@Param("queue") String queue);
 
+  /**
+   * Milliseconds until the rate limit allows another claim, negative if that moment has passed.
+   *
+   * @return null if the queue has no rate limit, or had not reached it {@code agoMs} milliseconds ago
+   */
+  Long rateWindowOpensInMs(@Param("queue") String queue, @Param("agoMs") long agoMs);
+
   QueueRow find(@Param("name") String name);
 
   /** @param patterns null for every name */

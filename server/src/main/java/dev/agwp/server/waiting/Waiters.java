@@ -38,6 +38,7 @@ public final class Waiters<W extends Waiter<?>> {
 
   private final Map<String, Set<W>> byName = new HashMap<>();
   private final Set<String> woken = ConcurrentHashMap.newKeySet();
+  private final Set<String> scheduled = ConcurrentHashMap.newKeySet();
   private final AtomicInteger waiting = new AtomicInteger();
   private final Consumer<String> letTry;
   private final ScheduledThreadPoolExecutor threads;
@@ -115,6 +116,16 @@ public final class Waiters<W extends Waiter<?>> {
         letTry.accept(name);
       }
     });
+  }
+
+  /** Wakes the name after a delay, unless an earlier call has already scheduled that. */
+  public void wakeAfter(String name, long delayMs) {
+    if (scheduled.add(name)) {
+      timer.schedule(() -> {
+        scheduled.remove(name);
+        wake(name);
+      }, delayMs, TimeUnit.MILLISECONDS);
+    }
   }
 
   /** This name and those that were woken and have not had their turn. They get none of their own: the caller lets all of them try. */

@@ -87,6 +87,19 @@
        and claimed_at &lt;= (select <include refid="dialect.now_ms"/> - rate_limit_period_seconds * 1000 from queue where name = #{queue})
   </delete>
 
+  <select id="rateWindowOpensInMs" resultType="long">
+    with rate as materialized (
+      select rate_limit, <include refid="dialect.now_ms"/> - rate_limit_period_seconds * 1000 as window_start
+        from queue
+       where name = #{queue}
+    )
+    select min(claimed_at) - (select window_start from rate)
+      from queue_claims
+     where queue = #{queue}
+       and claimed_at &gt; (select window_start from rate) - #{agoMs}
+    having sum(jobs) &gt;= (select rate_limit from rate)
+  </select>
+
   <select id="find" resultType="dev.agwp.server.queue.QueueRow">
     select <include refid="columns"/>
       from queue

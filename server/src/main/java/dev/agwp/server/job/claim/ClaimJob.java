@@ -31,6 +31,7 @@ public final class ClaimJob {
   private final JobWrites writes;
   private final DueJobs dueJobs;
   private final ClaimWaiters waiters;
+  private final RateLimitWakeups wakeups;
 
   public ClaimJob(Database database, CoalescedCalls coalesced, JobWrites writes, DueJobs dueJobs, ClaimWaiters waiters) {
     this.database = database;
@@ -38,6 +39,7 @@ public final class ClaimJob {
     this.writes = writes;
     this.dueJobs = dueJobs;
     this.waiters = waiters;
+    this.wakeups = new RateLimitWakeups(database, writes::isLimited, waiters);
   }
 
   /** @param callerGone tells when nobody would read the answer any more, so that no job is taken for it */
@@ -52,7 +54,8 @@ public final class ClaimJob {
       List<JobRow> jobs = withdraws ? waiters.claimInsteadOfWaiting(wanted, writes.isLimited(wanted), claim) : claim.get();
       return CompletableFuture.completedFuture(response(caller, jobs));
     }
-    return waiters.claimOrWait(wanted, waitSeconds, callerGone, this::tryTogether).thenApply(jobs -> response(caller, jobs));
+    return waiters.claimOrWait(wanted, waitSeconds, callerGone, together -> wakeups.tryTogether(this::tryTogether, together))
+        .thenApply(jobs -> response(caller, jobs));
   }
 
   private List<Supplier<List<JobRow>>> tryTogether(List<Claiming> wanted) {

@@ -148,6 +148,10 @@ public final class ClaimWaiters implements AutoCloseable {
     waiters.wake(queue);
   }
 
+  void wakeAfter(String queue, long delayMs) {
+    waiters.wakeAfter(queue, delayMs);
+  }
+
   /** Lets claims of every queue try: signals may have been missed. */
   public void wakeAll() {
     waiters.wakeAll();

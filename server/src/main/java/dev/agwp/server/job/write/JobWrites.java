@@ -123,6 +123,10 @@ public final class JobWrites {
     return limited.isAmong(request.queues());
   }
 
+  public boolean isLimited(String queue) {
+    return limited.isAmong(List.of(queue));
+  }
+
   /**
    * What came of claims.
    *
