@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** The OpenAPI document: the one source of what the API is. */
 public final class Contract {
@@ -59,8 +60,17 @@ public final class Contract {
    * @param files gives a file by its path from the folder of the document, and the document itself by an empty one
    */
   public static Contract joined(Function<String, ObjectNode> files) {
+    return joined(files, path -> "");
+  }
+
+  /**
+   * As {@link #joined(Function)}, which treats descriptions and code samples in files of their own as empty.
+   *
+   * @param texts gives the content of such a file by its path from the directory of the document
+   */
+  public static Contract joined(Function<String, ObjectNode> files, UnaryOperator<String> texts) {
     ObjectNode document = files.apply("");
-    SplitDocument.join(document, files);
+    SplitDocument.join(document, files, texts);
     return of(document);
   }
 

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Puts together a document that is split over files: each other file stands under a key of its own, and references lead there. */
 public final class SplitDocument {
@@ -22,16 +23,19 @@ public final class SplitDocument {
 
   private final ObjectNode document;
   private final Function<String, ObjectNode> read;
+  private final TextReferences texts;
   private final Set<String> joined = new HashSet<>();
 
-  private SplitDocument(ObjectNode document, Function<String, ObjectNode> read) {
+  private SplitDocument(ObjectNode document, Function<String, ObjectNode> read, UnaryOperator<String> readText) {
     this.document = document;
     this.read = read;
+    this.texts = new TextReferences(read, readText);
   }
 
   /** @param read gives a file by its path from the folder of the document */
-  static void join(ObjectNode document, Function<String, ObjectNode> read) {
-    SplitDocument split = new SplitDocument(document, read);
+  static void join(ObjectNode document, Function<String, ObjectNode> read, UnaryOperator<String> readText) {
+    SplitDocument split = new SplitDocument(document, read, readText);
+    split.texts.inline(document, "");
     split.rewrite(document, "");
     CALLS.forEach(split::bringIn);
   }
@@ -88,6 +92,7 @@ public final class SplitDocument {
       }
       ObjectNode content = read.apply(target);
       document.withObject("/" + KEY).set(target, content);
+      texts.inline(content, target);
       rewrite(content, target);
     }
     return FILES + target.replace("~", "~0").replace("/", "~1").replace("%", "%25") + pointer;

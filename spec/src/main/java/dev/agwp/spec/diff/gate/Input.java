@@ -40,7 +40,7 @@ final class Input {
 
   private Contract openApi3(String text, LeftOut without) {
     texts.put(origin.name(), text);
-    Contract read = Contract.joined(files::tree);
+    Contract read = Contract.joined(files::tree, files::text);
     if (!read.document().path("openapi").asText().matches("3\\.[01](\\..*)?")) {
       throw new IllegalArgumentException("not an OpenAPI 3 document: it must say openapi: 3.0.x or 3.1.x");
     }

@@ -5,6 +5,7 @@ import dev.agwp.spec.diff.document.Document;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -128,20 +129,25 @@ final class DocumentSource {
   Map<SourceNode, List<SourceNode>> references() {
     if (references == null) {
       references = new LinkedHashMap<>();
-      gatherReferences(root);
+      gatherReferences(root, new HashSet<>());
     }
     return references;
   }
 
-  private void gatherReferences(SourceNode node) {
+  /** Visits each node once, because references can form cycles. */
+  private void gatherReferences(SourceNode node, Set<SourceNode> visited) {
+    if (!visited.add(node)) {
+      return;
+    }
     SourceNode target = follow(node);
-    if (target != node && references.computeIfAbsent(target, each -> new ArrayList<>()).isEmpty() && !target.file().isEmpty()) {
-      gatherReferences(target);
-    }
     if (target != node) {
-      references.get(target).add(node);
+      List<SourceNode> referrers = references.computeIfAbsent(target, each -> new ArrayList<>());
+      if (!target.file().isEmpty()) {
+        gatherReferences(target, visited);
+      }
+      referrers.add(node);
     }
-    members(node).forEach(this::gatherReferences);
+    members(node).forEach(member -> gatherReferences(member, visited));
   }
 
   /** All in which a keyword of this node may stand, nearest first: itself, its schema, what it refers to, what allOf brings, elements of a list. */
