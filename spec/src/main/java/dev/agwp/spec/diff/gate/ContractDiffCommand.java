@@ -109,7 +109,7 @@ public final class ContractDiffCommand implements Callable<Integer> {
   private final Path folder;
   private final InputStream standardInput;
 
-  private ContractDiffCommand(Path folder, InputStream standardInput) {
+  ContractDiffCommand(Path folder, InputStream standardInput) {
     this.folder = folder;
     this.standardInput = standardInput;
   }
