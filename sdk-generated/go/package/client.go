@@ -15,7 +15,8 @@ const triesMaxMax = 100
 // answered 429, and, for operations that are safe to repeat, when it answered 502 to 504 or the answer was lost. Each method says which it is.
 type Client struct {
 	transport *transport
-	options   clientOptions
+	// A pointer keeps Client comparable, which the function in the options would prevent.
+	options *clientOptions
 }
 
 // String names its server, without a user or a password.
@@ -61,7 +62,7 @@ func NewClient(server string, options ...ClientOption) (*Client, error) {
 // With makes a client that differs from this one in the options, for one call or for many. The two share their connections unless the
 // options change how those are made. It fails when an option is out of its range.
 func (c *Client) With(options ...ClientOption) (*Client, error) {
-	other, err := newClient(c.transport.server, c.options, options)
+	other, err := newClient(c.transport.server, *c.options, options)
 	if err == nil && other.options.connectTimeout == c.options.connectTimeout && other.options.caFile == c.options.caFile {
 		other.transport.http = c.transport.http
 	}
@@ -96,7 +97,7 @@ func newClient(server string, chosen clientOptions, options []ClientOption) (*Cl
 	if err != nil {
 		return nil, err
 	}
-	return &Client{newTransport(server, chosen, trust), chosen}, nil
+	return &Client{newTransport(server, chosen, trust), &chosen}, nil
 }
 
 // once makes one try of each call, within the time given: for a caller that has its own plan for what comes next.

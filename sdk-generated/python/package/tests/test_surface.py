@@ -15,6 +15,9 @@ HERE = Path(__file__).resolve().parent
 
 
 class SurfaceTest(unittest.TestCase):
+    def test_an_enum_is_read_from_json(self) -> None:
+        self.assertIs(agwp.JobOutcome.PASSED, agwp.JobOutcome.from_json('"passed"'))
+
     def test_a_name_that_is_none_is_an_error(self) -> None:
         with self.assertRaises(AttributeError):
             agwp.Clinet  # type: ignore[attr-defined]
