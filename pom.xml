@@ -523,6 +523,26 @@
         <dry.run.phase>verify</dry.run.phase>
         <clients.phase>pre-integration-test</clients.phase>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- For .ci/lint-java. -->
+                <id>lint-classpath</id>
+                <phase>test-compile</phase>
+                <goals>
+                  <goal>build-classpath</goal>
+                </goals>
+                <configuration>
+                  <outputFile>${project.build.directory}/lint-classpath</outputFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- The thorough tier: mvn verify -Dthorough. -->
