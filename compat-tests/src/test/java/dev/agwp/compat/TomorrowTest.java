@@ -90,6 +90,7 @@ final class TomorrowTest {
 
   @ParameterizedTest
   @MethodSource("clients")
+  @Thorough
   void no_client_of_today_breaks_on_an_open_set_that_grew(Client client) throws Exception {
     try (AutoCloseable process = client.process()) {
       Scenario.Result result = scenario.run(client.calls(), Map.of());

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
 import dev.agwp.testing.Thorough;
@@ -32,7 +31,7 @@ import org.openapitools.codegen.DefaultGenerator;
 import org.openapitools.codegen.config.CodegenConfigurator;
 
 /** The contract alone makes an SDK whole (ADR-0042): what it gains is there in each language, and nobody writes a line for it. */
-@CiTier
+@Thorough
 final class GrownContractTest {
   private static final Path MODULE = Path.of("").toAbsolutePath();
   private static final YAMLMapper YAML = new YAMLMapper();
@@ -45,10 +44,8 @@ final class GrownContractTest {
   private Path folder;
   private HttpServer server;
 
-  /** Those whose compiler takes many seconds only in a thorough run. */
   static List<SdkFolder> sdks() {
-    return SdkFolder.all(MODULE).stream().filter(sdk -> sdk.toolchain().properties().containsKey("grown"))
-        .filter(sdk -> Thorough.ASKED || !sdk.toolchain().properties().containsKey("grown.thorough")).toList();
+    return SdkFolder.all(MODULE).stream().filter(sdk -> sdk.toolchain().properties().containsKey("grown")).toList();
   }
 
   @BeforeEach
@@ -78,7 +75,6 @@ final class GrownContractTest {
   }
 
   @Test
-  @Thorough
   void what_the_contract_gains_can_be_used_at_once_in_java() throws IOException {
     Path sdk = MODULE.resolveSibling("sdk-java");
     generate(sdk, folder.resolve("generated"), aGrownContract());

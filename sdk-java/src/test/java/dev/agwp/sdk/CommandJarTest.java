@@ -6,6 +6,7 @@ import dev.agwp.sdk.testing.ServerProcess;
 import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -63,6 +64,7 @@ final class CommandJarTest {
   }
 
   @Test
+  @Thorough
   void colours_and_a_bar_are_for_a_terminal_alone() {
     run("jobs", "enqueue", "shown").orThrow();
 

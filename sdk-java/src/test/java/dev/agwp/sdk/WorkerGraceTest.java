@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.agwp.sdk.testing.FaultProxy.Fault;
-import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Thorough;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -72,7 +72,7 @@ final class WorkerGraceTest extends WorkerOnServer {
   }
 
   @Test
-  @CiTier
+  @Thorough
   void a_handler_that_outlasts_the_close_finds_its_claim_lost() {
     enqueue(1);
     CompletableFuture<ClaimedJob> held = new CompletableFuture<>();

@@ -14,6 +14,7 @@ import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
+import dev.agwp.testing.Thorough;
 import java.io.File;
 import java.io.IOException;
 import java.net.Socket;
@@ -112,6 +113,7 @@ final class MainTest {
   }
 
   @Test
+  @Thorough
   void a_server_that_drains_is_not_ready_and_answers_calls_until_it_stops() throws IOException, InterruptedException {
     try (Running server = agwp.start("serve", "--port", "0", "--drain", "5s")) {
       assertThat(get(server.address().resolve("/readyz")).statusCode()).isEqualTo(200);
@@ -126,6 +128,7 @@ final class MainTest {
   }
 
   @Test
+  @Thorough
   void a_job_outlives_its_server_being_killed() throws IOException, InterruptedException {
     String jobId;
     try (Running server = agwp.start("serve", "--port", "0")) {
@@ -141,6 +144,7 @@ final class MainTest {
   }
 
   @Test
+  @Thorough
   void two_servers_that_start_on_one_new_file_share_it() throws IOException {
     try (Running first = agwp.start("serve", "--port", "0"); Running second = agwp.start("serve", "--port", "0")) {
       post(first.address().resolve("/v1/jobs"), "{\"queue\": \"q\"}");
@@ -264,6 +268,7 @@ final class MainTest {
   }
 
   @Test
+  @Thorough
   void a_port_that_is_taken_or_a_database_that_is_down_says_so() throws IOException, InterruptedException {
     try (Running server = agwp.start("serve", "--port", "0")) {
       Ran taken = here("serve", "--db", database(), "--port", String.valueOf(server.address().getPort()));

@@ -11,6 +11,7 @@ import dev.agwp.server.testing.RawHttp;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command.Finished;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +33,7 @@ final class SecretsTest {
   private Path folder;
 
   @Test
+  @Thorough
   void no_secret_of_a_caller_a_webhook_or_the_database_is_logged_whatever_fails() throws IOException, InterruptedException {
     try (TestDatabase database = TestDatabase.postgresql()) {
       String token = database.aToken("ci", Scope.values());

@@ -87,7 +87,7 @@ final class ReplayTest {
 
   @ParameterizedTest
   @MethodSource("releases")
-  @CiTier
+  @Thorough
   void what_a_release_answered_is_answered_by_it_and_today_in_turn_on_one_database(String release) throws IOException {
     String url = Postgres.emptyDatabase();
     // Today's first, so that the old one serves a schema that it does not know.

@@ -18,6 +18,7 @@ import dev.agwp.sdk.testing.SharedServer;
 import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -101,6 +102,7 @@ final class AgLeaseTest {
   }
 
   @Test
+  @Thorough
   void a_lease_that_could_not_be_given_back_is_told_with_its_paths() throws IOException {
     onAServerOfItsOwn();
     Finished finished = lease("--path", "a/b", "--", "sh", "-c", "kill -STOP " + own.pid());
@@ -124,6 +126,7 @@ final class AgLeaseTest {
   }
 
   @Test
+  @Thorough
   void without_an_option_it_waits_for_the_paths() throws IOException, InterruptedException {
     onAServerOfItsOwn();
     Process waiting;
@@ -137,6 +140,7 @@ final class AgLeaseTest {
   }
 
   @Test
+  @Thorough
   void it_waits_on_while_the_server_is_away() throws IOException, InterruptedException {
     onAServerOfItsOwn();
     client.acquireLease(new AcquireLeaseRequest().repo(repo).holder("alice").paths(List.of("a")).ttlSeconds(3600));
@@ -197,6 +201,7 @@ final class AgLeaseTest {
   }
 
   @Test
+  @Thorough
   void so_it_does_while_nobody_reads_what_it_has_to_say() throws IOException, InterruptedException {
     onAServerOfItsOwn();
     Path pids = folder.resolve("pids");
@@ -225,6 +230,7 @@ final class AgLeaseTest {
   }
 
   @Test
+  @Thorough
   void in_an_outage_a_command_that_will_not_end_is_killed_before_the_lease_expires() throws IOException {
     Path pids = folder.resolve("pids");
     try (FaultProxy proxy = new FaultProxy(server)) {
@@ -254,6 +260,7 @@ final class AgLeaseTest {
   }
 
   @Test
+  @Thorough
   void wrong_usage_and_a_server_that_is_not_there_have_statuses_of_their_own() throws IOException {
     assertThat(lease("--path", "../a", "--", "true").status()).isEqualTo(2);
     assertThat(lease("--", "true").output()).contains("--path");

@@ -17,6 +17,7 @@ import dev.agwp.sdk.testing.SharedServer;
 import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -348,6 +349,7 @@ final class AgWorkerTest {
   }
 
   @Test
+  @Thorough
   void wrong_usage_says_what_to_give() throws IOException {
     assertThat(Command.run(command("--queue", queue, "--", "true")).output()).contains("--server");
     assertThat(Command.run(command("--server", "localhost", "--queue", queue, "--", "true")).output()).contains("http://127.0.0.1:8080");

@@ -23,7 +23,7 @@ import dev.agwp.spec.WireSchema;
 import dev.agwp.spec.audit.Chain;
 import dev.agwp.spec.audit.Event;
 import dev.agwp.spec.audit.EventKind;
-import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Thorough;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -246,7 +246,7 @@ final class SequencerTest {
   }
 
   @EveryDatabase
-  @CiTier
+  @Thorough
   void a_head_that_was_deleted_stops_sealing_until_it_is_put_back(TestDatabase database, @TempDir Path folder) throws IOException {
     try (ALog log = new ALog(database); Running server = new AgwpCommand(folder).start("serve", "--port", "0", "--db", database.url())) {
       database.change("create table kept as select * from audit_head");

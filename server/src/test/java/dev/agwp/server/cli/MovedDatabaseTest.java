@@ -9,7 +9,7 @@ import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Webhooks;
-import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Thorough;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** What a move of the database leaves behind, and a clock of it that was ahead: docs/recovery.md. */
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(120)
-@CiTier
+@Thorough
 final class MovedDatabaseTest {
   private static final long A_MONTH_MS = Duration.ofDays(30).toMillis();
 

@@ -11,6 +11,7 @@ import dev.agwp.server.testing.AgwpCommand.Running;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Thorough;
 import dev.agwp.testing.WallClock;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -191,6 +192,7 @@ final class TokenCommandTest {
   }
 
   @Test
+  @Thorough
   void a_token_is_revoked_though_others_keep_the_database_busy_for_longer_than_a_write_waits() throws IOException, SQLException {
     String id = here("token", "create", "--db", database(), "--principal", "a", "--scope", "work").out().split("_")[1];
     try (Connection busy = DriverManager.getConnection(database()); Statement lock = busy.createStatement()) {

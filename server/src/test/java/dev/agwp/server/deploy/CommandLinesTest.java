@@ -11,7 +11,6 @@ import dev.agwp.server.testing.AgwpCommand.Running;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.Certificates;
 import dev.agwp.server.testing.TestDatabase;
-import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Thorough;
 import java.io.File;
@@ -43,7 +42,7 @@ import org.sqlite.util.OSInfo;
 
 /** The command lines in server/deploy start the server of today: as they are written, but in a folder and on a port of the test's. */
 @Execution(ExecutionMode.CONCURRENT)
-@CiTier
+@Thorough
 final class CommandLinesTest {
   private static final int IN_FLIGHT_SECONDS = 10;
   private static final String PORT = Main.commandLine("serve").getSubcommands().get("serve").getCommandSpec().findOption("--port").defaultValue();
@@ -111,7 +110,6 @@ final class CommandLinesTest {
   }
 
   @Test
-  @Thorough
   void a_replica_of_the_chart_does_so_behind_a_proxy_too() throws IOException, InterruptedException {
     assertAReplicaServesAndDrains(Deploy.PLAIN, HttpClient.newHttpClient());
   }

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.spec.Contract;
-import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Thorough;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A parameter of which two values come is refused by name: each of each operation of the contract. */
-@CiTier
+@Thorough
 final class RepeatedParametersTest {
   private static final TestDatabase DATABASE = TestDatabase.sqlite();
   private static Api api;

@@ -29,6 +29,7 @@ import dev.agwp.spec.audit.CheckpointKey;
 import dev.agwp.spec.audit.Event;
 import dev.agwp.spec.audit.EventKind;
 import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -64,6 +65,7 @@ final class CutLogTest {
   private Path publicKey;
 
   @BeforeEach
+  @Thorough
   void makeKey() throws IOException, NoSuchAlgorithmException {
     archive = folder.resolve("archive");
     KeyPair pair = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
@@ -100,16 +102,19 @@ final class CutLogTest {
   }
 
   @EveryDatabase
+  @Thorough
   void a_log_that_is_cut_while_it_is_verified_is_intact(TestDatabase database) {
     assertThat(verifiedWhileCut(database, null)).isEqualTo(new Verdict(MORE_THAN_A_PAGE + 1, null, null));
   }
 
   @EveryDatabase
+  @Thorough
   void what_is_cut_off_while_the_log_is_verified_is_read_from_the_archive(TestDatabase database) throws IOException {
     assertThat(verifiedWhileCut(database, Archive.in(archive))).isEqualTo(new Verdict(MORE_THAN_A_PAGE + 1, null, null));
   }
 
   @EveryDatabase
+  @Thorough
   void a_file_of_the_archive_does_not_end_with_a_page_of_the_log(TestDatabase database) throws IOException {
     try (Database opened = withEvents(database, () -> 0, MORE_THAN_A_PAGE)) {
       CutRow none = opened.read(tx -> AuditMapper.of(tx).cut());
@@ -118,6 +123,7 @@ final class CutLogTest {
   }
 
   @EveryDatabase
+  @Thorough
   void a_log_that_is_cut_while_it_is_archived_is_not_said_to_be_tampered_with(TestDatabase database) {
     try (Database opened = withEvents(database, () -> 0, 2)) {
       CutRow none = opened.read(tx -> AuditMapper.of(tx).cut());
@@ -128,6 +134,7 @@ final class CutLogTest {
   }
 
   @EveryDatabase
+  @Thorough
   void whatever_is_changed_in_an_archived_event_shows(TestDatabase database) throws IOException {
     Api api = database.serve();
     api.aQueuedJob();
@@ -146,6 +153,7 @@ final class CutLogTest {
   }
 
   @EveryDatabase
+  @Thorough
   void an_archive_leads_to_the_log_though_a_restored_backup_went_on_otherwise_and_others_write_there_too(TestDatabase database) throws IOException {
     Api api = database.serve();
     api.aQueuedJob();
@@ -171,6 +179,7 @@ final class CutLogTest {
   }
 
   @EveryDatabase
+  @Thorough
   void an_event_from_the_future_does_not_keep_those_behind_it(TestDatabase database) throws IOException {
     Api api = database.serve();
     api.aQueuedJob();
@@ -191,6 +200,7 @@ final class CutLogTest {
   }
 
   @EveryDatabase
+  @Thorough
   void a_busy_log_is_cut_once_in_a_turn_and_leaves_the_next_to_others(TestDatabase database) {
     // For ten seconds one gets old each millisecond.
     withEvents(database, () -> now(database), 10_000).close();
@@ -235,6 +245,7 @@ final class CutLogTest {
   }
 
   @EveryDatabase
+  @Thorough
   void a_log_that_is_not_as_it_was_sealed_is_not_cut(TestDatabase database) {
     Api api = database.serve();
     api.aClaimedJob("w1");
@@ -250,6 +261,7 @@ final class CutLogTest {
   }
 
   @EveryDatabase
+  @Thorough
   void a_cut_that_the_owner_of_the_database_has_made_is_not_signed_for_by_the_next(TestDatabase database) {
     withEvents(database, () -> 0, 3).close();
     database.change("insert into audit_cut select 1, seq, chain_hash, 'none' from audit_event where seq = 2");
@@ -262,6 +274,7 @@ final class CutLogTest {
   }
 
   @EveryDatabase
+  @Thorough
   void a_new_key_goes_on_from_the_cut_of_the_old_once_it_is_told_of_that(TestDatabase database) throws IOException, NoSuchAlgorithmException {
     withEvents(database, () -> 0, 2).close();
     cut(database, 2);
@@ -280,6 +293,7 @@ final class CutLogTest {
   }
 
   @EveryDatabase
+  @Thorough
   void an_event_that_is_put_in_before_the_cut_is_told_to_nobody(TestDatabase database) {
     withEvents(database, () -> 0, 2).close();
     cut(database, 2);
@@ -292,6 +306,7 @@ final class CutLogTest {
   }
 
   @EveryDatabase
+  @Thorough
   void a_line_of_the_archive_has_one_event_and_nothing_behind_it(TestDatabase database) throws IOException {
     withEvents(database, () -> 0, 1).close();
     cut(database, 1);
@@ -304,6 +319,7 @@ final class CutLogTest {
   }
 
   @EveryDatabase
+  @Thorough
   void a_forged_file_is_named_though_the_true_one_lies_elsewhere_in_the_archive(TestDatabase database) throws IOException {
     withEvents(database, () -> 0, 1).close();
     cut(database, 1);
@@ -321,6 +337,7 @@ final class CutLogTest {
   }
 
   @EveryDatabase
+  @Thorough
   void the_archive_of_a_log_that_was_never_cut_is_verified_too(TestDatabase database) throws IOException {
     withEvents(database, () -> 0, 1).close();
     here("archive", "--db", database.url(), archive.toString());

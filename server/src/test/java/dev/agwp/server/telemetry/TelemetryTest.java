@@ -15,6 +15,7 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
+import dev.agwp.testing.Thorough;
 import io.opentelemetry.proto.metrics.v1.HistogramDataPoint;
 import io.opentelemetry.proto.trace.v1.Span;
 import io.opentelemetry.proto.trace.v1.Status.StatusCode;
@@ -200,6 +201,7 @@ final class TelemetryTest {
   }
 
   @Test
+  @Thorough
   void a_collector_that_does_not_answer_holds_up_neither_calls_nor_the_end_of_the_server() throws IOException, InterruptedException {
     try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         Running server = serve(folder, Map.of("OTEL_BSP_SCHEDULE_DELAY", "1", "OTEL_EXPORTER_OTLP_TIMEOUT", "600000"),
@@ -245,6 +247,7 @@ final class TelemetryTest {
 
   @ParameterizedTest
   @CsvSource({"sometimes, otel.traces.sampler: sometimes", "traceidratio, ratio must be in range"})
+  @Thorough
   void a_variable_of_opentelemetry_that_cannot_be_used_is_told_of_at_the_start(String sampler, String told) {
     Map<String, String> environment = Map.of("OTEL_TRACES_SAMPLER", sampler, "OTEL_TRACES_SAMPLER_ARG", "5");
     Finished refused = Command.run(command(folder, environment, "--otlp-endpoint", collector.endpoint()));
@@ -256,6 +259,7 @@ final class TelemetryTest {
   @ParameterizedTest
   @CsvSource({"OTEL_EXPORTER_OTLP_HEADERS, x-api-key=tulip%0A", "OTEL_EXPORTER_OTLP_TRACES_HEADERS, Authorization: Basic tulip=x",
       "OTEL_EXPORTER_OTLP_METRICS_HEADERS, tulip"})
+  @Thorough
   void a_credential_for_the_collector_that_is_no_header_is_named_and_not_repeated(String variable, String value) throws Exception {
     Map<String, String> environment = new HashMap<>(Map.of("OTEL_EXPORTER_OTLP_TRACES_HEADERS", "x-tenant="));
     environment.put(variable, value);
@@ -269,6 +273,7 @@ final class TelemetryTest {
   }
 
   @Test
+  @Thorough
   void the_address_of_one_signal_that_cannot_be_sent_to_is_named_and_not_repeated() throws IOException, InterruptedException {
     Map<String, String> environment = Map.of("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", "http://me:tulip@otel_collector:4318/v1/traces");
     try (Running server = serve(folder, environment, "--otlp-endpoint", collector.endpoint())) {

@@ -14,7 +14,7 @@ import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Timed;
 import dev.agwp.server.testing.Webhooks;
-import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** A turn at a webhook is under way when that is paused, or the server stops. */
 @Timed
-@CiTier
+@Thorough
 final class LastDeliveryTest {
   @Test
   void what_a_receiver_answers_while_the_server_stops_counts() throws IOException, InterruptedException {

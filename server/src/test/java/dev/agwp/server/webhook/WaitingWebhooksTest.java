@@ -14,7 +14,6 @@ import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Webhooks;
-import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Thorough;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -31,7 +30,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Webhooks whose receivers have failed, or that are behind. */
 @Execution(ExecutionMode.CONCURRENT)
-@CiTier
+@Thorough
 final class WaitingWebhooksTest {
   private static final String THOUSAND_JOBS = "{\"jobs\": [" + String.join(",", Collections.nCopies(999, "{\"queue\": \"q\"}"))
       + ", {\"queue\": \"rare\"}]}";
@@ -52,7 +51,6 @@ final class WaitingWebhooksTest {
   }
 
   @Test
-  @Thorough
   void many_that_are_behind_leave_connections_for_calls_and_all_catch_up() throws SQLException {
     int webhooks = 15;
     try (TestDatabase database = TestDatabase.postgresql()) {
@@ -97,7 +95,6 @@ final class WaitingWebhooksTest {
   }
 
   @EveryDatabase
-  @Thorough
   void the_log_is_read_where_most_stand_however_far_behind_and_for_ten_thousand_events(TestDatabase database) {
     Api api = database.serve();
     IntStream.range(0, 18).forEach(i -> api.post("/v1/jobs/batch", THOUSAND_JOBS).ok());

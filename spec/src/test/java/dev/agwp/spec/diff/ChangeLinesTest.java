@@ -10,7 +10,7 @@ import dev.agwp.spec.Contract;
 import dev.agwp.spec.diff.source.ChangeLines;
 import dev.agwp.spec.diff.source.Location;
 import dev.agwp.spec.diff.source.SourceFiles;
-import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every change is told on the line of the text where it was made, which a comparison of the two texts knows without knowing OpenAPI. */
-@CiTier
+@Thorough
 final class ChangeLinesTest {
 
   private static final ObjectWriter JSON =

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.TestDatabase;
-import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.List;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The table of server/docs/security.md: a request that a proxy may take for part of another is never served. */
-@CiTier
+@Thorough
 final class SmugglingTest {
   private static final TestDatabase DATABASE = TestDatabase.sqlite();
   private static final String POST = "POST /v1/jobs HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n";

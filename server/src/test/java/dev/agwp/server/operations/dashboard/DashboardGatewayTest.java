@@ -7,7 +7,7 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.Signer;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.faults.Gateway;
-import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Thorough;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The dashboard behind a gateway that is slow, loses answers, or gives its own. */
-@CiTier
+@Thorough
 final class DashboardGatewayTest {
   private static Browser browser;
   private static TestDatabase database;

@@ -10,7 +10,7 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.Signer;
 import dev.agwp.server.testing.TestDatabase;
-import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Thorough;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /** The dashboard while others change what it shows, or mean to mislead it. */
-@CiTier
+@Thorough
 final class DashboardSurprisesTest {
   private static Browser browser;
   private static TestDatabase database;
