@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The environment variables that give a command the payload of its job.
@@ -31,7 +32,7 @@ record PayloadVariables(Map<String, String> values, Map<String, String> omitted)
   /** Keeps a payload with tens of thousands of fields below the limit for the whole environment, which is 1 MiB on macOS. */
   private static final int MAX_TOTAL_BYTES = 512 * 1024;
   private static final int POINTER_BYTES = 8;
-  private static final Pattern EXACT_KEY = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
+  private static final Pattern EXACT_KEY = Pattern.compile("[A-Za-z0-9_]+");
   private static final ObjectWriter ASCII_JSON = new ObjectMapper().writer().with(JsonWriteFeature.ESCAPE_NON_ASCII);
 
   private record Field(String key, @Nullable Object value) {
@@ -75,10 +76,9 @@ record PayloadVariables(Map<String, String> values, Map<String, String> omitted)
     }
 
     String json = CommandHandler.json(payload);
-    String whole = Utf8Environment.isNeededFor(json) ? asciiJson(payload) : json;
-    if (bytes(WHOLE_PAYLOAD, whole) <= MAX_VARIABLE_BYTES) {
-      values.put(WHOLE_PAYLOAD, whole);
-    }
+    // Escapes avoid the shell of Utf8Environment, but they can make the payload too large.
+    Stream.of(Utf8Environment.isNeededFor(json) ? asciiJson(payload) : json, json).filter(text -> bytes(WHOLE_PAYLOAD, text) <= MAX_VARIABLE_BYTES)
+        .findFirst().ifPresent(text -> values.put(WHOLE_PAYLOAD, text));
     if (!omitted.isEmpty()) {
       values.put(OMITTED_FIELDS, asManyAsFit(List.copyOf(omitted.keySet())));
     }

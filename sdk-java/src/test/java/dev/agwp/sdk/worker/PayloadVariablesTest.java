@@ -29,6 +29,14 @@ final class PayloadVariablesTest {
   }
 
   @Test
+  void an_exact_key_may_start_with_a_digit() {
+    Map<String, Object> payload = new LinkedHashMap<>(Map.of("2fa_code", "exact"));
+    payload.put("2fa-code", "mapped");
+
+    assertThat(PayloadVariables.of(payload).values()).containsEntry("AGWP_PAYLOAD_2FA_CODE", "exact");
+  }
+
+  @Test
   void every_field_without_a_variable_is_named() {
     Map<String, Object> payload = new LinkedHashMap<>(Map.of("list", List.of(1), "zero", "a\0b", "half", "\ud800", "ok", "yes"));
     payload.put("nothing", null);

@@ -36,6 +36,13 @@ final class LocaleTest {
     assertThat(new ObjectMapper().readTree(summary.substring(path.length() + 2)).get("path").asText()).isEqualTo(path);
   }
 
+  @Test
+  void without_a_locale_the_whole_payload_is_passed_even_if_its_escaped_form_is_too_large() {
+    String summary = summaryOf("C", "\u0436".repeat(25_000), "printf %s \"$AGWP_PAYLOAD\" | wc -c");
+
+    assertThat(summary.strip()).isEqualTo(String.valueOf(50_000 + "{\"path\":\"\"}".length()));
+  }
+
   private static String summaryOf(String locale, String path, String script) {
     String queue = SharedServer.aName();
     try (AgwpClient client = AgwpClient.builder(SharedServer.uri()).build()) {
