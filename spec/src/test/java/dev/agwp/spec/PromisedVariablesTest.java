@@ -7,11 +7,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The environment variables that the server, its systemd unit, the commands and the Java SDK read or set. */
+/** The environment variables that the server, its deployment files, the commands and the Java SDK read or set. */
 final class PromisedVariablesTest {
   /** A whole string literal, the default of an option or an expansion, so that a mention in a help text does not count. */
-  private static final Pattern VARIABLE = Pattern.compile("(?m)(?:\"|env:|\\$)(AGWP_[A-Z_]+|TRACEPARENT)(?:[\":}]|$)");
-  private static final Pattern PRODUCT_FILE = Pattern.compile("(spec|server|sdk-java)/src/main/.*\\.java|server/deploy/.*\\.service");
+  private static final Pattern VARIABLE = Pattern.compile("(?m)(?:\"|env:|\\$\\{?)((?:AGWP|CONTRACT_DIFF)_[A-Z_]+|TRACEPARENT)(?:[\":}]|$)");
+  private static final Pattern PRODUCT_FILE =
+      Pattern.compile("(spec|server|sdk-java)/src/main/.*\\.java|server/deploy/(.*\\.service|compose\\.yaml)|spec/contract-diff/.*\\.sh");
 
   @Test
   void environment_variables_keep_their_names() throws IOException {
