@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.agwp</groupId>
     <artifactId>agwp</artifactId>
-    <version>1.8.0</version>
+    <version>1.9.0-SNAPSHOT</version>
   </parent>
   <artifactId>agwp-sdk</artifactId>
   <name>AGWP SDK for Java</name>
@@ -226,7 +226,7 @@
                   <mainClass>dev.agwp.sdk.worker.AgWorker</mainClass>
                   <manifestEntries>
                     <Multi-Release>true</Multi-Release>
-                    <Implementation-Version>${project.version}</Implementation-Version>
+                    <Implementation-Version>${product.version}</Implementation-Version>
                   </manifestEntries>
                 </transformer>
               </transformers>
@@ -246,7 +246,7 @@
                   <mainClass>dev.agwp.sdk.worker.AgLease</mainClass>
                   <manifestEntries>
                     <Multi-Release>true</Multi-Release>
-                    <Implementation-Version>${project.version}</Implementation-Version>
+                    <Implementation-Version>${product.version}</Implementation-Version>
                   </manifestEntries>
                 </transformer>
               </transformers>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.agwp</groupId>
     <artifactId>agwp</artifactId>
-    <version>1.8.0</version>
+    <version>1.9.0-SNAPSHOT</version>
   </parent>
   <artifactId>agwp-server</artifactId>
   <name>AGWP server</name>
@@ -421,7 +421,7 @@
                   <mainClass>dev.agwp.server.Main</mainClass>
                   <manifestEntries>
                     <Multi-Release>true</Multi-Release>
-                    <Implementation-Version>${project.version}</Implementation-Version>
+                    <Implementation-Version>${product.version}</Implementation-Version>
                     <!-- sqlite-jdbc loads its library; Java 24 and later warn of that without this line. -->
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                   </manifestEntries>
@@ -478,7 +478,7 @@
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>dev.agwp.server.remote.Agwp</mainClass>
                   <manifestEntries>
-                    <Implementation-Version>${project.version}</Implementation-Version>
+                    <Implementation-Version>${product.version}</Implementation-Version>
                   </manifestEntries>
                 </transformer>
               </transformers>

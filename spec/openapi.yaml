@@ -1,7 +1,7 @@
 openapi: 3.0.3
 info:
   title: AGWP
-  version: 1.8.0
+  version: 1.9.0-dev.0
   description: |
     An execution plane runs validation jobs. A producer **enqueues** a job on a queue. A worker **claims** it with a
     lease, keeps the claim with **heartbeats**, and ends it with **complete**, which can carry an attestation of what was

@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.agwp</groupId>
     <artifactId>agwp</artifactId>
-    <version>1.8.0</version>
+    <version>1.9.0-SNAPSHOT</version>
   </parent>
   <artifactId>agwp-spec</artifactId>
   <name>AGWP contract</name>
@@ -229,7 +229,7 @@
                   <mainClass>dev.agwp.spec.diff.gate.ContractDiffCommand</mainClass>
                   <manifestEntries>
                     <Multi-Release>true</Multi-Release>
-                    <Implementation-Version>${project.version}</Implementation-Version>
+                    <Implementation-Version>${product.version}</Implementation-Version>
                   </manifestEntries>
                 </transformer>
               </transformers>

@@ -19,7 +19,7 @@ public final class PackageSdks {
   private final Path dist;
   private final Path ofJava;
   private final String version;
-  private final Map<String, String> environment;
+  private final Instant stamp;
   private final Extent extent;
 
   /** How much is made. */
@@ -44,7 +44,7 @@ public final class PackageSdks {
     this.dist = module.resolve("target/dist");
     this.ofJava = module.resolveSibling("sdk-java/target");
     this.version = version;
-    this.environment = Map.of("AGWP_VERSION", version, "SOURCE_DATE_EPOCH", String.valueOf(stamp.getEpochSecond()));
+    this.stamp = stamp;
     this.extent = extent;
   }
 
@@ -64,6 +64,7 @@ public final class PackageSdks {
 
   private void make(SdkFolder sdk) {
     sdk.putTogether(version);
+    Map<String, String> environment = Map.of("AGWP_VERSION", sdk.version(version), "SOURCE_DATE_EPOCH", String.valueOf(stamp.getEpochSecond()));
     List<String> steps = STEPS.stream().filter(step -> extent.runs(step, sdk.toolchain().properties())).toList();
     for (String step : steps) {
       Finished finished = sdk.toolchain().run(step, environment);
@@ -74,7 +75,7 @@ public final class PackageSdks {
     if (steps.contains("sbom")) {
       Sbom sbom = Sbom.read(sdk.target().resolve(SBOM));
       sbomOfJava().ifPresent(sbom::takeOver);
-      sbom.write(dist, "agwp-" + sdk.language() + "-" + version);
+      sbom.write(dist, "agwp-" + sdk.language() + "-" + sdk.version(version));
     }
   }
 

@@ -42,8 +42,14 @@ public record SdkFolder(String language, Path folder, Path target, Toolchain too
     return new SdkFolder(language, folder, elsewhere, new Toolchain(toolchain.properties(), elsewhere));
   }
 
+  /** Converts a Maven version to this language's form. The key {@code development} of {@code sdk.properties} replaces {@code -SNAPSHOT}. */
+  public String version(String mavenVersion) {
+    return mavenVersion.replace("-SNAPSHOT", toolchain.properties().getProperty("development", "-dev.0"));
+  }
+
   /** Lays the hand-written part over the generated one, with the version, the {@code .proto} and the licence of this release. */
-  public void putTogether(String version) {
+  public void putTogether(String mavenVersion) {
+    String version = version(mavenVersion);
     Path source = folder.resolve("package");
     try (Stream<Path> files = Files.walk(source); InputStream proto = SdkFolder.class.getResourceAsStream(PROTO)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {

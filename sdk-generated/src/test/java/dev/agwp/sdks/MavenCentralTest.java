@@ -57,7 +57,9 @@ final class MavenCentralTest {
     for (String element : DEMANDED) {
       assertThat(ask(pom, "/project/" + element)).as(element).isNotBlank();
     }
-    assertThat(pom).content().doesNotContain("<parent>", "${", "<repositories>", "<profiles>", "<systemPath>", "SNAPSHOT");
+    assertThat(pom).content().doesNotContain("<parent>", "${", "<repositories>", "<profiles>", "<systemPath>");
+    assertThat(ask(pom, "//dependency[groupId != 'dev.agwp'][contains(version, 'SNAPSHOT')]")).as("snapshots of other projects").isEmpty();
+    assertThat(ask(pom, "//dependency[groupId = 'dev.agwp'][version != '" + VERSION + "']")).as("our modules in another version").isEmpty();
     assertThat(ask(pom, "//dependency[groupId = 'dev.agwp'][not(artifactId = 'agwp-spec' or artifactId = 'agwp-sdk') or type]"))
         .as("what is not published").isEmpty();
     assertThat(entries(ROOT.resolve(artifact + "-" + VERSION + "-sources.jar"))).contains(source);

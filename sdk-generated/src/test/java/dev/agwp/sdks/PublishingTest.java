@@ -43,7 +43,7 @@ final class PublishingTest {
     assertThat(sdk.toolchain().properties()).as(sdk.language()).containsKeys("sbom", "reference");
     assumeTrue(sdk.toolchain().isInstalled() && MADE.runs("sbom", sdk.toolchain().properties()));
 
-    assertDescribed(MODULE.resolve("target/dist"), sdk.language());
+    assertDescribed(MODULE.resolve("target/dist"), sdk.language(), sdk.version(VERSION));
   }
 
   @ParameterizedTest
@@ -57,7 +57,7 @@ final class PublishingTest {
 
   @Test
   void the_java_sdk_comes_with_its_sbom() throws IOException {
-    assertDescribed(OF_JAVA, "java");
+    assertDescribed(OF_JAVA, "java", VERSION);
   }
 
   @Test
@@ -66,14 +66,14 @@ final class PublishingTest {
     assertHasEveryOperation(OF_JAVA.resolve("reports/apidocs"));
   }
 
-  private static void assertDescribed(Path folder, String language) throws IOException {
-    String name = "agwp-" + language + "-" + VERSION;
+  private static void assertDescribed(Path folder, String language, String version) throws IOException {
+    String name = "agwp-" + language + "-" + version;
     JsonNode sbom = new ObjectMapper().readTree(folder.resolve(name + ".cdx.json").toFile());
 
     assertThat(sbom.path("bomFormat").asText()).isEqualTo("CycloneDX");
     assertThat(sbom.at("/metadata/component/name").asText()).contains("agwp");
-    assertThat(sbom.at("/metadata/component/version").asText()).isEqualTo(VERSION);
-    assertThat(folder.resolve(name + ".licenses.txt")).content().contains(VERSION + ": Apache-2.0");
+    assertThat(sbom.at("/metadata/component/version").asText()).isEqualTo(version);
+    assertThat(folder.resolve(name + ".licenses.txt")).content().contains(version + ": Apache-2.0");
   }
 
   /** As something that a link can lead to, however the language spells it; a mention in the text of another is not enough. */

@@ -80,8 +80,15 @@ final class SdkPackagesTest {
   void a_package_bears_the_version_of_the_contract_and_its_proto(SdkFolder sdk) {
     assumeTool(sdk);
     assertThat(sdk.target().resolve(sdk.toolchain().properties().getProperty("proto"))).content().contains("package agwp.v1;");
-    assertThat(MODULE.resolve("target/dist").resolve(sdk.toolchain().properties().getProperty("artifact").replace("@VERSION@", VERSION)))
+    assertThat(MODULE.resolve("target/dist").resolve(sdk.toolchain().properties().getProperty("artifact").replace("@VERSION@", sdk.version(VERSION))))
         .isRegularFile();
+  }
+
+  @Test
+  void a_development_version_has_the_form_that_its_package_manager_orders_before_the_release() {
+    assertThat(sdks()).extracting(sdk -> sdk.language() + " " + sdk.version("3.4.0-SNAPSHOT"))
+        .containsExactly("go 3.4.0-dev.0", "kotlin 3.4.0-SNAPSHOT", "python 3.4.0.dev0", "rust 3.4.0-dev.0", "typescript 3.4.0-dev.0");
+    assertThat(sdks()).extracting(sdk -> sdk.version("3.4.0")).containsOnly("3.4.0");
   }
 
   @ParameterizedTest

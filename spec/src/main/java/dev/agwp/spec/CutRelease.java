@@ -29,8 +29,11 @@ public final class CutRelease {
     System.out.println("Wrote " + folder + ". With its conversations, commit it alone: that commit is the release.");
   }
 
-  /** @throws IllegalStateException when the version was released already */
+  /** @throws IllegalStateException when the version was released already, or is a development version */
   static Path cut(Contract contract, Path releases) throws IOException {
+    if (contract.version().contains("-")) {
+      throw new IllegalStateException(contract.version() + " is a development version: run spec/set-version MAJOR.MINOR.PATCH first");
+    }
     Path folder = releases.resolve(contract.version());
     if (Files.exists(folder)) {
       throw new IllegalStateException(folder + " exists: a release is never written again; raise info.version in openapi.yaml");

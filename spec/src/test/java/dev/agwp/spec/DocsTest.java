@@ -2,6 +2,7 @@ package dev.agwp.spec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,12 +17,18 @@ final class DocsTest {
   private static final Pattern RELEASE = Pattern.compile("(?m)^## (\\d+\\.\\d+\\.\\d+) - \\d{4}-\\d\\d-\\d\\d$");
 
   @Test
-  void the_newest_entry_of_the_changelog_is_this_release() {
+  void the_version_is_the_newest_release_of_the_changelog_or_a_development_version_of_a_later_one() {
     String changelog = Repository.read(Path.of("spec/CHANGELOG.md"));
     Matcher newest = RELEASE.matcher(changelog);
 
     assertThat(newest.find()).isTrue();
-    assertThat(newest.group(1)).isEqualTo(Contract.load().version());
+    String version = Contract.load().version();
+    if (version.endsWith("-dev.0")) {
+      assertThat(Version.parse(version)).isGreaterThan(Version.parse(newest.group(1)));
+    } else {
+      assertThat(version).isEqualTo(newest.group(1));
+      assertThat(changelog).as("after a release, run spec/set-version NEXT-dev").doesNotContain("## Unreleased");
+    }
     assertThat(changelog).contains("### Contract", "### Server", "### SDKs", "### Upgrade notes");
   }
 

@@ -52,7 +52,7 @@ final class ReleasesTest {
 
   @Test
   void a_release_that_is_cut_holds_and_every_tampering_shows() throws IOException, MalformedMessage {
-    Path release = CutRelease.cut(Contract.load(), folder);
+    Path release = CutRelease.cut(withVersion("9.0.0"), folder);
     assertThat(changed(release)).isEmpty();
     assertFixturesHold(release);
     assertThat(History.releases(folder)).hasSize(1);
@@ -66,9 +66,20 @@ final class ReleasesTest {
 
   @Test
   void a_release_is_never_cut_twice() throws IOException {
-    CutRelease.cut(Contract.load(), folder);
+    CutRelease.cut(withVersion("9.0.0"), folder);
 
-    assertThatThrownBy(() -> CutRelease.cut(Contract.load(), folder)).hasMessageContaining("never written again");
+    assertThatThrownBy(() -> CutRelease.cut(withVersion("9.0.0"), folder)).hasMessageContaining("never written again");
+  }
+
+  @Test
+  void a_development_version_is_not_released() {
+    assertThatThrownBy(() -> CutRelease.cut(withVersion("9.0.0-dev.0"), folder)).hasMessageContaining("spec/set-version");
+    assertThat(folder).isEmptyDirectory();
+  }
+
+  private static Contract withVersion(String version) {
+    Contract today = Contract.load();
+    return Contract.parse(today.yaml().replace("\n  version: " + today.version() + "\n", "\n  version: " + version + "\n"));
   }
 
   private static void assertFixturesHold(Path release) throws IOException, MalformedMessage {

@@ -22,13 +22,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 @CiTier
 final class SetVersionTest {
   private static final String TODAY = Contract.load().version();
+  private static final String TODAY_IN_MAVEN = TODAY.replace("-dev.0", "-SNAPSHOT");
   private static final String NEXT = "99.88.77";
   private static final Path SCRIPT = Path.of("spec/set-version");
   /** What tells of releases that were, and is right for ever. */
   private static final Pattern HISTORY = Pattern.compile("spec/released/.*|spec/CHANGELOG\\.md|.*/results/.*|.*\\.(pb|png)");
   /** A version that is declared within three lines of our name, or is in the name of a package of ours. */
   private static final Pattern STATED = Pattern
-      .compile("(?i)(agwp(.*\\n){0,3}.*version\\W{1,5}|agwp[\\w./-]*(-|==|[@ :]v?))" + Pattern.quote(TODAY) + "\\b");
+      .compile("(?i)(agwp(.*\\n){0,3}.*version\\W{1,5}|agwp[\\w./-]*(-|==|[@ :]v?))(\\Q%s\\E|\\Q%s\\E)\\b".formatted(TODAY, TODAY_IN_MAVEN));
 
   @TempDir
   private Path copy;
@@ -38,7 +39,7 @@ final class SetVersionTest {
   void copyTheFiles() throws IOException {
     Command.installed("perl", "perl");
     files = Repository.files().stream().filter(file -> !HISTORY.matcher(file.toString()).matches())
-        .filter(file -> file.equals(SCRIPT) || Repository.read(file).contains(TODAY)).toList();
+        .filter(file -> file.equals(SCRIPT) || Repository.read(file).contains(TODAY.replace("-dev.0", ""))).toList();
     for (Path file : files) {
       Files.createDirectories(copy.resolve(file).getParent());
       Files.copy(Repository.ROOT.resolve(file), copy.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
@@ -59,18 +60,38 @@ final class SetVersionTest {
 
   @Test
   void what_only_has_the_same_number_stays() throws IOException {
-    String library = "<groupId>org.other</groupId>\n<artifactId>other</artifactId>\n<version>" + TODAY + "</version>\n";
+    String library = "<groupId>org.other</groupId>\n<artifactId>other</artifactId>\n<version>" + TODAY_IN_MAVEN + "</version>\n";
     Files.writeString(copy.resolve("pom.xml"), Repository.read(Path.of("pom.xml")) + library);
 
     setVersion(NEXT).orThrow();
 
-    assertThat(copy.resolve("pom.xml")).content().containsOnlyOnce(NEXT).endsWith(library);
+    assertThat(copy.resolve("pom.xml")).content().containsOnlyOnce("<version>" + NEXT).endsWith(library);
     assertThat(copy.resolve("spec/openapi.yaml"))
         .hasContent(Contract.load().yaml().replaceFirst("  version: " + TODAY, "  version: " + NEXT));
   }
 
+  @Test
+  void a_development_version_is_a_snapshot_in_maven_and_becomes_a_release_again() {
+    setVersion(NEXT + "-dev").orThrow();
+
+    assertThat(copy.resolve("pom.xml")).content().contains("<version>" + NEXT + "-SNAPSHOT<", "<product.version>" + NEXT + "-dev.0<");
+    assertThat(copy.resolve("server/pom.xml")).content().contains("<version>" + NEXT + "-SNAPSHOT<");
+    assertThat(copy.resolve("spec/openapi.yaml")).content().contains("\n  version: " + NEXT + "-dev.0\n");
+
+    setVersion(NEXT).orThrow();
+
+    assertThat(copy.resolve("pom.xml")).content().contains("<version>" + NEXT + "<", "<product.version>" + NEXT + "<");
+    assertThat(copy.resolve("server/pom.xml")).content().contains("<version>" + NEXT + "<");
+    assertThat(copy.resolve("spec/openapi.yaml")).content().contains("\n  version: " + NEXT + "\n");
+  }
+
+  @Test
+  void the_build_has_the_version_of_the_contract() {
+    assertThat(Repository.read(Path.of("pom.xml"))).contains("<version>" + TODAY_IN_MAVEN + "<", "<product.version>" + TODAY + "<");
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"1.8", "1.8.0\n"})
+  @ValueSource(strings = {"1.8", "1.8.0\n", "1.8.0-SNAPSHOT"})
   void a_version_that_a_registry_would_refuse_changes_nothing(String version) {
     Finished refused = setVersion(version);
 

@@ -37,7 +37,7 @@ final class ReleaseGateTest {
     assertThat(releases).isNotEmpty();
     for (Path release : releases) {
       List<Change> changes = ContractDiff.between(Contract.parse(Files.readString(release.resolve("openapi.yaml"))), now);
-      assertThat(accepted.notAccepted(changes, now.version())).as("against " + release).isEmpty();
+      assertThat(accepted.notAccepted(changes, now.version().replace("-dev.0", ""))).as("against " + release).isEmpty();
     }
   }
 
