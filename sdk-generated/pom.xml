@@ -9,7 +9,7 @@
   </parent>
   <artifactId>agwp-sdk-generated</artifactId>
   <name>AGWP SDKs for Python, TypeScript, Go, Kotlin and Rust</name>
-  <description>Turns the contract into installable packages. One folder a language; nothing generated is committed.</description>
+  <description>Builds and tests the package of each language. regenerate.py updates their generated sources.</description>
 
   <dependencies>
     <dependency>
@@ -46,7 +46,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- What the plugin below runs: a test makes the packages of a contract that has grown. -->
+    <!-- A test generates the packages from an extended contract. -->
     <dependency>
       <groupId>org.openapitools</groupId>
       <artifactId>openapi-generator</artifactId>
@@ -67,85 +67,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <!-- A language is an execution here and a folder beside this file. The default test tier builds none of them. -->
-        <groupId>org.openapitools</groupId>
-        <artifactId>openapi-generator-maven-plugin</artifactId>
-        <configuration>
-          <inputSpec>${project.basedir}/../spec/openapi.yaml</inputSpec>
-          <addCompileSourceRoot>false</addCompileSourceRoot>
-          <!-- What to make of the document each language says in its generator.yaml. -->
-          <generateApiTests>false</generateApiTests>
-          <generateModelTests>false</generateModelTests>
-        </configuration>
-        <executions>
-          <execution>
-            <id>python</id>
-            <phase>${sdks.phase}</phase>
-            <goals>
-              <goal>generate</goal>
-            </goals>
-            <configuration>
-              <generatorName>python</generatorName>
-              <configurationFile>${project.basedir}/python/generator.yaml</configurationFile>
-              <templateDirectory>${project.basedir}/python/templates</templateDirectory>
-              <output>${project.build.directory}/python</output>
-            </configuration>
-          </execution>
-          <execution>
-            <id>typescript</id>
-            <phase>${sdks.phase}</phase>
-            <goals>
-              <goal>generate</goal>
-            </goals>
-            <configuration>
-              <generatorName>typescript-fetch</generatorName>
-              <configurationFile>${project.basedir}/typescript/generator.yaml</configurationFile>
-              <templateDirectory>${project.basedir}/typescript/templates</templateDirectory>
-              <output>${project.build.directory}/typescript</output>
-            </configuration>
-          </execution>
-          <execution>
-            <id>go</id>
-            <phase>${sdks.phase}</phase>
-            <goals>
-              <goal>generate</goal>
-            </goals>
-            <configuration>
-              <generatorName>go</generatorName>
-              <configurationFile>${project.basedir}/go/generator.yaml</configurationFile>
-              <templateDirectory>${project.basedir}/go/templates</templateDirectory>
-              <output>${project.build.directory}/go</output>
-            </configuration>
-          </execution>
-          <execution>
-            <id>kotlin</id>
-            <phase>${sdks.phase}</phase>
-            <goals>
-              <goal>generate</goal>
-            </goals>
-            <configuration>
-              <generatorName>kotlin</generatorName>
-              <configurationFile>${project.basedir}/kotlin/generator.yaml</configurationFile>
-              <templateDirectory>${project.basedir}/kotlin/templates</templateDirectory>
-              <output>${project.build.directory}/kotlin</output>
-            </configuration>
-          </execution>
-          <execution>
-            <id>rust</id>
-            <phase>${sdks.phase}</phase>
-            <goals>
-              <goal>generate</goal>
-            </goals>
-            <configuration>
-              <generatorName>rust</generatorName>
-              <configurationFile>${project.basedir}/rust/generator.yaml</configurationFile>
-              <templateDirectory>${project.basedir}/rust/templates</templateDirectory>
-              <output>${project.build.directory}/rust</output>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>

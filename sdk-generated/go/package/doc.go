@@ -8,4 +8,4 @@
 package agwp
 
 // Version is the release of this SDK.
-const Version = "@VERSION@"
+const Version = "1.9.0-dev.0"

@@ -29,6 +29,9 @@ if TYPE_CHECKING:
     from agwp._worker.claim import ClaimedJob as ClaimedJob
     from agwp._worker.threaded import Worker as Worker, WorkerListener as WorkerListener
 
+__version__: str = "1.9.0.dev0"
+"""The version of this SDK, in PEP 440 form."""
+
 # What is not here is a message. A name is imported when it is first used: a program that reports an error need not wait for a worker.
 _HOMES = {
     "AccessRefused": "_errors",

@@ -15,6 +15,7 @@ from urllib.parse import quote, urlencode
 import urllib3
 from urllib3.exceptions import ConnectTimeoutError, HTTPError, NewConnectionError, TimeoutError as Urllib3Timeout
 
+from agwp import __version__
 from agwp._call import Call, positive
 from agwp._connection import Alarms, Breaker, call_within
 from agwp._errors import AccessRefused, AgwpError, LostClaim, NoAnswer, field_errors_in, is_loss, is_page_of_proxy, retry_after, with_retry_after
@@ -79,7 +80,7 @@ class Transport:
         self._closed = threading.Event()
         self._pools: Callable[[], urllib3.PoolManager] = lambda: pools_for(server, authorities, direct)
         self._of_process = _OfProcess(os.getpid(), Alarms(), self._pools())
-        self._headers = {"User-Agent": "agwp-python/@VERSION@"}
+        self._headers = {"User-Agent": f"agwp-python/{__version__}"}
 
     def _own(self) -> _OfProcess:
         """After a fork the sockets are the parent's too, so that each would read answers of the other, and the thread of the alarms is gone."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import importlib.metadata
 import importlib.util
 import subprocess
 import sys
@@ -15,6 +16,9 @@ HERE = Path(__file__).resolve().parent
 
 
 class SurfaceTest(unittest.TestCase):
+    def test_version_matches_the_installed_distribution(self) -> None:
+        self.assertEqual(importlib.metadata.version("agwp"), agwp.__version__)
+
     def test_an_enum_is_read_from_json(self) -> None:
         self.assertIs(agwp.JobOutcome.PASSED, agwp.JobOutcome.from_json('"passed"'))
 

@@ -22,7 +22,7 @@ import (
 
 const module = "agwp.dev/go"
 
-// It names a module proxy and no repository, since the generated code is in none.
+// It names a module proxy and no repository, because the repository has no public address.
 const importPage = `<!DOCTYPE html>
 <html lang="en">
 <meta charset="utf-8">

@@ -63,7 +63,7 @@ public final class PackageSdks {
   }
 
   private void make(SdkFolder sdk) {
-    sdk.putTogether(version);
+    sdk.copyToTarget();
     Map<String, String> environment = Map.of("AGWP_VERSION", sdk.version(version), "SOURCE_DATE_EPOCH", String.valueOf(stamp.getEpochSecond()));
     List<String> steps = STEPS.stream().filter(step -> extent.runs(step, sdk.toolchain().properties())).toList();
     for (String step : steps) {

@@ -103,7 +103,7 @@ final class GrownContractTest {
     return grown;
   }
 
-  /** As the plugin of the build does. */
+  /** As regenerate.py does. */
   private static void generate(Path sdk, Path target, Path contract) {
     CodegenConfigurator options = CodegenConfigurator.fromFile(sdk.resolve("generator.yaml").toString())
         .setInputSpec(contract.toString())

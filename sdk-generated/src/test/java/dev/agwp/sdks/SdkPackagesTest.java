@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -89,25 +88,6 @@ final class SdkPackagesTest {
     assertThat(sdks()).extracting(sdk -> sdk.language() + " " + sdk.version("3.4.0-SNAPSHOT"))
         .containsExactly("go 3.4.0-dev.0", "kotlin 3.4.0-SNAPSHOT", "python 3.4.0.dev0", "rust 3.4.0-dev.0", "typescript 3.4.0-dev.0");
     assertThat(sdks()).extracting(sdk -> sdk.version("3.4.0")).containsOnly("3.4.0");
-  }
-
-  @ParameterizedTest
-  @MethodSource("sdks")
-  void nothing_generated_is_committed(SdkFolder sdk) throws IOException {
-    try (Stream<Path> files = Files.walk(sdk.folder())) {
-      List<Path> made = files.filter(Files::isRegularFile)
-          .filter(file -> !file.startsWith(sdk.folder().resolve("templates")))
-          .filter(file -> read(file).contains("OpenAPI Generator (https")).toList();
-      assertThat(made).isEmpty();
-    }
-  }
-
-  private static String read(Path file) {
-    try {
-      return Files.readString(file);
-    } catch (IOException unreadable) {
-      throw new java.io.UncheckedIOException(unreadable);
-    }
   }
 
   private static void assumeTool(SdkFolder sdk) {

@@ -16,19 +16,24 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Every text file is as .editorconfig says; each of its rules is shown a text that breaks it. */
 final class EditorConfigTest {
+  private static final Pattern GENERATED = Pattern.compile("(//|#) Code generated .* DO NOT EDIT");
   private static final List<Section> SECTIONS = sections(Repository.read(Path.of(".editorconfig")));
 
   @Test
   void every_file_is_as_the_editorconfig_says() {
     List<String> broken = new ArrayList<>();
     for (Path file : Repository.files()) {
-      broken(bytes(file), rules(file)).forEach(rule -> broken.add(file + ": " + rule));
+      byte[] bytes = bytes(file);
+      if (!GENERATED.matcher(new String(bytes, StandardCharsets.UTF_8)).lookingAt()) {
+        broken(bytes, rules(file)).forEach(rule -> broken.add(file + ": " + rule));
+      }
     }
     assertThat(broken).as("what breaks .editorconfig").isEmpty();
   }

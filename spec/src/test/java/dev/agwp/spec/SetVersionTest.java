@@ -23,13 +23,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class SetVersionTest {
   private static final String TODAY = Contract.load().version();
   private static final String TODAY_IN_MAVEN = TODAY.replace("-dev.0", "-SNAPSHOT");
+  private static final String TODAY_IN_PYTHON = TODAY.replace("-dev.0", ".dev0");
   private static final String NEXT = "99.88.77";
   private static final Path SCRIPT = Path.of("spec/set-version");
   /** What tells of releases that were, and is right for ever. */
   private static final Pattern HISTORY = Pattern.compile("spec/released/.*|spec/CHANGELOG\\.md|.*/results/.*|.*\\.(pb|png)");
   /** A version that is declared within three lines of our name, or is in the name of a package of ours. */
   private static final Pattern STATED = Pattern
-      .compile("(?i)(agwp(.*\\n){0,3}.*version\\W{1,5}|agwp[\\w./-]*(-|==|[@ :]v?))(\\Q%s\\E|\\Q%s\\E)\\b".formatted(TODAY, TODAY_IN_MAVEN));
+      .compile("(?i)(agwp(.*\\n){0,3}.*version\\W{1,5}|agwp[\\w./-]*(-|==|[@ :]v?))(\\Q%s\\E|\\Q%s\\E|\\Q%s\\E)\\b"
+          .formatted(TODAY, TODAY_IN_MAVEN, TODAY_IN_PYTHON));
 
   @TempDir
   private Path copy;
@@ -54,7 +56,7 @@ final class SetVersionTest {
     for (Path file : files) {
       STATED.matcher(Files.readString(copy.resolve(file))).results().forEach(place -> forgotten.add(file + ": " + place.group()));
     }
-    assertThat(forgotten).as("write @VERSION@ or ${project.version} there, or teach spec/set-version the place").isEmpty();
+    assertThat(forgotten).as("write ${project.version} there, or teach spec/set-version the place").isEmpty();
     assertThat(STATED.matcher(Repository.read(Path.of("pom.xml"))).find()).isTrue();
   }
 
@@ -77,6 +79,8 @@ final class SetVersionTest {
     assertThat(copy.resolve("pom.xml")).content().contains("<version>" + NEXT + "-SNAPSHOT<", "<product.version>" + NEXT + "-dev.0<");
     assertThat(copy.resolve("server/pom.xml")).content().contains("<version>" + NEXT + "-SNAPSHOT<");
     assertThat(copy.resolve("spec/openapi.yaml")).content().contains("\n  version: " + NEXT + "-dev.0\n");
+    assertThat(copy.resolve("sdk-generated/python/package/agwp/__init__.py")).content().contains("__version__: str = \"" + NEXT + ".dev0\"");
+    assertThat(copy.resolve("sdk-generated/go/package/doc.go")).content().contains("Version = \"" + NEXT + "-dev.0\"");
 
     setVersion(NEXT).orThrow();
 

@@ -1,0 +1,3 @@
+#!/bin/sh
+# Formats the generated sources.
+exec gofmt -w .
