@@ -35,30 +35,6 @@
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
-
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- A second opinion beside our own comparison. -->
-      <groupId>org.openapitools.openapidiff</groupId>
-      <artifactId>openapi-diff-core</artifactId>
-      <version>2.1.7</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.networknt</groupId>
-      <artifactId>json-schema-validator</artifactId>
-      <version>${json-schema-validator.version}</version>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -71,14 +47,6 @@
         <targetPath>dev/agwp/spec</targetPath>
       </resource>
     </resources>
-    <extensions>
-      <extension>
-        <!-- Knows which protoc runs on this machine. -->
-        <groupId>kr.motd.maven</groupId>
-        <artifactId>os-maven-plugin</artifactId>
-        <version>1.7.1</version>
-      </extension>
-    </extensions>
     <plugins>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
@@ -107,31 +75,6 @@
         </executions>
       </plugin>
       <plugin>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>protoc</id>
-            <phase>generate-test-resources</phase>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <configuration>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>com.google.protobuf</groupId>
-                  <artifactId>protoc</artifactId>
-                  <version>${protobuf-compiler.version}</version>
-                  <classifier>${os.detected.classifier}</classifier>
-                  <type>exe</type>
-                  <outputDirectory>${project.build.directory}</outputDirectory>
-                  <destFileName>protoc.exe</destFileName>
-                </artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
@@ -146,19 +89,6 @@
               <arguments>
                 <argument>${project.build.outputDirectory}/dev/agwp/spec</argument>
               </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- Tests write to files; what they skip is said here, in the log of the build. -->
-            <id>skipped-tests</id>
-            <phase>process-test-classes</phase>
-            <goals>
-              <goal>java</goal>
-            </goals>
-            <configuration>
-              <skip>${skipTests}</skip>
-              <mainClass>dev.agwp.spec.Tool</mainClass>
-              <classpathScope>test</classpathScope>
             </configuration>
           </execution>
           <execution>
@@ -255,6 +185,102 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Everything that only tests need. A build with -Dmaven.test.skip downloads none of it. -->
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+          <value>!true</value>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>junit-jupiter</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.assertj</groupId>
+          <artifactId>assertj-core</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- A second opinion beside our own comparison. -->
+          <groupId>org.openapitools.openapidiff</groupId>
+          <artifactId>openapi-diff-core</artifactId>
+          <version>2.1.7</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.networknt</groupId>
+          <artifactId>json-schema-validator</artifactId>
+          <version>${json-schema-validator.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- Sets os.detected.classifier, which selects the protoc for this machine. -->
+            <groupId>kr.motd.maven</groupId>
+            <artifactId>os-maven-plugin</artifactId>
+            <version>1.7.1</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>detect</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>protoc</id>
+                <phase>generate-test-resources</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>com.google.protobuf</groupId>
+                      <artifactId>protoc</artifactId>
+                      <version>${protobuf-compiler.version}</version>
+                      <classifier>${os.detected.classifier}</classifier>
+                      <type>exe</type>
+                      <outputDirectory>${project.build.directory}</outputDirectory>
+                      <destFileName>protoc.exe</destFileName>
+                    </artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Tests write to files; what they skip is said here, in the log of the build. -->
+                <id>skipped-tests</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>java</goal>
+                </goals>
+                <configuration>
+                  <skip>${skipTests}</skip>
+                  <mainClass>dev.agwp.spec.Tool</mainClass>
+                  <classpathScope>test</classpathScope>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- mvn -DskipTests -Pcut-release,record-conversations package -->
       <id>cut-release</id>
