@@ -1,4 +1,4 @@
-# As .github/actions/contract-diff/action.yml. It needs a checkout and Java 17; other options go into contract-diff.yaml.
+# uses: OWNER/REPO/spec/contract-diff@REF. It needs a checkout, JDK 17 or later and Maven. Other options go into contract-diff.yaml.
 name: contract-diff
 description: Annotates breaking changes of an OpenAPI document, writes all changes to the job summary, and fails on a break.
 inputs:
@@ -10,19 +10,48 @@ inputs:
   base-document:
     description: The path of the document there, for the one pull request that moves it.
   jar:
-    description: The path of contract-diff.jar.
-    default: tools/contract-diff.jar
+    description: The path of a contract-diff.jar to run. By default the action builds the jar and caches it.
 runs:
   using: composite
   steps:
-    - shell: bash
+    - name: Locate contract-diff
+      id: tool
+      shell: bash
+      env:
+        JAR: ${{ inputs.jar }}
+      run: |
+        # A copy of this file in another repository has no sources to build.
+        if [ -z "$JAR" ] && [ -f "$GITHUB_ACTION_PATH/../pom.xml" ]; then
+          JAR=$("$GITHUB_ACTION_PATH/build.sh" --print-path)
+          echo "cache-key=$(basename "$JAR" .jar)" >> "$GITHUB_OUTPUT"
+        fi
+        echo "jar=${JAR:-tools/contract-diff.jar}" >> "$GITHUB_OUTPUT"
+    - if: steps.tool.outputs.cache-key
+      id: cache
+      uses: actions/cache/restore@v5
+      with:
+        key: ${{ steps.tool.outputs.cache-key }}
+        path: ${{ steps.tool.outputs.jar }}
+    - name: Build contract-diff
+      if: steps.tool.outputs.cache-key
+      shell: bash
+      run: |
+        "$GITHUB_ACTION_PATH/build.sh"
+    # A separate step, because actions/cache saves nothing when a breaking change fails the job.
+    - if: steps.tool.outputs.cache-key && steps.cache.outputs.cache-hit != 'true'
+      uses: actions/cache/save@v5
+      with:
+        key: ${{ steps.tool.outputs.cache-key }}
+        path: ${{ steps.tool.outputs.jar }}
+    - name: Compare
+      shell: bash
       # Passed as variables, so that the name of a branch is never read as code.
       env:
         DOCUMENT: ${{ inputs.document }}
         BASE: ${{ inputs.base }}
         BASE_DOCUMENT: ${{ inputs.base-document }}
         PULL_REQUEST: ${{ github.event.pull_request.head.sha }}
-        JAR: ${{ inputs.jar }}
+        JAR: ${{ steps.tool.outputs.jar }}
       run: |
         if [ -z "$BASE" ] && [ "$(git cat-file commit HEAD | sed -n 3p)" = "parent $PULL_REQUEST" ]; then
           # The checkout is its merge, and the branch may have moved on since: what it has gained would look removed.

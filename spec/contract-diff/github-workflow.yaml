@@ -1,4 +1,4 @@
-# As .github/workflows/contract.yaml, with contract-diff.jar in tools/ and action.yml in .github/actions/contract-diff/.
+# Copy to .github/workflows/contract.yaml. OWNER/REPO is the AGWP repository on GitHub, and REF is a tag or commit of it.
 # What breaks stands beside its line; all else is in the summary of the run.
 name: contract
 on: pull_request
@@ -8,9 +8,9 @@ jobs:
   contract-diff:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
         with: {distribution: temurin, java-version: 17}
-      - uses: ./.github/actions/contract-diff
+      - uses: OWNER/REPO/spec/contract-diff@REF
         with:
           document: api/openapi.yaml

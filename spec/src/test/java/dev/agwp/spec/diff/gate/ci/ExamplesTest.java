@@ -215,13 +215,14 @@ final class ExamplesTest {
   private static String actionAsTheWorkflowCallsIt() throws IOException {
     JsonNode given = example("github-workflow.yaml").at("/jobs/contract-diff/steps/2/with");
     JsonNode action = example("action.yml");
+    JsonNode compare = action.at("/runs/steps").valueStream().filter(step -> step.path("name").asText().equals("Compare")).findFirst().orElseThrow();
     StringBuilder script = new StringBuilder("GITHUB_STEP_SUMMARY=summary.md GITHUB_BASE_REF=main\n");
-    action.at("/runs/steps/0/env").forEachEntry((variable, expression) -> {
+    compare.get("env").forEachEntry((variable, expression) -> {
       String input = expression.asText().replaceFirst("\\$\\{\\{ inputs\\.([\\w-]+) }}", "$1");
       String value = given.path(input).asText(action.get("inputs").path(input).path("default").asText());
       script.append("export ").append(variable).append("='").append(value).append("'\n");
     });
-    return script + action.at("/runs/steps/0/run").asText();
+    return script + "JAR=tools/contract-diff.jar\n" + compare.get("run").asText();
   }
 
   private static String gitlabJob() throws IOException {
