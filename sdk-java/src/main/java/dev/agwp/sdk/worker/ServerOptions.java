@@ -3,6 +3,7 @@ package dev.agwp.sdk.worker;
 import dev.agwp.sdk.AgwpClient;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -13,7 +14,8 @@ final class ServerOptions {
   /** Where a token may stand; it is kept from what a command runs. */
   static final String TOKEN_VARIABLE = "AGWP_TOKEN";
 
-  @Option(names = "--server", required = true, paramLabel = "URL", description = "The server, for example http://127.0.0.1:8080.")
+  @Option(names = "--server", paramLabel = "URL",
+      description = "The server, for example http://127.0.0.1:8080. Required unless the environment variable AGWP_SERVER is set.")
   private URI server;
 
   @Option(names = "--token-file", paramLabel = "FILE",
@@ -26,32 +28,31 @@ final class ServerOptions {
   private boolean allowInsecureToken;
 
   @Option(names = "--ca-file", paramLabel = "FILE",
-      description = "PEM certificates of the authorities to trust for https (default: those the Java runtime trusts).")
+      description = "PEM certificates of the CAs to trust for https. Default: the environment variable AGWP_CA_FILE, else the CAs that Java trusts.")
   private Path caFile;
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
 
   URI uri() {
-    return server;
+    return server != null ? server : variable("AGWP_SERVER").map(URI::create)
+        .orElseThrow(() -> new ParameterException(command.commandLine(), "A server is required: specify --server URL or set AGWP_SERVER."));
   }
 
   /** @throws ParameterException when an option cannot be used, with what to give */
   AgwpClient client() {
     AgwpClient.Builder client;
     try {
-      client = AgwpClient.builder(server).verbatimDecimals();
+      client = AgwpClient.builder(uri()).verbatimDecimals();
     } catch (IllegalArgumentException wrong) {
-      throw new ParameterException(command.commandLine(), "--server: " + wrong.getMessage(), wrong);
+      throw new ParameterException(command.commandLine(), (server != null ? "--server: " : "AGWP_SERVER: ") + wrong.getMessage(), wrong);
     }
     if (allowInsecureToken) {
       client.allowInsecureToken();
     }
     String fromEnvironment = System.getenv(TOKEN_VARIABLE);
     try {
-      if (caFile != null) {
-        client.caFile(caFile);
-      }
+      Optional.ofNullable(caFile).or(() -> variable("AGWP_CA_FILE").map(Path::of)).ifPresent(client::caFile);
       if (tokenFile != null) {
         client.token(new TokenFile(tokenFile));
       } else if (fromEnvironment != null && !fromEnvironment.isBlank()) {
@@ -61,5 +62,10 @@ final class ServerOptions {
     } catch (IllegalArgumentException wrong) {
       throw new ParameterException(command.commandLine(), wrong.getMessage(), wrong);
     }
+  }
+
+  /** A blank variable counts as unset. */
+  private static Optional<String> variable(String name) {
+    return Optional.ofNullable(System.getenv(name)).filter(value -> !value.isBlank());
   }
 }

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Which server a command calls, and as whom: the options of ag-worker, and for the server a variable and a default. */
+/** Which server a command calls, and as whom: the options of ag-worker, and a default for the server. */
 final class ServerOption {
   private static final Duration CONNECT_MAX = Duration.ofSeconds(10);
   /** RFC 6750, 2.1. */
@@ -34,7 +34,7 @@ final class ServerOption {
   private boolean allowInsecureToken;
 
   @Option(names = "--ca-file", paramLabel = "FILE",
-      description = "PEM certificates of the authorities to trust for https (default: those the Java runtime trusts).")
+      description = "PEM certificates of the CAs to trust for https. Default: the environment variable AGWP_CA_FILE, else the CAs that Java trusts.")
   private Path caFile;
 
   @Spec(Spec.Target.MIXEE)
@@ -55,12 +55,13 @@ final class ServerOption {
     HttpClient.Builder http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_MAX);
     try {
       String token = tokenFile == null ? System.getenv("AGWP_TOKEN") : Files.readString(tokenFile).replace("\uFEFF", "");
-      if (caFile != null) {
-        http.sslContext(PemFiles.trusting(caFile));
+      String caVariable = System.getenv().getOrDefault("AGWP_CA_FILE", "");
+      if (caFile != null || !caVariable.isBlank()) {
+        http.sslContext(PemFiles.trusting(caFile != null ? caFile : Path.of(caVariable)));
       }
       return new Server(server, token == null || token.isBlank() ? null : checked(token.strip()), http.build(), Server.ANSWER_MAX, command);
     } catch (IOException unreadable) {
-      throw wrong("--token-file or --ca-file cannot be used: " + unreadable.getMessage()
+      throw wrong("--token-file, --ca-file or AGWP_CA_FILE cannot be used: " + unreadable.getMessage()
           + (unreadable instanceof FileSystemException ? "; is it there, and may you read it?" : ""));
     }
   }
