@@ -53,6 +53,7 @@ final class SecretsTest {
         server.process().waitFor();
 
         assertThat(Files.readString(server.log())).contains("GET v1/queues 401", "of_the_test", "database unavailable")
+            .contains("Database: PostgreSQL, jdbc:postgresql://")
             .doesNotContain(SECRET, token.substring("agwp_0123456789abcdef_".length()));
       }
     }

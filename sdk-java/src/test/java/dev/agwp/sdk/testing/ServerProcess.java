@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** A server as its users run it: a process of its own, by default the one of this build on a free port, with an empty SQLite file. */
 public final class ServerProcess implements AutoCloseable {
@@ -45,7 +46,9 @@ public final class ServerProcess implements AutoCloseable {
 
   /** @param program of {@link #program(Path)}, or the like */
   public static ServerProcess start(List<String> program, String databaseUrl, String... options) {
-    return started(Serving.start(program, databaseUrl, List.of(options), ProcessBuilder.Redirect.INHERIT));
+    // The log goes to the build's output, where the start-up lines of every server would be noise.
+    List<String> quiet = Stream.concat(Stream.of("--log-level", "warn"), Stream.of(options)).toList();
+    return started(Serving.start(program, databaseUrl, quiet, ProcessBuilder.Redirect.INHERIT));
   }
 
   /** For a server whose log would mislead who reads the output of the build. */

@@ -10,6 +10,7 @@ import dev.agwp.server.http.entrance.Descriptors;
 import dev.agwp.server.http.tls.TlsFiles;
 import dev.agwp.server.retention.Retention;
 import dev.agwp.server.storage.CannotOpenDatabase;
+import dev.agwp.server.storage.DatabaseKind;
 import dev.agwp.server.telemetry.LogBuffer;
 import dev.agwp.server.webhook.Destinations;
 import dev.agwp.server.webhook.Network;
@@ -29,6 +30,8 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -261,6 +264,10 @@ public final class ServeCommand implements Callable<Integer> {
     if (probes != null) {
       command.commandLine().getOut().println("Probes are answered at " + probes);
     }
+    // Programs parse standard output, or the first URL of both streams, so these lines go to the log and come after the address.
+    Logger startup = LoggerFactory.getLogger("agwp");
+    startup.info("Database: {}", DatabaseKind.describe(db.url()));
+    startup.info("Dashboard: {}", server.uri().resolve("/ui"));
     followed.ifPresent(ProcessEnd::follows);
     stopped.await();
     return 0;

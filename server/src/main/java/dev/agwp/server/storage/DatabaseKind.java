@@ -171,6 +171,14 @@ public enum DatabaseKind {
     throw new CannotOpenDatabase("the database must be jdbc:sqlite:FILE or jdbc:postgresql://HOST/NAME", null);
   }
 
+  /** Describes the database of a URL that has been opened. Omits the URL's parameters, which may contain a password. */
+  public static String describe(String url) {
+    return switch (of(url)) {
+      case SQLITE -> "SQLite, " + SqliteUrl.file(url).toAbsolutePath();
+      case POSTGRESQL -> "PostgreSQL, " + url.split("\\?", 2)[0];
+    };
+  }
+
   /** Names this database in the mapper files and the folders of its scripts. */
   public String databaseId() {
     return databaseId;
