@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class TourTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
   private static final Pattern STEP = Pattern.compile("<!-- tour -->\\s*```sh\\n(.*?)```", Pattern.DOTALL);
+  private static final Pattern FIRST_COMMAND = Pattern.compile("(?m)^mvn .* && (\\S+) serve$");
   private static final String PORT_OF_PAGES = "127.0.0.1:8080";
 
   @TempDir
@@ -29,8 +31,16 @@ final class TourTest {
 
   @Test
   void the_tour_of_the_readme_does_what_it_says() throws IOException, InterruptedException {
-    assertThat(outputOf("README.md", 3)).contains("spec/openapi.yaml: OK", "the attestation is the job's", "it attests spec/openapi.yaml",
-        "and says PASSED");
+    // The tour runs outside the checkout, with the unpacked archive in place of the build's directory.
+    Path root = folder.resolve("path with spaces");
+    BinaryArchive.unpack(root.resolve("server/dist/target/agwp"));
+    Files.copy(ROOT.resolve("spec/openapi.yaml"), Files.createDirectory(root.resolve("spec")).resolve("openapi.yaml"));
+    String launcher = FIRST_COMMAND.matcher(Files.readString(ROOT.resolve("README.md"))).results().findFirst().orElseThrow().group(1);
+
+    String output = outputOf("README.md", 3, root, () -> ServerProcess.start(List.of(root.resolve(launcher).toString()), databaseUrl()));
+
+    assertThat(output).contains("spec/openapi.yaml: OK", "the attestation is the job's", "it attests spec/openapi.yaml", "and says PASSED")
+        .containsPattern("state +succeeded");
   }
 
   @Test
@@ -48,7 +58,15 @@ final class TourTest {
     assertThat(outputOf("server/docs/attestations.md", 2)).contains("signed by sha256:", "\nverified\n", "\nprincipal  local");
   }
 
+  private String databaseUrl() {
+    return "jdbc:sqlite:" + folder.resolve("agwp.db");
+  }
+
   private String outputOf(String page, int steps) throws IOException, InterruptedException {
+    return outputOf(page, steps, ROOT, () -> ServerProcess.start(folder));
+  }
+
+  private String outputOf(String page, int steps, Path directory, Supplier<ServerProcess> startServer) throws IOException, InterruptedException {
     Command.installed("curl", "curl");
     Command.installed("sha256sum", "coreutils");
     StringBuilder script = new StringBuilder("set -eu\n");
@@ -59,12 +77,12 @@ final class TourTest {
       found++;
     }
     assertThat(found).isEqualTo(steps);
-    try (ServerProcess server = ServerProcess.start(folder)) {
+    try (ServerProcess server = startServer.get()) {
       ProcessBuilder command = new ProcessBuilder(
           List.of("sh", "-c", script.toString().replace(PORT_OF_PAGES, "127.0.0.1:" + server.uri().getPort())))
-          .directory(ROOT.toFile()).redirectErrorStream(true);
+          .directory(directory.toFile()).redirectErrorStream(true);
       command.environment().put("folder", folder.toString());
-      command.environment().put("AGWP_DB", "jdbc:sqlite:" + folder.resolve("agwp.db"));
+      command.environment().put("AGWP_DB", databaseUrl());
       Process shell = command.start();
       String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 

@@ -1,5 +1,7 @@
 package dev.agwp.server.remote;
 
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.concurrent.Callable;
 import picocli.AutoComplete;
 import picocli.CommandLine;
@@ -36,7 +38,7 @@ public final class CompletionCommand implements Callable<Integer> {
     CommandLine all = command.root().commandLine();
     if (shell == Shell.fish) {
       all.getOut().println("complete -c " + all.getCommandName() + " -f");
-      printFish(all.getCommandSpec(), "");
+      all.getOut().print(fish(all.getCommandSpec()));
     } else {
       // Its first lines make zsh understand the rest.
       all.getOut().print(AutoComplete.bash(all.getCommandName(), all));
@@ -44,16 +46,23 @@ public final class CompletionCommand implements Callable<Integer> {
     return CommandLine.ExitCode.OK;
   }
 
+  /** Returns the fish completions for the subcommands and options of a command. */
+  public static String fish(CommandSpec root) {
+    StringWriter script = new StringWriter();
+    printFish(new PrintWriter(script), root, "");
+    return script.toString();
+  }
+
   /** @param before the condition that the words before the cursor name this command, and "; and " */
-  private void printFish(CommandSpec at, String before) {
+  private static void printFish(PrintWriter out, CommandSpec at, String before) {
     String here = "complete -c " + at.root().name() + " -n '" + before + "not __fish_seen_subcommand_from "
         + String.join(" ", at.subcommands().keySet()) + "' ";
     at.subcommands().forEach((name, below) -> {
-      command.commandLine().getOut().println(here + "-a " + name + " -d " + quoted(below.getCommandSpec().usageMessage().description()));
-      printFish(below.getCommandSpec(), before + "__fish_seen_subcommand_from " + name + "; and ");
+      out.println(here + "-a " + name + " -d " + quoted(below.getCommandSpec().usageMessage().description()));
+      printFish(out, below.getCommandSpec(), before + "__fish_seen_subcommand_from " + name + "; and ");
     });
     for (OptionSpec option : at.options()) {
-      command.commandLine().getOut().println(here + "-l " + option.longestName().substring(2) + (option.arity().min() > 0 ? " -r" : "")
+      out.println(here + "-l " + option.longestName().substring(2) + (option.arity().min() > 0 ? " -r" : "")
           + (option.paramLabel().equals("FILE") ? " -F" : "") + " -d " + quoted(option.description()));
     }
   }

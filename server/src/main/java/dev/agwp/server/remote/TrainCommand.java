@@ -38,6 +38,7 @@ import picocli.CommandLine.Spec;
         + "with what it has recorded. No database of yours is opened.",
     footer = {
         "",
+        "The launcher bin/agwp-server records and uses the archive. With the jar alone:",
         "  java -Xlog:disable -XX:ArchiveClassesAtExit=agwp.jsa -jar agwp-server.jar train",
         "  java -XX:SharedArchiveFile=agwp.jsa -jar agwp-server.jar serve",
         "",
