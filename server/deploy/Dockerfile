@@ -1,17 +1,29 @@
-# After mvn package: docker build -f server/deploy/Dockerfile -t agwp server/target
+# After mvn package: docker build -f server/deploy/Dockerfile -t agwp server/dist/target/agwp/lib
 # Distroless has no tags for its releases: for an image that can be built again, give BASE with a digest.
 ARG BASE=gcr.io/distroless/java17-debian13:nonroot
 
 FROM docker.io/library/busybox:1.37.0 AS files
-COPY agwp-server.jar /files/app/
+# The path of java in BASE.
+ARG JAVA=/usr/bin/java
+# The patterns also allow server/target as the context, for an image with agwp-server and agwp only.
+COPY agwp-server.jar agwp.ja[r] ag-*.jar contract-diff.ja[r] /files/app/
 # The driver for SQLite would unpack its library at each start, and needs a folder for that in which one may both write and execute.
 RUN unzip -p /files/app/agwp-server.jar "org/sqlite/native/Linux/$(uname -m)/libsqlitejdbc.so" > /files/app/libsqlitejdbc.so \
     && test -s /files/app/libsqlitejdbc.so \
-    && chmod 444 /files/app/* \
-    && mkdir /files/data
+    && chmod 444 /files/app/libsqlitejdbc.so \
+    && mkdir /files/data /files/bin
+# The image has no shell for the launchers. Instead, each jar gets a #! line, which makes it executable and which Java ignores.
+RUN set -e; for jar in /files/app/*.jar; do \
+      name=$(basename "$jar" .jar); \
+      { echo "#!$JAVA -jar"; cat "$jar"; } > "$jar.new"; \
+      mv -f "$jar.new" "$jar"; \
+      chmod 555 "$jar"; \
+      ln -s "/app/$name.jar" "/files/bin/$name"; \
+    done
 
 FROM ${BASE}
 COPY --from=files /files/app /app
+COPY --from=files /files/bin /usr/local/bin
 COPY --from=files --chown=65532:65532 /files/data /data
 
 # An archive of classes fits one JVM and one jar, so it is made here. In two steps, since -XX:ArchiveClassesAtExit fails on a JVM that comes

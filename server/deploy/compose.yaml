@@ -3,8 +3,8 @@ name: agwp
 
 x-agwp: &agwp
   build:
-    context: ../target
-    dockerfile: ../deploy/Dockerfile
+    context: ../dist/target/agwp/lib
+    dockerfile: ../../../../deploy/Dockerfile
   environment:
     AGWP_DB: jdbc:postgresql://postgres/agwp?user=agwp&password=${AGWP_DB_PASSWORD:?put one of letters and digits into .env beside compose.yaml}
   read_only: true
