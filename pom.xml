@@ -33,6 +33,7 @@
     <module>spec/maven-plugin</module>
     <module>server</module>
     <module>sdk-java</module>
+    <module>server/dist</module>
     <module>sdk-generated</module>
     <module>compat-tests</module>
   </modules>
@@ -91,12 +92,12 @@
 
     <!-- The default tier. The profiles below add the other tiers; CONTRIBUTING.md describes them. -->
     <tests.left.out>ci,thorough</tests.left.out>
-    <!-- The phase that builds the SDKs in sdk-generated, and the Extent of PackageSdks. -->
+    <!-- The phase that builds the SDKs in sdk-generated and the published poms, and the Extent of PackageSdks. -->
     <sdks.phase>none</sdks.phase>
     <sdks.extent>PACKAGES</sdks.extent>
     <!-- The phase that builds the clients of earlier releases in compat-tests. -->
     <clients.phase>none</clients.phase>
-    <!-- The phase that builds the source jars, published poms and SBOM of the Java SDK, and the phase that builds its Javadoc. -->
+    <!-- The phase that builds the source jars and SBOM of the Java SDK, and the phase that builds its Javadoc. -->
     <dry.run.phase>none</dry.run.phase>
     <release.phase>none</release.phase>
   </properties>
@@ -292,6 +293,9 @@
           <version>1.8.0</version>
           <configuration>
             <flattenMode>ossrh</flattenMode>
+            <pomElements>
+              <profiles>remove</profiles>
+            </pomElements>
             <outputDirectory>${project.build.directory}</outputDirectory>
             <flattenedPomFilename>${project.build.finalName}.pom</flattenedPomFilename>
             <updatePomFile>false</updatePomFile>
@@ -299,7 +303,7 @@
           <executions>
             <execution>
               <id>central</id>
-              <phase>${dry.run.phase}</phase>
+              <phase>${sdks.phase}</phase>
               <goals>
                 <goal>flatten</goal>
               </goals>
@@ -572,6 +576,28 @@
         <sdks.extent>PACKAGES</sdks.extent>
         <dry.run.phase>none</dry.run.phase>
       </properties>
+    </profile>
+    <profile>
+      <!-- Installing an SDK needs neither the formatters nor the files of a release, even where CI is set. -->
+      <id>without-tests</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <spotless.check.skip>true</spotless.check.skip>
+        <sdks.phase>none</sdks.phase>
+        <dry.run.phase>none</dry.run.phase>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Lets one command install the Kotlin SDK together with the Java SDK: see the Kotlin SDK's README. -->
+      <id>kotlin-sdk</id>
+      <modules>
+        <module>sdk-generated/kotlin/package</module>
+      </modules>
     </profile>
     <profile>
       <!-- mvn -DskipTests -Pdist verify builds everything that a release ships. -->

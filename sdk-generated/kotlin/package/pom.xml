@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.agwp</groupId>
   <artifactId>agwp-kotlin</artifactId>
-  <version>@VERSION@</version>
+  <version>1.9.0-SNAPSHOT</version>
   <name>AGWP for Kotlin</name>
   <description>A client and a worker for AGWP, which gives jobs to workers under leases with fencing tokens.</description>
   <url>https://agwp.dev</url>
@@ -40,7 +40,8 @@
     <retrofit.version>3.0.0</retrofit.version>
     <okhttp.version>4.12.0</okhttp.version>
     <junit.version>6.1.3</junit.version>
-    <jar>${project.basedir}/../dist/${project.artifactId}-${project.version}.jar</jar>
+    <dist.directory>${project.build.directory}</dist.directory>
+    <jar>${dist.directory}/${project.artifactId}-${project.version}.jar</jar>
   </properties>
 
   <dependencies>
@@ -167,7 +168,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <version>3.5.1</version>
         <configuration>
-          <outputDirectory>${project.basedir}/../dist</outputDirectory>
+          <outputDirectory>${dist.directory}</outputDirectory>
         </configuration>
         <executions>
           <execution>
@@ -184,7 +185,7 @@
         <artifactId>maven-source-plugin</artifactId>
         <version>3.4.0</version>
         <configuration>
-          <outputDirectory>${project.basedir}/../dist</outputDirectory>
+          <outputDirectory>${dist.directory}</outputDirectory>
         </configuration>
         <executions>
           <execution>
@@ -204,7 +205,7 @@
           <pomElements>
             <profiles>remove</profiles>
           </pomElements>
-          <outputDirectory>${project.basedir}/../dist</outputDirectory>
+          <outputDirectory>${dist.directory}</outputDirectory>
           <flattenedPomFilename>${project.build.finalName}.pom</flattenedPomFilename>
           <updatePomFile>false</updatePomFile>
         </configuration>
@@ -281,14 +282,30 @@
 
   <profiles>
     <profile>
-      <!-- In the build of AGWP, where no repository has agwp-sdk yet. For those who depend on this it is never active. -->
+      <!-- As a module of the root pom, whose profile has the same id. Consumers do not activate it, so their scope remains runtime. -->
+      <id>kotlin-sdk</id>
+      <dependencies>
+        <dependency>
+          <groupId>dev.agwp</groupId>
+          <artifactId>agwp-sdk</artifactId>
+          <version>${project.version}</version>
+          <scope>compile</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <directory>${project.basedir}/../../target/kotlin-install</directory>
+      </build>
+    </profile>
+    <profile>
+      <!-- Active only in the copy that the full build makes, sdk-generated/target/kotlin, where no repository has agwp-sdk yet. -->
       <id>beside-sdk-java</id>
       <activation>
         <file>
-          <exists>${basedir}/../../../sdk-java/pom.xml</exists>
+          <exists>${basedir}/../kotlin/pom.xml</exists>
         </file>
       </activation>
       <properties>
+        <dist.directory>${project.basedir}/../dist</dist.directory>
         <sdk-java.jar>${project.basedir}/../../../sdk-java/target/agwp-sdk-${project.version}.jar</sdk-java.jar>
       </properties>
       <dependencies>
