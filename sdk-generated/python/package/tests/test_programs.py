@@ -33,8 +33,9 @@ class ExamplesTest(unittest.TestCase):
         return subprocess.run([*PYTHON, str(HERE / "examples" / example), *arguments], check=True, stdout=subprocess.PIPE, text=True).stdout
 
     def test_every_snippet_of_the_readme_is_cut_from_a_file_that_a_test_runs(self) -> None:
-        install, *snippets = re.findall(r"(?:<!-- snippet: \S+/(\w+)\.py#\S+ -->\n)?```(\w*)\n.*?```", (HERE / "README.md").read_text(), re.S)
-        self.assertEqual(("", "sh"), install, "thorough.sh runs this one")
+        # ReadmeInstallTest runs the commands before the quickstart.
+        _, examples = (HERE / "README.md").read_text().split("## Quickstart")
+        snippets = re.findall(r"(?:<!-- snippet: \S+/(\w+)\.py#\S+ -->\n)?```(\w*)\n.*?```", examples, re.S)
         run = ["quickstart", "worker", "async_worker", "producer", "retry_dead", "retries", "errors", "test_check"]
         self.assertEqual(run, [file for file, _ in snippets])
 

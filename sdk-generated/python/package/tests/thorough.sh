@@ -26,7 +26,7 @@ pyright --project tests/pyrightconfig.json
 pyright --verifytypes agwp --ignoreexternal
 
 sed -n 's/^\([a-z].*==.*\) \\$/\1/p' requirements-lock.txt > "$scratch/versions.txt"
-install=$(grep '^pip install' README.md)
+install=$(grep '^pip install .*whl$' README.md)
 for version; do
   python=$(python_of "$version")
   "$python" -m venv --clear "$scratch/venv"

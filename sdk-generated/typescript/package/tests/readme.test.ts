@@ -19,13 +19,13 @@ before(async () => {
   const archive = `agwp-sdk-${JSON.parse(readFileSync('package.json', 'utf8')).version}.tgz`;
   copyFileSync(join('../dist', archive), join(folder, archive));
   writeFileSync(join(folder, 'package.json'), '{}\n');
-  await run('sh', ['-ec', /```sh\n(.*?)```/s.exec(README)![1]], { cwd: folder, env: { ...process.env, npm_config_offline: 'true' } });
+  await run('sh', ['-ec', /^npm install .*tgz$/m.exec(README)![0]], { cwd: folder, env: { ...process.env, npm_config_offline: 'true' } });
   cpSync(join(folder, 'node_modules/@agwp/sdk/examples'), folder, { recursive: true });
 });
 
 test('every_snippet_is_cut_from_a_file_that_a_test_runs', () => {
-  const [install, ...snippets] = [...README.matchAll(/(?:<!-- snippet: \S+\/(\S+)#\S+ -->\n)?```(\w*)\n.*?```/gs)];
-  assert.equal(install[2], 'sh');
+  // ReadmeInstallTest runs the commands before the quickstart.
+  const snippets = [...README.split('## Quickstart')[1].matchAll(/(?:<!-- snippet: \S+\/(\S+)#\S+ -->\n)?```(\w*)\n.*?```/gs)];
   const here = ['quickstart.mjs', 'worker.mjs', 'producer.mjs', 'retry-dead.mjs', 'errors.mjs', 'retries.mjs', 'greet.test.mjs'];
   assert.deepEqual(snippets.map(([, file]) => file).sort(), [...here, 'page.mjs', 'calls.test.ts'].sort());
 });

@@ -20,12 +20,12 @@ class ExamplesTest {
 
   @Test
   fun the_examples_of_the_readme_work_together() = inTime {
-    // tag::quickstart
+    // tag::producer
     val client = AgwpClient(server)
     val job = client.enqueueJob(queue = "validate", payload = mapOf("path" to "README.md"), uniqueKey = "validate:README.md")
 
     client.listJobsAll(queue = "validate", state = "queued").collect { println(it.jobId) }
-    // end::quickstart
+    // end::producer
     val working = launch { work(client) }
 
     assertEquals("${File("README.md").readLines().size} lines", client.awaitJob(job.jobId, 1.minutes).summary)

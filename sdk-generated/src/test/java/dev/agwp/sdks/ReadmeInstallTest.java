@@ -1,0 +1,132 @@
+package dev.agwp.sdks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.params.provider.Arguments.argumentSet;
+
+import dev.agwp.sdk.AgwpClient;
+import dev.agwp.sdk.testing.HostedServer;
+import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Command;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirFactory;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Follows each SDK's README in an empty project outside the checkout, once for every way to install the SDK.
+ *
+ * <p>{@code install/LANGUAGE.properties} supplies what a README assumes, in bash syntax: {@code project} creates the user's project, and
+ * {@code packages} lists the built files that the user copies.
+ */
+@CiTier
+@Execution(ExecutionMode.CONCURRENT)
+final class ReadmeInstallTest {
+  private static final Path MODULE = Path.of("").toAbsolutePath();
+  private static final Path CHECKOUT = MODULE.getParent();
+  private static final String VERSION = System.getProperty("agwp.version");
+
+  @TempDir
+  private static Path repository;
+
+  /** On disk, because the default location may be mounted noexec. */
+  @TempDir(factory = TempDirFactory.Standard.class)
+  private Path directory;
+
+  /** A snapshot of the work tree, unlike a clone, includes uncommitted changes. */
+  @BeforeAll
+  static void snapshotWorkTree() {
+    bash(repository, Map.of("GIT_DIR", repository.toString(), "GIT_INDEX_FILE", repository.resolve("index").toString()), """
+        export GIT_CONFIG_GLOBAL=/dev/null
+        git init --quiet --bare
+        git --work-tree "$CHECKOUT" add --all
+        git --work-tree "$CHECKOUT" -c gc.auto=0 -c user.name=test -c user.email=test@agwp.example commit --quiet --message Snapshot
+        """);
+  }
+
+  static List<Arguments> installations() throws IOException {
+    List<Arguments> all = new ArrayList<>(installationsOf("java", VERSION, CHECKOUT.resolve("sdk-java/README.md")));
+    for (SdkFolder sdk : SdkFolder.all(MODULE)) {
+      all.addAll(installationsOf(sdk.language(), sdk.version(VERSION), sdk.folder().resolve("package/README.md")));
+    }
+    return all;
+  }
+
+  private static List<Arguments> installationsOf(String language, String version, Path file) throws IOException {
+    SdkReadme readme = SdkReadme.read(file);
+    assertThat(readme.installScripts()).as("%s installs from git and from the built package", file)
+        .anyMatch(script -> usesGit(script)).anyMatch(script -> !usesGit(script));
+    return readme.installScripts().stream()
+        .<Arguments>map(script -> argumentSet(language + ": " + script.lines().findFirst().orElseThrow(), language, version, readme, script))
+        .toList();
+  }
+
+  @ParameterizedTest
+  @MethodSource("installations")
+  void installed_sdk_enqueues_and_completes_a_job(String language, String version, SdkReadme readme, String install) throws IOException {
+    Path project = directory.resolve("hello");
+    Toolchain tools = Toolchain.of(MODULE.resolve("src/test/resources/install/" + language + ".properties"), project, List.of("project", "packages"));
+    assumeTrue(tools.isThereFor("installing the " + language + " SDK"));
+    Path program = project.resolve(readme.programFile());
+    Files.createDirectories(program.getParent());
+    Files.writeString(program, readme.program());
+    String copyPackages = usesGit(install) ? "" : "cp \"$CHECKOUT\"/" + tools.properties().getProperty("packages") + " .";
+    String script = String.join("\n", tools.properties().getProperty("project"), copyPackages, install, readme.runCommand());
+
+    try (HostedServer server = HostedServer.start(directory); AgwpClient client = AgwpClient.builder(server.uri()).build()) {
+      String output = bash(project, Map.of("AGWP_REPO", "file://" + repository, "AGWP_SERVER", server.uri().toString(), "VERSION", version,
+          "DEPENDENCY", readme.mavenDependency(), "MAVEN_OPTS", tools.tool().equals("mvn") ? isolatedMavenOptions() : ""), script);
+
+      assertThat(output).contains(readme.output());
+      assertThat(client.listJobs("greetings", null, null, null).getJobs()).extracting(job -> job.getState() + " " + job.getSummary())
+          .containsExactly("succeeded Hello, Ada");
+    }
+    if (install.contains("git clone")) {
+      Path clone = directory.resolve("agwp-src");
+      assertThat(bash(clone, Map.of(), "git status --porcelain")).as("changes to the clone").isEmpty();
+      assertThat(clone.resolve("server/target")).as("installing an SDK does not build the server").doesNotExist();
+    }
+  }
+
+  private static boolean usesGit(String script) {
+    return script.contains("$AGWP_REPO");
+  }
+
+  /** Selects a local repository that shares the user's downloads, but neither reads nor writes the user's dev.agwp artifacts. */
+  private String isolatedMavenOptions() throws IOException {
+    Path shared = Path.of(System.getProperty("localRepository"));
+    Path isolated = directory.resolve("maven");
+    linkAllExcept("dev", shared, isolated);
+    linkAllExcept("agwp", Files.createDirectories(shared.resolve("dev")), isolated.resolve("dev"));
+    return System.getenv().getOrDefault("MAVEN_OPTS", "") + " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dmaven.repo.local=" + isolated;
+  }
+
+  private static void linkAllExcept(String excluded, Path source, Path links) throws IOException {
+    Files.createDirectories(links);
+    try (Stream<Path> entries = Files.list(source)) {
+      for (Path entry : entries.filter(path -> !path.endsWith(excluded)).toList()) {
+        Files.createSymbolicLink(links.resolve(entry.getFileName()), entry);
+      }
+    }
+  }
+
+  private static String bash(Path workingDirectory, Map<String, String> environment, String script) {
+    ProcessBuilder process = new ProcessBuilder("bash", "-ec", script).directory(workingDirectory.toFile());
+    process.environment().put("CHECKOUT", CHECKOUT.toString());
+    process.environment().putAll(environment);
+    Command.Finished finished = Command.run(process);
+    assertThat(finished.status()).as("%s%n%s", script, finished.output()).isZero();
+    return finished.output();
+  }
+}
