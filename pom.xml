@@ -471,6 +471,7 @@
             <includes>
               <include>*/src/*/java/**/*.java</include>
               <include>spec/maven-plugin/src/*/java/**/*.java</include>
+              <include>server/dist/src/build/*.java</include>
               <include>compat-tests/bench/src/*/java/**/*.java</include>
             </includes>
             <importOrder>
@@ -487,6 +488,13 @@
             <includes>
               <include>sdk-generated/kotlin/package/src/**/*.kt</include>
             </includes>
+            <!-- Generated sources. -->
+            <excludes>
+              <exclude>sdk-generated/kotlin/package/src/main/kotlin/dev/agwp/kotlin/*/*.kt</exclude>
+              <exclude>**/MadeByClient.kt</exclude>
+              <exclude>**/Operations.kt</exclude>
+              <exclude>**/Tags.kt</exclude>
+            </excludes>
             <ktlint>
               <version>1.8.0</version>
               <editorConfigOverride>
