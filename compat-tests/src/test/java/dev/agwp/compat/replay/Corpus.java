@@ -55,7 +55,7 @@ record Corpus(String release, Contract contract, List<Exchange> exchanges) {
   static Corpus read(String release) {
     List<Exchange> exchanges = new ArrayList<>();
     if (!Files.exists(file(release))) {
-      throw new IllegalStateException("no conversations are recorded of release " + release + ": compat-tests/README.md says how a release is cut");
+      throw new IllegalStateException("no conversations are recorded of release " + release + ": CONTRIBUTING.md says how a release is cut");
     }
     try (Stream<String> lines = Files.lines(file(release))) {
       for (String line : (Iterable<String>) lines::iterator) {
