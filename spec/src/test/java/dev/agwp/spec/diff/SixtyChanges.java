@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The table of contract-diff/measurements.md: changes that this gate and others were measured with. */
+/** The table of sixty-changes.csv: changes that this gate and others were measured with. */
 final class SixtyChanges {
-  private static final Pattern ROW = Pattern.compile("(?m)^\\| (\\d+) \\| (.+) \\| (yes|no) \\| (yes|no) \\| (?:yes|no) \\|$");
+  private static final Pattern ROW = Pattern.compile("(?m)^(\\d+)\\|(.+)\\|(yes|no)\\|(yes|no)\\|(?:yes|no)$");
 
   private SixtyChanges() {}
 
@@ -28,7 +28,7 @@ final class SixtyChanges {
 
   static List<Row> ofThePage() {
     try {
-      return ROW.matcher(Files.readString(Path.of("contract-diff/measurements.md"))).results()
+      return ROW.matcher(Files.readString(Path.of("src/test/resources/dev/agwp/spec/diff/sixty-changes.csv"))).results()
           .map(row -> new Row(Integer.parseInt(row.group(1)), row.group(2), row.group(3).equals("yes"), row.group(4).equals("yes")))
           .toList();
     } catch (IOException missing) {
