@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** Uses the unpacked archive from another directory. {@link TourTest} runs the README tour with it. */
+/** Uses the unpacked archive from another directory. ManualExamplesTest runs the README tour with it. */
 @CiTier
 final class BinaryArchiveTest {
   private static final List<String> COMMANDS = List.of("agwp", "agwp-server", "ag-worker", "ag-lease", "contract-diff");

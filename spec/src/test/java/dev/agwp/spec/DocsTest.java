@@ -7,13 +7,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** The changelog, the decisions and the other pages say what is. */
 final class DocsTest {
-  private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:]+)(?:#[^)]*)?\\)");
+  private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:]*)(?:#([^)]*))?\\)");
+  private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
   private static final Pattern RELEASE = Pattern.compile("(?m)^## (\\d+\\.\\d+\\.\\d+) - \\d{4}-\\d\\d-\\d\\d$");
 
   @Test
@@ -29,7 +31,7 @@ final class DocsTest {
       assertThat(version).isEqualTo(newest.group(1));
       assertThat(changelog).as("after a release, run spec/set-version NEXT-dev").doesNotContain("## Unreleased");
     }
-    assertThat(changelog).contains("### Contract", "### Server", "### SDKs", "### Upgrade notes");
+    assertThat(changelog.lines().filter(line -> line.startsWith("### "))).containsOnly("### Added", "### Changed", "### Fixed", "### Security");
   }
 
   @Test
@@ -51,12 +53,18 @@ final class DocsTest {
     for (Path page : Repository.files(".md")) {
       Matcher link = LINK.matcher(Repository.read(page));
       while (link.find()) {
-        Path target = Repository.ROOT.resolve(page).resolveSibling(link.group(1));
-        if (!link.group(1).startsWith("http") && !Files.exists(target)) {
-          broken.add(page + " -> " + link.group(1));
+        Path target = Repository.ROOT.resolve(link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1)));
+        if (!Files.exists(target) || link.group(2) != null && !anchors(target).contains(link.group(2))) {
+          broken.add(page + " -> " + link.group());
         }
       }
     }
     assertThat(broken).isEmpty();
+  }
+
+  /** The anchors that GitHub derives from the headings of a page. */
+  private static List<String> anchors(Path page) {
+    return HEADING.matcher(Repository.read(page)).results()
+        .map(heading -> heading.group(1).toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-')).toList();
   }
 }
