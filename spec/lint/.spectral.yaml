@@ -153,7 +153,7 @@ rules:
       function: pattern
       functionOptions: {match: '^\d+\.\d+\.\d+$'}
 
-  # How something ends (compatibility.md).
+  # Deprecation and removal (compatibility.md).
   deprecations-are-dated:
     description: The server sends the date with each answer, and the least time to the sunset is counted from it.
     message: "Say x-deprecated-since, a date such as '2027-12-31', beside deprecated: true and nowhere else: {{error}}."
