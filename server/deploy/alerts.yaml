@@ -1,4 +1,4 @@
-# Alerts for Prometheus. What to do when one fires is in ../docs/alerts.md, under its name.
+# Alerts for Prometheus. What to do when one fires is in ../docs/troubleshooting.md, under its name.
 groups:
   - name: agwp
     rules:
@@ -8,8 +8,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: No server tells its metrics.
-          runbook: server/docs/alerts.md#agwpdown
+          summary: No AGWP server is reporting metrics.
+          runbook: server/docs/troubleshooting.md#agwpdown
 
       - alert: AgwpDatabaseAway
         # No call need fail then: a balancer sends none to servers that are not ready.
@@ -18,8 +18,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: Servers run, and none can read its database.
-          runbook: server/docs/alerts.md#agwpdatabaseaway
+          summary: Servers are running, but none can read the database.
+          runbook: server/docs/troubleshooting.md#agwpdatabaseaway
 
       - alert: AgwpCallsFail
         expr: |
@@ -29,8 +29,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ $value | humanizePercentage }} of all calls fail.'
-          runbook: server/docs/alerts.md#agwpcallsfail
+          summary: '{{ $value | humanizePercentage }} of requests are failing.'
+          runbook: server/docs/troubleshooting.md#agwpcallsfail
 
       - alert: AgwpJobsWait
         # Each replica tells the same of a queue.
@@ -39,8 +39,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: 'Nobody has claimed the oldest job of {{ $labels.queue }} for {{ $value | humanizeDuration }}.'
-          runbook: server/docs/alerts.md#agwpjobswait
+          summary: 'The oldest claimable job in queue {{ $labels.queue }} has waited {{ $value | humanizeDuration }}.'
+          runbook: server/docs/troubleshooting.md#agwpjobswait
 
       - alert: AgwpJobsDie
         # The second is for what the counter misses: older servers, and queues beyond its first 100. The third is for a new queue, whose jobs may be
@@ -54,16 +54,16 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $value | humanize }} jobs of {{ $labels.queue }} have died in 15 minutes.'
-          runbook: server/docs/alerts.md#agwpjobsdie
+          summary: '{{ $value | humanize }} jobs in queue {{ $labels.queue }} became dead in the last 15 minutes.'
+          runbook: server/docs/troubleshooting.md#agwpjobsdie
 
       - alert: AgwpLeasesExpire
         expr: sum(increase(agwp_leases_expired_total[15m])) > 10
         labels:
           severity: warning
         annotations:
-          summary: '{{ $value | humanize }} leases ran out in 15 minutes: workers die, or hang.'
-          runbook: server/docs/alerts.md#agwpleasesexpire
+          summary: '{{ $value | humanize }} leases expired in the last 15 minutes. Workers may be crashing or hanging.'
+          runbook: server/docs/troubleshooting.md#agwpleasesexpire
 
       - alert: AgwpLeasesTooShort
         expr: |
@@ -73,8 +73,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $value | humanizePercentage }} of the heartbeats for {{ $labels.queue }} come in the last 5 seconds of a lease.'
-          runbook: server/docs/alerts.md#agwpleasestooshort
+          summary: '{{ $value | humanizePercentage }} of heartbeats in queue {{ $labels.queue }} arrive within 5 seconds of lease expiry.'
+          runbook: server/docs/troubleshooting.md#agwpleasestooshort
 
       - alert: AgwpOverloaded
         expr: sum(increase(agwp_requests_refused_total[5m])) > 0
@@ -82,8 +82,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: More is asked than the servers answer.
-          runbook: server/docs/alerts.md#agwpoverloaded
+          summary: Servers are overloaded and rejecting requests.
+          runbook: server/docs/troubleshooting.md#agwpoverloaded
 
       - alert: AgwpAuditNotSealed
         expr: max(agwp_audit_unsealed_age_seconds) > 60
@@ -91,8 +91,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'An audit event waits to be sealed for {{ $value | humanizeDuration }}.'
-          runbook: server/docs/alerts.md#agwpauditnotsealed
+          summary: 'The oldest unsealed audit event is {{ $value | humanizeDuration }} old.'
+          runbook: server/docs/troubleshooting.md#agwpauditnotsealed
 
       - alert: AgwpCheckpointsFail
         expr: max(agwp_audit_checkpoints_failing) > 0
@@ -100,8 +100,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: A server cannot write checkpoints of the audit log.
-          runbook: server/docs/alerts.md#agwpcheckpointsfail
+          summary: A server cannot write audit log checkpoints.
+          runbook: server/docs/troubleshooting.md#agwpcheckpointsfail
 
       - alert: AgwpWebhooksStalled
         expr: max(agwp_webhooks_failing) + max(agwp_webhooks_unattended) > 0
@@ -109,8 +109,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: A webhook does not get its events.
-          runbook: server/docs/alerts.md#agwpwebhooksstalled
+          summary: Webhook deliveries are failing or stalled.
+          runbook: server/docs/troubleshooting.md#agwpwebhooksstalled
 
       - alert: AgwpSchedulesOverdue
         expr: max(agwp_schedules_overdue_seconds) > 60
@@ -118,8 +118,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'A schedule should have run {{ $value | humanizeDuration }} ago.'
-          runbook: server/docs/alerts.md#agwpschedulesoverdue
+          summary: 'A schedule is overdue by {{ $value | humanizeDuration }}.'
+          runbook: server/docs/troubleshooting.md#agwpschedulesoverdue
 
       - alert: AgwpOldTransaction
         expr: max(agwp_database_oldest_transaction_age_seconds) > 3600
@@ -127,8 +127,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'A transaction on the database is open for {{ $value | humanizeDuration }}.'
-          runbook: server/docs/alerts.md#agwpoldtransaction
+          summary: 'A database transaction has been open for {{ $value | humanizeDuration }}.'
+          runbook: server/docs/troubleshooting.md#agwpoldtransaction
 
       - alert: AgwpRetentionBehind
         # With an archive jobs are removed once an hour.
@@ -137,8 +137,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'A job should have been removed {{ $value | humanizeDuration }} ago.'
-          runbook: server/docs/alerts.md#agwpretentionbehind
+          summary: 'Deletion of old jobs is behind by {{ $value | humanizeDuration }}.'
+          runbook: server/docs/troubleshooting.md#agwpretentionbehind
 
       - alert: AgwpRetentionFails
         # After a failure it may take an hour until the next try.
@@ -147,8 +147,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The audit log is not cut, or old attestations, leases or integrations are not removed.
-          runbook: server/docs/alerts.md#agwpretentionfails
+          summary: Retention cannot truncate the audit log or delete old attestations, leases or integrations.
+          runbook: server/docs/troubleshooting.md#agwpretentionfails
 
       - alert: AgwpCertificateEnds
         # In the last sixth of its life, when whoever renews it should have done so, and two weeks ahead at most.
@@ -159,5 +159,5 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'The certificate of a server has {{ $value | humanizeDuration }} left.'
-          runbook: server/docs/alerts.md#agwpcertificateends
+          summary: 'A TLS certificate expires in {{ $value | humanizeDuration }}.'
+          runbook: server/docs/troubleshooting.md#agwpcertificateends

@@ -1,4 +1,4 @@
-# One server on PostgreSQL, for callers on this machine. How to start it: ../docs/deploying.md
+# One server on PostgreSQL, for callers on this machine. How to start it: ../docs/deployment.md
 name: agwp
 
 x-agwp: &agwp
@@ -6,7 +6,7 @@ x-agwp: &agwp
     context: ../dist/target/agwp/lib
     dockerfile: ../../../../deploy/Dockerfile
   environment:
-    AGWP_DB: jdbc:postgresql://postgres/agwp?user=agwp&password=${AGWP_DB_PASSWORD:?put one of letters and digits into .env beside compose.yaml}
+    AGWP_DB: jdbc:postgresql://postgres/agwp?user=agwp&password=${AGWP_DB_PASSWORD:?set an alphanumeric password in .env beside compose.yaml}
   read_only: true
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
@@ -37,7 +37,7 @@ services:
     image: docker.io/library/postgres:17.6
     environment:
       POSTGRES_USER: agwp
-      POSTGRES_PASSWORD: ${AGWP_DB_PASSWORD:?put one of letters and digits into .env beside compose.yaml}
+      POSTGRES_PASSWORD: ${AGWP_DB_PASSWORD:?set an alphanumeric password in .env beside compose.yaml}
     volumes: ["postgres:/var/lib/postgresql/data"]
     healthcheck:
       # Over TCP: on its socket it answers while it still makes the database.

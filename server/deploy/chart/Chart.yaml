@@ -1,6 +1,6 @@
 apiVersion: v2
 name: agwp
-description: Replicas of the AGWP job-claim server on a PostgreSQL of yours
+description: Replicas of the AGWP job-claim server on an existing PostgreSQL database
 type: application
 # Of the chart alone. Which server runs is said by the value image.
 version: 1.1.0

@@ -1,42 +1,42 @@
-# Required: the image that you built of server/deploy/Dockerfile, with its tag or digest.
+# Required: an image built from server/deploy/Dockerfile, with its tag or digest.
 image: ""
-# Names of the Secrets with which it is pulled.
+# Names of image pull Secrets.
 imagePullSecrets: []
 
-# A Secret of yours with jdbc:postgresql://HOST/NAME?user=…&password=… under this key. Each replica takes about 10 connections.
+# An existing Secret with jdbc:postgresql://HOST/NAME?user=…&password=… under this key. See server/docs/postgresql.md.
 database:
   secretName: agwp-db
   secretKey: AGWP_DB
-  # The key of that Secret with the authority of the database's certificate, such as ca.crt. It is then the file /db/ca.crt: end the URL with
-  # &sslmode=verify-full&sslrootcert=/db/ca.crt, or whoever is on the way to the database can ask for its password.
+  # The key in that Secret that holds the database's CA certificate, such as ca.crt. It is mounted as /db/ca.crt. End the URL with
+  # &sslmode=verify-full&sslrootcert=/db/ca.crt, or an attacker on the network can obtain the password.
   caKey: ""
 
-# One of these two is required.
-# A Secret with tls.crt and tls.key, the key as PKCS#8 (cert-manager: privateKey.encoding). A renewed one is used without a restart.
+# Exactly one of the next two values is required.
+# A Secret with tls.crt and a PKCS#8 tls.key (cert-manager: privateKey.encoding). Renewal needs no restart.
 tlsSecretName: ""
-# Plain HTTP in the cluster: whoever can listen on its network can read tokens.
+# Serve plain HTTP. Anyone who can capture cluster traffic can read tokens.
 insecureBehindProxy: false
 
 replicas: 3
-# For so long after it is told to stop a replica still answers, while calls are led to the others. The grace period follows it.
+# How long a replica keeps serving after SIGTERM while traffic moves to the others. It then has 20 more seconds to stop.
 drainSeconds: 10
-# Such as 8081, with thousands of workers: probes then have a port of their own and wait behind none of them. An image before 1.8.0 needs 0.
+# A separate port for probes, such as 8081. Recommended with thousands of workers. Images before 1.8.0 need 0.
 healthPort: 0
-# More options of serve, such as [--require-fencing, --retain-succeeded=30d].
+# Additional options for serve, such as [--require-fencing, --retain-succeeded=30d].
 extraArgs: []
-# More variables, as a container has them, such as the OTEL_* of --otlp-endpoint.
+# Additional container environment variables, such as OTEL_* for --otlp-endpoint.
 extraEnv: []
-# For options that name a file or folder: nothing else in the container can be written.
+# Volumes for options that name a file or directory. The rest of the container is read-only.
 extraVolumes: []
 extraVolumeMounts: []
-# Gives them to the job that makes the first token too, where extraEnv or the URL of the database names a file. They must be there before the install.
+# Also mount them in the first-token job, if extraEnv or the database URL names a file. They must exist before installation.
 extraVolumesAtInstall: false
 
 service:
   type: ClusterIP
   port: 8080
 
-# Half of the memory limit is the heap.
+# The heap is half of the memory limit.
 resources:
   requests:
     cpu: 500m

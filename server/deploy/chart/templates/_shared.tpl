@@ -45,7 +45,7 @@ tolerations: {{ toJson . }}
 {{- end }}
 
 {{- define "agwp.container" -}}
-image: {{ required "Say --set image=NAME:TAG, an image that you built of server/deploy/Dockerfile" .Values.image | quote }}
+image: {{ required "Specify --set image=NAME:TAG, an image built from server/deploy/Dockerfile" .Values.image | quote }}
 env:
   - name: AGWP_DB
     valueFrom:

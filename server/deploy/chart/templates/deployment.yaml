@@ -1,5 +1,5 @@
 {{- if eq (empty .Values.tlsSecretName) (empty .Values.insecureBehindProxy) }}
-{{- fail "Say one of --set tlsSecretName=SECRET, to serve HTTPS, and --set insecureBehindProxy=true, where the network of the cluster may see tokens" }}
+{{- fail "Specify exactly one of --set tlsSecretName=SECRET (HTTPS) and --set insecureBehindProxy=true (exposes tokens to the cluster network)" }}
 {{- end }}
 {{- $probed := printf "port: api, scheme: %s" (upper (include "agwp.scheme" .)) }}
 {{- if .Values.healthPort }}

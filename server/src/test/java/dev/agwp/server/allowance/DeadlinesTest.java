@@ -111,7 +111,7 @@ final class DeadlinesTest {
       calls.add(api.postLater("/v1/jobs/" + jobId + "/cancel", ""));
       await().until(line::isFrozen);
 
-      Duration grace = inTable("a call when its server stops");
+      Duration grace = inTable("A running request at shutdown");
       List<Waited> sinceStop = calls.stream().map(call -> Waited.of(() -> call)).toList();
       CompletableFuture<Void> stopped = CompletableFuture.runAsync(api.server()::close, stop -> new Thread(stop).start());
 
@@ -145,7 +145,7 @@ final class DeadlinesTest {
       // Those that were cut fail at once, and then one is waited for.
       for (int i = 0; i < 12; i++) {
         assertThat(Waited.of(() -> api.postLater("/v1/jobs/batch", "{\"jobs\": [" + JOB + "]}"))
-            .isUnavailableWithin(inTable("a connection to the database"))).doesNotContain(OPEN);
+            .isUnavailableWithin(inTable("A database connection"))).doesNotContain(OPEN);
       }
 
       line.mend();
@@ -164,7 +164,7 @@ final class DeadlinesTest {
       Waited call = Waited.of(() -> api.postLater("/v1/jobs/" + jobId + "/cancel", ""));
 
       // SQLite has one connection that writes, which may be waited for before the lock is.
-      Duration limit = inTable("a row or table").plus(database.isPostgresql() ? Duration.ZERO : inTable("a connection to the database"));
+      Duration limit = inTable("A row or table lock").plus(database.isPostgresql() ? Duration.ZERO : inTable("A database connection"));
       assertThat(call.isUnavailableWithin(limit)).doesNotContain(OPEN);
     }
     assertThat(api.job(jobId).get("state").asText()).isEqualTo("queued");
@@ -193,8 +193,8 @@ final class DeadlinesTest {
 
       Waited call = Waited.of(() -> api.postLater("/v1/jobs/" + jobId + "/cancel", ""));
 
-      assertThat(call.isUnavailableWithin(inTable("one statement"))).doesNotContain(OPEN);
-      assertThat(call.took().join()).isGreaterThan(inTable("one statement"));
+      assertThat(call.isUnavailableWithin(inTable("One PostgreSQL statement"))).doesNotContain(OPEN);
+      assertThat(call.took().join()).isGreaterThan(inTable("One PostgreSQL statement"));
       assertThat(api.job(jobId).get("state").asText()).isEqualTo("queued");
     }
   }
@@ -208,8 +208,8 @@ final class DeadlinesTest {
 
       Waited call = Waited.of(() -> api.postLater("/v1/jobs/" + jobId + "/cancel", ""));
 
-      assertThat(call.isUnavailableWithin(inTable("a database that has frozen"))).doesNotContain(OPEN);
-      assertThat(call.took().join()).isGreaterThan(inTable("one statement"));
+      assertThat(call.isUnavailableWithin(inTable("An unresponsive database"))).doesNotContain(OPEN);
+      assertThat(call.took().join()).isGreaterThan(inTable("One PostgreSQL statement"));
       line.mend();
       await().atMost(ofSeconds(30)).until(() -> api.get("/v1/jobs/" + jobId).json().path("state").asText().equals("queued"));
     }

@@ -23,7 +23,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** "Backup and restore" of docs/recovery.md, with the programs that it names (ADR-0032). */
+/** docs/backup-and-restore.md, with the programs that it names (ADR-0032). */
 @Thorough
 final class BackupDrillTest {
   @TempDir

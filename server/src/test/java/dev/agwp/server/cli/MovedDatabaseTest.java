@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** What a move of the database leaves behind, and a clock of it that was ahead: docs/recovery.md. */
+/** What a move of the database leaves behind, and a clock of it that was ahead: docs/backup-and-restore.md, docs/troubleshooting.md. */
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(120)
 @Thorough
@@ -55,17 +55,17 @@ final class MovedDatabaseTest {
     Api api = database.serve();
     api.aQueuedJob("\"delay_seconds\": 86400");
     api.patch("/v1/schedules/yearly", "{\"cron\": \"0 0 1 1 *\", \"job\": {\"queue\": \"other\"}}").ok();
-    assertThat(doctor(api, database)).doesNotContain("still to come");
+    assertThat(doctor(api, database)).doesNotContain("future timestamp");
     database.change("update job set created_at = created_at + " + A_MONTH_MS + ", updated_at = updated_at + " + A_MONTH_MS);
     database.change("update schedule set last_run_at = next_at + " + A_MONTH_MS + ", next_at = next_at + 2 * " + A_MONTH_MS);
-    assertThat(doctor(api, database)).contains("2 jobs or schedules were written at a time that is still to come");
+    assertThat(doctor(api, database)).contains("2 jobs or schedules were written with a future timestamp");
 
     for (String command : List.of("schedules pause yearly", "schedules resume yearly",
         "jobs move --queue q --newer 1s --run-at 2020-01-01T00:00:00Z --yes")) {
       assertThat(here((command + " --server " + api.base()).split(" ")).status()).as(command).isZero();
     }
 
-    assertThat(doctor(api, database)).doesNotContain("still to come");
+    assertThat(doctor(api, database)).doesNotContain("future timestamp");
     assertThat(api.claim("w", Api.SOON)).hasSize(1);
   }
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** {@code agwp-server restored}: the drill of docs/recovery.md (ADR-0032). */
+/** {@code agwp-server restored}: the drill of docs/backup-and-restore.md (ADR-0032). */
 @Execution(ExecutionMode.CONCURRENT)
 @CiTier
 final class RestoredCommandTest {

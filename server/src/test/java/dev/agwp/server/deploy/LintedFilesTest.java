@@ -86,7 +86,7 @@ final class LintedFilesTest {
   @CsvSource(delimiter = '|', value = {
       "insecureBehindProxy=true | --set image=",
       "image=agwp:1 | --set tlsSecretName=",
-      Deploy.TLS + ",insecureBehindProxy=true | Say one of",
+      Deploy.TLS + ",insecureBehindProxy=true | Specify exactly one of",
       Deploy.PLAIN + ",replicaCount=5 | replicaCount",
       Deploy.PLAIN + ",healthPort=8080 | healthPort",
       Deploy.PLAIN + ",drainSeconds=0 | drainSeconds"})

@@ -96,13 +96,13 @@ final class MonitoringTest {
 
   @Test
   void each_alert_says_what_to_do() throws IOException {
-    String runbook = Files.readString(Path.of("docs/alerts.md"));
+    String runbook = Files.readString(Path.of("docs/troubleshooting.md"));
     String alerts = Files.readString(DEPLOY.resolve("alerts.yaml"));
 
     assertThat(found(ALERT, "alerts.yaml")).isNotEmpty().allSatisfy(line -> {
       String name = line.substring("alert: ".length());
       assertThat(runbook).contains("\n## " + name + "\n");
-      assertThat(alerts).contains("runbook: server/docs/alerts.md#" + name.toLowerCase(Locale.ROOT) + "\n");
+      assertThat(alerts).contains("runbook: server/docs/troubleshooting.md#" + name.toLowerCase(Locale.ROOT) + "\n");
     });
   }
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** "When the disk is full" of docs/recovery.md, on a disk that is. */
+/** "Disk full" of docs/troubleshooting.md, on a disk that is. */
 @Thorough
 final class FullDiskTest {
   private final List<String> acknowledged = new ArrayList<>();

@@ -192,7 +192,7 @@ final class PostgresSetUpTest {
   void a_role_that_owns_nothing_needs_the_grants_of_the_docs_and_is_told_what_it_lacks() throws IOException {
     String role = "r" + UUID.randomUUID().toString().replace("-", "");
     String grants =
-        Files.readString(Path.of("docs/operating.md")).replaceAll("(?s).*```sql\n(grant .*?)```.*", "$1").replace("to agwp", "to " + role);
+        Files.readString(Path.of("docs/postgresql.md")).replaceAll("(?s).*```sql\n(grant .*?)```.*", "$1").replace("to agwp", "to " + role);
     try (TestDatabase database = TestDatabase.postgresql()) {
       String url = database.url().replaceFirst("user=\\w+", "user=" + role) + "&options=-c%20synchronous_commit=on";
       database.change("create role " + role + " login connection limit 30; " + grants + "; create table of_an_upgrade (n int)");

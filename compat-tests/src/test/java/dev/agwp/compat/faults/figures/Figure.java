@@ -21,7 +21,7 @@ public enum Figure {
   HELD_SNAPSHOT(120, HeldSnapshot::measure),
   WAITING_CLAIMS(20, WaitingClaims::measure);
 
-  /** The command line of a server as docs/limits.md has it, and not as tests start one that is soon to end. */
+  /** The command line of a server as docs/deployment.md has it, and not as tests start one that is soon to end. */
   static final List<String> DEPLOYED = deployed();
 
   private final Duration length;
