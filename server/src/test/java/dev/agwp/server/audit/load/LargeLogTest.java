@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Seals and verifies many events of the usual size, and prints how long it took; audit.md has the command and the figures. */
+/** Seals and verifies many events of the usual size, and prints how long it took; audit-log.md has the command and the figures. */
 @Isolated("measures time, or needs the machine for itself")
 @Thorough
 final class LargeLogTest {
