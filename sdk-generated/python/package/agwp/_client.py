@@ -33,7 +33,7 @@ class Client(Operations):
     Every method takes the contract's request and gives its answer; it raises :class:`AgwpError` when the server refuses,
     :class:`NoAnswer` when no answer came, and ``ValueError`` (of pydantic) for an argument that is none or is out of range. A call is
     repeated by itself, with growing random pauses, only where that can do no harm: when no connection came about, when the server answered
-    429, and, for operations that are safe to repeat, when it answered 502 to 504 or the answer was lost. The README has the table.
+    429, and, for operations that are safe to repeat, when it answered 502 to 504 or the answer was lost. Each method states its rule.
 
     Args:
         server: where it is reached, for example ``http://127.0.0.1:8080``.

@@ -17,26 +17,21 @@ func greet(ctx context.Context, job *agwp.ClaimedJob) (agwp.Outcome, error) {
 
 func main() {
 	ctx := context.Background()
-	client, err := agwp.NewClient(cmp.Or(os.Getenv("AGWP_SERVER"), "http://127.0.0.1:8080"))
-	if err != nil {
-		log.Fatal(err)
-	}
-	job, err := client.EnqueueJob(ctx, agwp.EnqueueJobRequest{Queue: "greetings", Payload: agwp.Object{"name": "Ada"}})
-	if err != nil {
-		log.Fatal(err)
-	}
-	worker, err := agwp.NewWorker(client, "greeter-1", []string{"greetings"}, greet)
-	if err != nil {
-		log.Fatal(err)
-	}
+	client := must(agwp.NewClient(cmp.Or(os.Getenv("AGWP_SERVER"), "http://127.0.0.1:8080")))
+	job := must(client.EnqueueJob(ctx, agwp.EnqueueJobRequest{Queue: "greetings", Payload: agwp.Object{"name": "Ada"}}))
+	worker := must(agwp.NewWorker(client, "greeter-1", []string{"greetings"}, greet))
 	go worker.Run(ctx)
 	defer worker.Close()
-	job, err = client.GetJobWith(ctx, job.JobId, agwp.GetJobQuery{WaitSeconds: agwp.Ptr(int32(30))})
-	if err != nil {
-		log.Fatal(err)
-	}
+	job = must(client.GetJobWith(ctx, job.JobId, agwp.GetJobQuery{WaitSeconds: agwp.Ptr(int32(30))}))
 	if job.Summary == nil {
 		log.Fatal("the job is ", job.State)
 	}
 	fmt.Println(job.State, *job.Summary)
+}
+
+func must[T any](value T, err error) T {
+	if err != nil {
+		log.Fatal(err)
+	}
+	return value
 }

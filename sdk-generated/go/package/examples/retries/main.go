@@ -31,6 +31,6 @@ func enqueue(ctx context.Context, client *agwp.Client) (*agwp.Job, error) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, time.Minute) // For all tries together.
 	defer cancel()
-	// With a UniqueKey it is repeated after a lost answer too: a second job comes only if the first has ended.
+	// With a UniqueKey, a lost response is retried too. That creates a second job only if the first has finished.
 	return patient.EnqueueJob(ctx, agwp.EnqueueJobRequest{Queue: "reports", UniqueKey: agwp.Ptr("report:2026-12")})
 }
