@@ -3,63 +3,64 @@ info:
   title: AGWP
   version: 1.9.0-dev.0
   description: |
-    An execution plane runs validation jobs. A producer **enqueues** a job on a queue. A worker **claims** it with a
-    lease, keeps the claim with **heartbeats**, and ends it with **complete**, which can carry an attestation of what was
-    validated, or with **fail**, which can ask for a retry after a delay. A claim whose lease ran out goes to the next
-    claimer.
+    AGWP is a job queue for validation jobs. A producer **enqueues** a job. A worker **claims** the job with a lease and extends the lease
+    with **heartbeats**. The worker then **completes** the job, optionally with an attestation of what was validated, or **fails** the
+    attempt, optionally with a retry delay. If the lease expires, another worker can claim the job, so delivery is at least once.
 
-    **Holder.** The holder of a claim is `<principal>|<worker label>`: the principal comes from the caller's identity, the
-    label from the request. Only the holder may heartbeat, complete, fail or release.
+    **Holder.** The holder of a claim is `<principal>|<worker label>`. The principal comes from the caller's identity and the label from the
+    request. Only the holder can heartbeat, complete, fail or release the job.
 
-    **Fencing token.** Since 1.1.0. A worker that was paused, lost its claim to its own restart and wakes up has the name of the
-    holder, but an older claim. Each claim has a number, the job's `attempts` as the claim answered it; a call that carries it as
-    `fencing_token` is applied only while that claim is the job's current one. Without it the name alone is checked, as before,
-    unless the server or the queue requires the token (since 1.2.0).
+    **Fencing token.** Since 1.1.0. A paused worker can wake up after its replacement has claimed the same job under the same name. To
+    distinguish the two, each claim has a number: the job's `attempts` in the claim response. A call that sends this number as
+    `fencing_token` is applied only while that claim is current. Without a token, only the holder's name is checked, unless the server or
+    the queue requires tokens (since 1.2.0).
 
-    **Attestations.** A completion can carry evidence, which is stored and served as it came, whatever it is. Since 1.4.0 an in-toto Statement,
-    bare (`application/vnd.in-toto+json`) or in a DSSE envelope (`application/vnd.dsse.envelope.v1+json`), is read, and a queue can require
-    one, or one that is signed by a key of the caller (`attestation`): it must then be what its media type says, name the job's `subject_digest` where
-    the job has one, and name no other job, attempt or principal. A queue that requires nothing takes any, and `attestation_faults` tells whose
-    would be refused (since 1.6.0; 1.4.0 and 1.5.0 refused them on every queue).
+    **Attestations.** A completion can carry an attestation in any format, which is stored and returned unchanged. Since 1.4.0 the server
+    parses in-toto Statements, bare (`application/vnd.in-toto+json`) or in a DSSE envelope (`application/vnd.dsse.envelope.v1+json`). A
+    queue's `attestation` setting can require a Statement, or a Statement signed with one of the caller's keys. A required attestation must
+    match its media type, must name the job's `subject_digest` if the job has one, and must not name another job, attempt or principal.
+    Other queues accept any attestation and report invalid ones in `attestation_faults` (since 1.6.0; 1.4.0 and 1.5.0 rejected them on every
+    queue).
 
-    **File leases.** Since 1.5.0. Who changes files leases their paths exclusively first; a change is *integrated* only while every lease it
-    relies on is still its author's, and asks for its validation, a job, in the same step.
+    **File leases.** Since 1.5.0. A client acquires exclusive leases on paths before it changes the files. The change is *integrated*
+    (recorded) only if the client still holds every lease that the change relies on. The same call can enqueue a job to validate the change.
 
-    **Formats.** Every operation takes and gives `application/json` and `application/x-protobuf`. The request is read by
-    its `Content-Type`; the answer is chosen by `Accept`, else it is in the format of the request, else JSON. Both carry
-    the same messages. The Protobuf field numbers are pinned here (`x-protobuf-index`) and never change or get reused;
-    `agwp.proto` is produced from this document, and served at `/agwp.proto`.
+    **Formats.** Every operation supports `application/json` and `application/x-protobuf`, with the same messages. `Content-Type` selects
+    the request format. `Accept` selects the response format, which defaults to the request format and then to JSON. Protobuf field numbers
+    are pinned here (`x-protobuf-index`) and are never changed or reused. `agwp.proto` is generated from this document and served at
+    `/agwp.proto`.
 
-    **Compatibility.** Receivers ignore fields they do not know, in both formats, except changeJobs in JSON. Value sets that only the server sends
-    (`x-extensible-enum`) may grow: a client keeps a value it does not know. Optional fields that have no value are left
-    out, never sent as null; a request may send null for "not given".
+    **Compatibility.** Receivers ignore unknown fields in both formats, except for changeJobs in JSON. Enums that only the server sends
+    (`x-extensible-enum`) may gain values, and clients preserve unknown values. Responses omit optional fields that have no value and never
+    set them to null. In a request, null is the same as omitting the field.
 
-    **Parameters.** A query parameter that an operation has comes at most once; twice it is refused with `invalid_argument` (since 1.6.0). Others
-    are ignored.
+    **Parameters.** Repeating one of an operation's query parameters returns `invalid_argument` (since 1.6.0). Unknown parameters are
+    ignored.
 
-    **Deprecation.** Since 1.6.0. An operation that will end is marked `deprecated` first, and each of its answers carries `Deprecation`
-    (RFC 9745), `Sunset` (RFC 8594) when the day is set, 12 months later or more, and a `Link` when there is a page on it. None is today.
+    **Deprecation.** Since 1.6.0. An operation is marked `deprecated` before it is removed. Its responses then carry `Deprecation` (RFC
+    9745), `Sunset` (RFC 8594) once a removal date is set, at least 12 months later, and `Link` if a page explains the change. No operation
+    is currently deprecated.
 
-    **Time.** The database's clock alone decides leases, delays and order. Times are RFC 3339 in UTC with milliseconds in
-    JSON and `google.protobuf.Timestamp` in Protobuf; durations are whole seconds in fields named `*_seconds`.
+    **Time.** Leases, delays and ordering use only the database clock. Timestamps are RFC 3339 in UTC with milliseconds in JSON, and
+    `google.protobuf.Timestamp` in Protobuf. Durations are integer seconds in fields named `*_seconds`.
 
-    **Errors.** An error is a `Problem` (RFC 9457, `application/problem+json`), or an `Error` message where Protobuf was
-    asked for. Decide by `code`, and for a refused call on a job, a lease or an integration by `reason` (since 1.2.0). A request that
-    cannot be read at all (body over 4 MiB, nesting too deep, duplicate JSON keys, bytes after the JSON value, text that is not UTF-8) is
-    refused whole; nothing is half done.
+    **Errors.** An error is a `Problem` (RFC 9457, `application/problem+json`), or an `Error` message if the response format is Protobuf.
+    Branch on `code`, and on `reason` when it is present (since 1.2.0). A request that cannot be parsed (a body over 4 MiB, excessive
+    nesting, duplicate JSON keys, bytes after the JSON value, invalid UTF-8) is rejected as a whole and changes nothing.
 
-    **Access.** Since 1.4.0. A server that asks for credentials takes a bearer token, `Authorization: Bearer <token>`; the caller's principal
-    comes from it alone. A credential has scopes, `enqueue`, `work`, `read` and `operate`; each operation names the one it needs as
-    `x-scopes`. It can be for some queues only: a call that names another queue is refused with `permission_denied`, and a job of another
-    queue is answered as if there were none. A server that was set up without credentials serves everybody as the principal `local`. A
-    server may limit the requests of a principal, and the bad credentials of an address; what is above the limit is refused with
-    `resource_exhausted` and `Retry-After`.
+    **Authentication.** Since 1.4.0. A server that requires credentials accepts `Authorization: Bearer <token>`, and the token alone
+    determines the principal. A credential has scopes: `enqueue`, `work`, `read` and `operate`. Each operation lists its required scope in
+    `x-scopes`. A credential can be restricted to specific queues. A call that names another queue then returns `permission_denied`, and
+    jobs in other queues appear not to exist. A server without authentication treats every caller as the principal `local`. A server can
+    rate-limit requests per principal and invalid credentials per address. Requests over a limit return `resource_exhausted` with
+    `Retry-After`.
 
-    **Request id.** Every answer carries `X-Request-Id`: the one of the request if that is 1 to 128 characters of
-    `A-Z a-z 0-9 . _ : -`, else a new one. It names the request in the server's log.
+    **Request ID.** Every response carries `X-Request-Id`, which identifies the request in the server log. The server echoes the caller's
+    value if it is 1 to 128 characters of `A-Z a-z 0-9 . _ : -`, and otherwise generates one.
 
-    **Limits.** Request body 4 MiB; `payload` and `result` 256 KiB each as UTF-8 JSON and nested at most 64 deep;
-    attestation 1 MiB; texts 4,096 characters. No text and no name of a member holds U+0000 or half a surrogate pair.
+    **Limits.** A request body is limited to 4 MiB, an attestation to 1 MiB, and free-text fields to 4,096 characters. `payload` and
+    `result` are each limited to 256 KiB of UTF-8 JSON and 64 levels of nesting. Strings and object keys must not contain U+0000 or an
+    unpaired surrogate.
   license:
     name: Apache-2.0
     url: https://www.apache.org/licenses/LICENSE-2.0
@@ -68,28 +69,28 @@ info:
     url: https://agwp.dev
 servers:
   - url: http://127.0.0.1:8080
-    description: A server started as the README says.
+    description: A local server with the default settings.
   - url: /
     description: The server that served this document.
 tags:
   - name: Jobs
-    description: What producers and workers do with jobs.
+    description: Enqueue, claim, finish and search jobs.
   - name: Queues
-    description: What operators see and change of queues.
+    description: Inspect and configure queues.
   - name: JobChanges
-    description: What operators do to many jobs at once.
+    description: Bulk operations on jobs.
   - name: Schedules
-    description: Jobs that are enqueued at set times.
+    description: Cron schedules that enqueue jobs.
   - name: Events
-    description: What happens, as it happens.
+    description: Live events by long poll or Server-Sent Events.
   - name: Webhooks
-    description: Addresses to which the server sends events.
+    description: Event delivery to HTTP endpoints.
   - name: Audit
-    description: The record of every change, which shows when it was tampered with.
+    description: The tamper-evident log of all changes.
   - name: Leases
-    description: Exclusive leases on the files and folders of a repo.
+    description: Exclusive leases on the files and directories of a repository.
   - name: Integrations
-    description: Changes that were taken in while their leases held.
+    description: Changes recorded under valid file leases.
 security:
   - {}
   - bearer: []
@@ -106,17 +107,17 @@ paths:
       tags: [Jobs]
       x-scopes: [enqueue]
       x-repeat: {with: unique_key}
-      summary: Put a job on a queue
+      summary: Enqueue a job
       description: |
-        Stores the job; it can be claimed as soon as its `run_at` has come. A queue exists from its first job, or from when updateQueue says what calls for its jobs must carry.
+        Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.
 
-        With `unique_key` the call is safe to repeat: while a job of the same queue and key has not ended, that job is
-        answered with status 200, whatever else the request says, and nothing is stored.
+        `unique_key` makes the call idempotent. If an unfinished job has the same queue and key, the call returns that job with status 200
+        and stores nothing, regardless of the other fields.
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-        permission_denied: The credential is without the scope `enqueue`, or is not for a queue that the call names (since 1.4.0).
-        invalid_argument: A field is missing, malformed or out of range; `errors` names it.
-        payload_too_large: The payload is larger than 256 KiB, or the body than 4 MiB.
+        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+        permission_denied: The credential lacks the `enqueue` scope or access to a queue in the request (since 1.4.0).
+        invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
+        payload_too_large: The payload exceeds 256 KiB, or the body exceeds 4 MiB.
       requestBody:
         required: true
         content:
@@ -128,7 +129,7 @@ paths:
               $ref: '#/components/schemas/EnqueueJobRequest'
       responses:
         '200':
-          description: A job with this `unique_key` is alive already; this is it.
+          description: The existing unfinished job with this `unique_key`.
           headers:
             X-Request-Id:
               $ref: '#/components/headers/X-Request-Id'
@@ -159,21 +160,21 @@ paths:
       x-scopes: [read]
       summary: List jobs, newest first
       description: |
-        Answers one page, newest first. Jobs that are enqueued while one pages do not move the pages: follow
-        `next_page_token` until it is absent. A credential for some queues only must name one of them as `queue`.
+        Returns one page of jobs, newest first. Follow `next_page_token` until it is absent; new jobs do not shift the pages. A credential
+        restricted to specific queues must set `queue` to one of them.
 
-        A job is listed when all parameters that are given say so. `queue` with `state`, `labels` and the times are looked up, and so are
-        `worker`, `outcome`, `error_reason` and a `text` of 3 characters or more where the operator has had them indexed. Among what the rarest of
-        these leaves, a page looks for the others in 10,000 jobs at most: it may hold few jobs, or none, and still have a `next_page_token`.
-        For a credential that is not for all queues `text` counts all the same, but no index is asked for it (since 1.8.0).
+        A job must match all filters. `queue` with `state`, `labels` and the time filters use indexes. So do `worker`, `outcome`,
+        `error_reason` and a `text` of at least 3 characters, if the operator has enabled those indexes. Each page scans at most 10,000 jobs
+        from the most selective index and applies the other filters to them, so a page can be short or empty and still have a
+        `next_page_token`. For a credential restricted to specific queues, `text` is applied without an index (since 1.8.0).
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-        permission_denied: The credential is without the scope `read`, or is not for a queue that the call names (since 1.4.0).
-        invalid_argument: A parameter is malformed or out of range, or the page token was not made by this operation.
+        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+        permission_denied: The credential lacks the `read` scope or access to a queue in the request (since 1.4.0).
+        invalid_argument: A parameter is malformed or out of range, or the page token was not issued by this operation.
       parameters:
         - name: queue
           in: query
-          description: 'Only jobs of this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. An unknown queue has no jobs.'
+          description: 'Only jobs in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. An unknown queue has no jobs.'
           schema:
             type: string
             minLength: 1
@@ -189,7 +190,9 @@ paths:
           example: queued
         - name: page_size
           in: query
-          description: How many jobs a page holds at most, 1 to 1000; fewer when their payloads, results or other texts are large. Defaults to 100.
+          description: |
+            The maximum number of jobs per page, 1 to 1000. Pages are shorter if payloads, results or other strings are large.
+            Defaults to 100.
           x-server-default: 100
           schema:
             type: integer
@@ -199,7 +202,7 @@ paths:
           example: 50
         - name: page_token
           in: query
-          description: The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
+          description: The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
           schema:
             type: string
             minLength: 1
@@ -207,7 +210,9 @@ paths:
           example: MTA0
         - name: labels
           in: query
-          description: 'Only jobs with all of these labels, 1 to 2063 characters: up to 16, separated by commas, each as EnqueueJobRequest has it.'
+          description: |
+            Only jobs with all of these labels: a comma-separated list of up to 16, 1 to 2063 characters in total. See EnqueueJobRequest for
+            the label format.
           x-since: 1.7.0
           schema:
             type: string
@@ -218,8 +223,8 @@ paths:
         - name: worker
           in: query
           description: |
-            Only jobs whose `claimed_by` is this worker, so none that was queued again or cancelled since. By the label that it gave, 1 to 128
-            characters of `A-Z a-z 0-9 . _ : / @ -`.
+            Only jobs whose `claimed_by` has this worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Jobs that have since been
+            requeued or cancelled do not match.
           x-since: 1.7.0
           schema:
             type: string
@@ -229,7 +234,7 @@ paths:
           example: runner-1
         - name: outcome
           in: query
-          description: Only jobs that were completed with this outcome, `passed` or `failed`.
+          description: Only jobs completed with this outcome, `passed` or `failed`.
           x-since: 1.7.0
           schema:
             type: string
@@ -246,7 +251,8 @@ paths:
           example: lease_expired
         - name: text
           in: query
-          description: 'Only jobs whose summary or last error contains this text, 1 to 256 characters; A to Z in either case.'
+          description: |
+            Only jobs whose summary or last error contains this string, 1 to 256 characters. Matching is case-insensitive for ASCII letters.
           x-since: 1.7.0
           schema:
             type: string
@@ -255,7 +261,7 @@ paths:
           example: timed out
         - name: created_after
           in: query
-          description: Only jobs that were enqueued at this time or later.
+          description: Only jobs enqueued at this time or later.
           x-since: 1.7.0
           schema:
             type: string
@@ -263,7 +269,7 @@ paths:
           example: '2026-12-01T00:00:00Z'
         - name: created_before
           in: query
-          description: Only jobs that were enqueued before this time.
+          description: Only jobs enqueued before this time.
           x-since: 1.7.0
           schema:
             type: string
@@ -291,16 +297,16 @@ paths:
       tags: [Jobs]
       x-scopes: [enqueue]
       x-repeat: {with: jobs.unique_key}
-      summary: Put up to 1,000 jobs on their queues, all or none
+      summary: Enqueue up to 1,000 jobs atomically
       description: |
-        Stores all jobs in one transaction, or none of them. The answer holds one job for each request, in the order of
-        the request. A `unique_key` works as for enqueueJob, also between the jobs of one call. With `name` and `after` the jobs are a
-        graph, in any order and with 10,000 entries of `after` at most (since 1.7.0).
+        Stores all of the jobs in one transaction, or none. Returns one job per entry, in request order. `unique_key` works as in enqueueJob
+        and also deduplicates within the batch. Use `name` and `after` to define a dependency graph. The jobs can be in any order, with at
+        most 10,000 `after` entries in total (since 1.7.0).
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-        permission_denied: The credential is without the scope `enqueue`, or is not for a queue that the call names (since 1.4.0).
-        invalid_argument: A field of one of the jobs is malformed; `errors` names it as `jobs[3].queue`. Nothing was stored.
-        payload_too_large: A payload is larger than 256 KiB, or the body than 4 MiB. Nothing was stored.
+        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+        permission_denied: The credential lacks the `enqueue` scope or access to a queue in the request (since 1.4.0).
+        invalid_argument: A job has a malformed field; `errors` identifies it, for example `jobs[3].queue`. Nothing was stored.
+        payload_too_large: A payload exceeds 256 KiB, or the body exceeds 4 MiB. Nothing was stored.
       requestBody:
         required: true
         content:
@@ -334,24 +340,24 @@ paths:
       x-repeat: {always: true}
       summary: Claim jobs for a worker
       description: |
-        Takes up to `max_jobs` claimable jobs of the queues asked for: highest `priority` first, then oldest `run_at`. A job
-        is claimable when it is queued and its `run_at` has come, or when it is claimed and its lease ran out. Each job
-        claimed gets `attempts` raised by one, its holder and a lease; `attempts` is the claim's fencing token. No job is ever given to
-        two claims at once, however many servers share the database. Since 1.8.0 an operator can relax the order while the database is under a
-        backup or the like: a job that has just become claimable with an old `run_at` may then be passed over for three seconds.
+        Claims up to `max_jobs` jobs from the specified queues, by highest `priority` and then oldest `run_at`. A job is claimable if it is
+        queued and its `run_at` has passed, or if it is claimed and its lease has expired. A claim sets the holder, starts a lease and
+        increments `attempts`, which is the claim's fencing token. A job has only one current claim, however many servers share the
+        database. Since 1.8.0 an operator can relax the ordering during long database transactions such as backups. A job that has just
+        become claimable with an old `run_at` may then be skipped for three seconds.
 
-        With `wait_seconds` the call waits (long poll) until a job comes; it is answered with an empty list when none came. Set the
-        client's own time-out above that. A paused queue and a queue that does not exist give no jobs.
+        With `wait_seconds`, the call long-polls for a job and returns an empty list if none arrives. Set the client timeout higher than
+        `wait_seconds`. Paused and unknown queues return no jobs.
 
-        With `request_id` the call is safe to repeat: while jobs claimed by the same holder under the same id are still
-        held, they are answered again, unchanged.
+        `request_id` makes the call idempotent. A retry by the same holder with the same ID returns the same jobs, unchanged, while they are
+        still held.
 
-        `fencing_enforced` in the answer tells a server that checks fencing tokens from an older one that ignores them.
+        `fencing_enforced` in the response distinguishes a server that checks fencing tokens from an older server that ignores them.
       x-long-poll: wait_seconds
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-        permission_denied: The credential is without the scope `work`, or is not for a queue that the call names (since 1.4.0).
-        invalid_argument: A field is missing, malformed or out of range; `errors` names it.
+        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+        permission_denied: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
+        invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
       requestBody:
         required: true
         content:
@@ -363,7 +369,7 @@ paths:
               $ref: '#/components/schemas/ClaimJobRequest'
       responses:
         '200':
-          description: The claimed jobs; none when nothing was claimable within `wait_seconds`.
+          description: The claimed jobs, or an empty list if none was claimable within `wait_seconds`.
           headers:
             X-Request-Id:
               $ref: '#/components/headers/X-Request-Id'
@@ -384,17 +390,17 @@ paths:
       x-scopes: [work]
       x-since: 1.3.0
       x-repeat: {always: true}
-      summary: Keep up to 100 claims in one call
+      summary: Extend the leases of up to 100 claims
       description: |
-        Each heartbeat is applied or refused by itself, as heartbeatJob would; the answer holds one result for each, in their order. A
-        refused one changes nothing and leaves the others alone. Where one of them is malformed, or two name one job, all are refused and
-        none is applied.
+        Applies or rejects each heartbeat independently, as heartbeatJob does. Returns one result per entry, in request order. A rejected
+        entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch
+        is rejected.
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-        permission_denied: The credential is without the scope `work` (since 1.4.0).
+        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+        permission_denied: The credential lacks the `work` scope (since 1.4.0).
         invalid_argument: |
-          A field of one of the calls is missing, malformed or out of range, or two of them name one job; `errors` names it as
-          `heartbeats[3].heartbeat.worker`. None was applied.
+          An entry has a missing, malformed or out-of-range field, or two entries name the same job; `errors` identifies the field, for
+          example `heartbeats[3].heartbeat.worker`. Nothing was applied.
       requestBody:
         required: true
         content:
@@ -417,19 +423,19 @@ paths:
       x-scopes: [work]
       x-since: 1.3.0
       x-repeat: {with: completions.completion.fencing_token}
-      summary: End up to 100 jobs with an outcome in one call
+      summary: Complete up to 100 jobs
       description: |
-        Each completion is applied or refused by itself, as completeJob would; the answer holds one result for each, in their order. A
-        refused one changes nothing and leaves the others alone. Where one of them is malformed, or two name one job, all are refused and
-        none is applied; so too where the queue of one requires an attestation and this one is not what its media type says, or names another
-        job or principal. With a `fencing_token` each is safe to repeat.
+        Applies or rejects each completion independently, as completeJob does. Returns one result per entry, in request order. A rejected
+        entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch
+        is rejected. The whole batch is also rejected if an attestation that a queue requires does not match its media type, or names
+        another job or principal. A completion with a `fencing_token` is idempotent.
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-        permission_denied: The credential is without the scope `work`, or is not for a queue that the call names (since 1.4.0).
+        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+        permission_denied: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
         invalid_argument: |
-          A field of one of the calls is missing, malformed or out of range, or two of them name one job; `errors` names it as
-          `completions[3].completion.outcome`. None was applied.
-        payload_too_large: A result is larger than 256 KiB, an attestation than 1 MiB, or the body than 4 MiB. None was applied.
+          An entry has a missing, malformed or out-of-range field, or two entries name the same job; `errors` identifies the field, for
+          example `completions[3].completion.outcome`. Nothing was applied.
+        payload_too_large: A result exceeds 256 KiB, an attestation exceeds 1 MiB, or the body exceeds 4 MiB. Nothing was applied.
       requestBody:
         required: true
         content:
@@ -452,17 +458,17 @@ paths:
       x-scopes: [work]
       x-since: 1.3.0
       x-repeat: {never: true}
-      summary: Give up up to 100 attempts in one call
+      summary: Fail up to 100 attempts
       description: |
-        Each failure is applied or refused by itself, as failJob would; the answer holds one result for each, in their order. A refused
-        one changes nothing and leaves the others alone. Where one of them is malformed, or two name one job, all are refused and none is
-        applied.
+        Applies or rejects each failure independently, as failJob does. Returns one result per entry, in request order. A rejected entry
+        changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch is
+        rejected.
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-        permission_denied: The credential is without the scope `work`, or is not for a queue that the call names (since 1.4.0).
+        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+        permission_denied: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
         invalid_argument: |
-          A field of one of the calls is missing, malformed or out of range, or two of them name one job; `errors` names it as
-          `failures[3].failure.worker`. None was applied.
+          An entry has a missing, malformed or out-of-range field, or two entries name the same job; `errors` identifies the field, for
+          example `failures[3].failure.worker`. Nothing was applied.
       requestBody:
         required: true
         content:
@@ -483,22 +489,22 @@ paths:
       operationId: getJob
       tags: [Jobs]
       x-scopes: [read]
-      summary: Read a job
+      summary: Get a job
       description: |
-        Answers the job as it stands. With `wait_seconds` the call waits (long poll) until the job has ended, and is answered with the job as it stands
-        then when it has not. Set the client's own time-out above that.
+        Returns the job. With `wait_seconds`, the call long-polls until the job finishes or the time is up, and returns the job in either
+        case. Set the client timeout higher than `wait_seconds`.
       x-long-poll: wait_seconds
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-        permission_denied: The credential is without the scope `read` (since 1.4.0).
+        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+        permission_denied: The credential lacks the `read` scope (since 1.4.0).
         invalid_argument: The `job_id` in the path is malformed, or `wait_seconds` is out of range (since 1.7.0).
-        not_found: No job has this id.
-        resource_exhausted: 10,000 calls wait for jobs already (since 1.7.0).
+        not_found: No job has this ID.
+        resource_exhausted: 10,000 calls are already waiting for jobs (since 1.7.0).
       parameters:
         - $ref: '#/components/parameters/JobId'
         - name: wait_seconds
           in: query
-          description: Seconds to wait for the job to end, 0 to 60. Defaults to 0, which does not wait.
+          description: Seconds to wait for the job to finish, 0 to 60. Defaults to 0, which does not wait.
           x-since: 1.7.0
           x-server-default: 0
           schema:
@@ -520,17 +526,17 @@ paths:
       x-scopes: [work]
       x-repeat: {always: true}
       x-of-holder: true
-      summary: Keep a claim
+      summary: Extend the lease of a claim
       description: |
-        Gives the claim a new lease, counted from the moment this call is applied, and stores progress for whoever watches
-        the job. A claim whose lease ran out, but which nobody else took, is still its holder's and is kept; but not
-        that of the last attempt, nor where the job or its queue has a `retry_delay_seconds`: these end with their lease.
+        Restarts the claim's lease from the moment the call is applied, and stores the job's progress. The holder can still extend an
+        expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease
+        expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`.
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-        permission_denied: The credential is without the scope `work` (since 1.4.0).
-        invalid_argument: A field is missing, malformed or out of range; `errors` names it.
-        not_found: No job has this id, or the caller does not hold it (any more). Stop working on it.
-        failed_precondition: The call carries no `fencing_token` and the server or the queue requires one.
+        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+        permission_denied: The credential lacks the `work` scope (since 1.4.0).
+        invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
+        not_found: The job does not exist, or the caller does not currently hold it. Stop working on the job.
+        failed_precondition: The server or the queue requires a `fencing_token`, and the call has none.
       parameters:
         - $ref: '#/components/parameters/JobId'
       requestBody:
@@ -555,24 +561,24 @@ paths:
       x-scopes: [work]
       x-repeat: {with: fencing_token}
       x-of-holder: true
-      summary: End a job with an outcome
+      summary: Complete a job with an outcome
       description: |
-        Ends the job as `succeeded`: the validation ran to its end, whatever it found, and `outcome` says what that was.
-        The attestation is stored in the same transaction, so a refused completion leaves nothing behind. A queue can require one (since
-        1.4.0), which is refused when it is not what its media type says, or is about something else (`attestation_mismatch`). A queue that
-        requires none takes any, as servers did before 1.4.0 and do again since 1.6.0; `attestation_faults` of the queue tells of it.
+        Marks the job `succeeded`, which means that the validation ran to completion. `outcome` records whether it passed or failed. The
+        attestation is stored in the same transaction, so a rejected completion stores nothing. If the queue requires an attestation (since
+        1.4.0), the server rejects one that does not match its media type or that describes something else (`attestation_mismatch`). Other
+        queues accept any attestation (before 1.4.0 and since 1.6.0) and report invalid ones in `attestation_faults`.
 
-        With `fencing_token` the call is safe to repeat (since 1.1.0): when this very completion won before, with the same worker, token,
-        outcome and attestation, it is answered with the stored job and changes nothing.
+        `fencing_token` makes the call idempotent (since 1.1.0). Retrying an accepted completion with the same worker, token, outcome and
+        attestation returns the stored job and changes nothing.
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-        permission_denied: The credential is without the scope `work`, or is not for a queue that the call names (since 1.4.0).
-        invalid_argument: A field is missing, malformed or out of range; `errors` names it.
-        not_found: No job has this id.
+        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+        permission_denied: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
+        invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
+        not_found: No job has this ID.
         failed_precondition: |
-          The caller does not hold the job (any more), it has ended, the call carries no `fencing_token` and the server or the queue
-          requires one, or it carries no attestation of the kind the queue requires. Nothing was stored.
-        payload_too_large: The result is larger than 256 KiB, the attestation than 1 MiB, or the body than 4 MiB.
+          The caller does not currently hold the job, the job has finished, a `fencing_token` that the server or the queue requires is
+          missing, or the call lacks the kind of attestation that the queue requires. Nothing was stored.
+        payload_too_large: The result exceeds 256 KiB, the attestation exceeds 1 MiB, or the body exceeds 4 MiB.
       parameters:
         - $ref: '#/components/parameters/JobId'
       requestBody:
@@ -597,17 +603,16 @@ paths:
       x-scopes: [work]
       x-repeat: {never: true}
       x-of-holder: true
-      summary: Give up an attempt
+      summary: Fail the current attempt
       description: |
-        Ends the attempt without a verdict. The job is queued again with `run_at` = now + `retry_delay_seconds`, or, when
-        that is not given, after an exponential backoff with jitter. It ends as `dead` when `terminal` is true or
-        `max_attempts` is used up.
+        Ends the attempt without an outcome. The job is requeued with `run_at` set to now plus `retry_delay_seconds`, or plus an exponential
+        backoff with jitter if that field is omitted. The job becomes `dead` if `terminal` is true or `max_attempts` is exhausted.
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-        permission_denied: The credential is without the scope `work`, or is not for a queue that the call names (since 1.4.0).
-        invalid_argument: A field is missing, malformed or out of range; `errors` names it.
-        not_found: No job has this id, or the caller does not hold it (any more).
-        failed_precondition: The call carries no `fencing_token` and the server or the queue requires one.
+        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+        permission_denied: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
+        invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
+        not_found: The job does not exist, or the caller does not currently hold it.
+        failed_precondition: The server or the queue requires a `fencing_token`, and the call has none.
       parameters:
         - $ref: '#/components/parameters/JobId'
       requestBody:
@@ -632,16 +637,16 @@ paths:
       x-scopes: [work]
       x-repeat: {never: true}
       x-of-holder: true
-      summary: Hand a claim back unused
+      summary: Release a claim without using an attempt
       description: |
-        Queues the job again at once, for a worker that drains. The attempt does not count against `max_attempts`;
-        `attempts` keeps its value all the same, since it never goes back.
+        Requeues the job immediately, for example when a worker shuts down. The attempt does not count against `max_attempts`. `attempts`
+        keeps its value, because it never decreases.
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-        permission_denied: The credential is without the scope `work` (since 1.4.0).
-        invalid_argument: A field is missing, malformed or out of range; `errors` names it.
-        not_found: No job has this id, or the caller does not hold it (any more).
-        failed_precondition: The call carries no `fencing_token` and the server or the queue requires one.
+        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+        permission_denied: The credential lacks the `work` scope (since 1.4.0).
+        invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
+        not_found: The job does not exist, or the caller does not currently hold it.
+        failed_precondition: The server or the queue requires a `fencing_token`, and the call has none.
       parameters:
         - $ref: '#/components/parameters/JobId'
       requestBody:
@@ -665,16 +670,16 @@ paths:
       tags: [Jobs]
       x-scopes: [operate]
       x-repeat: {always: true}
-      summary: End a job without running it
+      summary: Cancel a job
       description: |
-        Ends a queued or claimed job at once as `cancelled`; the next call of its holder is refused as a lost claim.
-        Cancelling a cancelled job changes nothing and is answered with the job, so the call is safe to repeat.
+        Immediately marks a queued or claimed job `cancelled`. The holder's next call is rejected as a lost claim. The call is idempotent:
+        cancelling a cancelled job returns the job unchanged.
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-        permission_denied: The credential is without the scope `operate` (since 1.4.0).
+        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+        permission_denied: The credential lacks the `operate` scope (since 1.4.0).
         invalid_argument: The `job_id` in the path is malformed.
-        not_found: No job has this id.
-        failed_precondition: The job has ended as `succeeded` or `dead`.
+        not_found: No job has this ID.
+        failed_precondition: The job is already `succeeded` or `dead`.
       parameters:
         - $ref: '#/components/parameters/JobId'
       responses:
@@ -689,19 +694,20 @@ paths:
       tags: [Jobs]
       x-scopes: [operate]
       x-repeat: {never: true}
-      summary: Put a dead or cancelled job back on its queue
+      summary: Retry a dead or cancelled job
       description: |
-        Queues the job again at once with at least one more attempt allowed: where `max_attempts` is used up it is raised by
-        one. `attempts` keeps counting.
+        Requeues the job immediately and allows at least one more attempt. If `max_attempts` is exhausted, it is increased by one.
+        `attempts` is not reset.
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-        permission_denied: The credential is without the scope `operate` (since 1.4.0).
+        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+        permission_denied: The credential lacks the `operate` scope (since 1.4.0).
         invalid_argument: The `job_id` in the path is malformed.
-        not_found: No job has this id.
+        not_found: No job has this ID.
         failed_precondition: |
-          The job is not `dead` or `cancelled`. Or, since 1.5.0, it validates an integration whose paths were changed by a later one with
-          an older `base` than it, or by one between its own `base` and itself (`stale_base`); integrate the change anew.
-        already_exists: Another job with the same `unique_key` is alive on this queue.
+          The job is not `dead` or `cancelled`. Since 1.5.0, also returned with `stale_base` if the job validates an integration whose paths
+          have a conflicting change, made either between that integration and its `base`, or later from a `base` older than that
+          integration. Integrate the change again.
+        already_exists: Another unfinished job in this queue has the same `unique_key`.
       parameters:
         - $ref: '#/components/parameters/JobId'
       responses:
@@ -715,15 +721,15 @@ paths:
       operationId: getAttestation
       tags: [Jobs]
       x-scopes: [read]
-      summary: Read the attestation of a job
+      summary: Get the attestation of a job
       description: |
-        Answers the attestation of the completion that ended the job, byte for byte as it was received, with the media type
-        it was sent with. Its SHA-256 is the job's `attestation_digest`. It may be kept longer than the job, or less long (since 1.7.0).
+        Returns the attestation of the accepted completion, byte for byte, with its original media type. Its SHA-256 is the job's
+        `attestation_digest`. An attestation can have a longer or shorter retention period than its job (since 1.7.0).
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-        permission_denied: The credential is without the scope `read` (since 1.4.0).
+        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+        permission_denied: The credential lacks the `read` scope (since 1.4.0).
         invalid_argument: The `job_id` in the path is malformed.
-        not_found: No job has this id, or it has no attestation, or the attestation is no longer kept.
+        not_found: The job does not exist or has no attestation, or retention has deleted the attestation.
       parameters:
         - $ref: '#/components/parameters/JobId'
       responses:
@@ -747,15 +753,15 @@ paths:
       x-scopes: [read]
       summary: List queues by name
       description: |
-        Answers one page of queues with their depth, in the order of their names; of a credential for some queues only, those.
+        Returns one page of queues with their depths, sorted by name. A credential restricted to specific queues sees only those queues.
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-        permission_denied: The credential is without the scope `read` (since 1.4.0).
-        invalid_argument: A parameter is malformed or out of range, or the page token was not made by this operation.
+        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+        permission_denied: The credential lacks the `read` scope (since 1.4.0).
+        invalid_argument: A parameter is malformed or out of range, or the page token was not issued by this operation.
       parameters:
         - name: page_size
           in: query
-          description: How many queues a page holds at most, 1 to 1000. Defaults to 1000.
+          description: The maximum number of queues per page, 1 to 1000. Defaults to 1000.
           x-server-default: 1000
           schema:
             type: integer
@@ -765,7 +771,7 @@ paths:
           example: 50
         - name: page_token
           in: query
-          description: The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
+          description: The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
           schema:
             type: string
             minLength: 1
@@ -792,15 +798,15 @@ paths:
       operationId: getQueue
       tags: [Queues]
       x-scopes: [read]
-      summary: Read a queue
+      summary: Get a queue
       description: |
-        Answers the queue with its depth by state, the age of its oldest claimable job and, since 1.2.0, who called for its jobs without a
-        fencing token.
+        Returns the queue, its job counts by state and the age of its oldest claimable job. Since 1.2.0 the response also lists the workers
+        that made calls without a fencing token.
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-        permission_denied: The credential is without the scope `read`, or is not for a queue that the call names (since 1.4.0).
+        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+        permission_denied: The credential lacks the `read` scope or access to a queue in the request (since 1.4.0).
         invalid_argument: The `queue` in the path is malformed.
-        not_found: No job was ever put on a queue of this name.
+        not_found: The queue does not exist.
       parameters:
         - $ref: '#/components/parameters/QueueName'
       responses:
@@ -813,20 +819,20 @@ paths:
       tags: [Queues]
       x-scopes: [operate]
       x-repeat: {always: true}
-      summary: Pause or resume a queue, require fencing tokens or attestations
+      summary: Pause, resume or configure a queue
       description: |
-        Changes what the request names and leaves the rest, all of it or nothing. A paused queue takes new jobs and gives none; claims that are
-        held go on. A queue that requires fencing tokens refuses calls of holders without one from then on; `unfenced_calls` tells before
-        whom that would hit. What a queue requires of attestations holds for the completions that come from then on; `attestation_faults` tells
-        before whose would be refused (since 1.6.0). What calls must carry can be said before the first job of a queue, which it makes (since 1.4.0).
+        Atomically updates the specified settings and leaves the others unchanged. A paused queue accepts new jobs but allows no new claims;
+        existing claims continue. Fencing and attestation requirements apply to all subsequent calls. Before you enable them, check
+        `unfenced_calls` and `attestation_faults` (since 1.6.0) to see which workers would be rejected. Setting a requirement creates the
+        queue if it does not exist (since 1.4.0).
 
-        A pause or a limit is answered once the claims that were under way have ended, so that `depth` counts their jobs. That wait takes
-        3 seconds at most, and a claim that outlasts it may still be given jobs (since 1.8.0).
+        A call that pauses the queue or sets a limit waits for in-flight claim requests, so that `depth` includes their jobs. It waits at
+        most 3 seconds, and a claim request that takes longer may still receive jobs (since 1.8.0).
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-        permission_denied: The credential is without the scope `operate`, or is not for a queue that the call names (since 1.4.0).
-        invalid_argument: A field is malformed; `errors` names it.
-        not_found: No job was ever put on a queue of this name, and the request sets nothing, or `paused` alone.
+        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+        permission_denied: The credential lacks the `operate` scope or access to a queue in the request (since 1.4.0).
+        invalid_argument: A field is malformed; `errors` identifies the field.
+        not_found: The queue does not exist, and the request is empty or sets only `paused`.
       parameters:
         - $ref: '#/components/parameters/QueueName'
       requestBody:
@@ -852,19 +858,19 @@ paths:
       x-since: 1.7.0
       summary: Count jobs by group
       description: |
-        Counts the jobs that listJobs would list, by what `group_by` says. A page looks at about 10,000 jobs, the newest first: follow
-        `next_page_token` and add up the pages to count all. It looks at fewer where they have more than 10,000 different labels. How many
-        jobs a whole queue has in each state getQueue tells at once.
+        Counts the jobs that listJobs would return, grouped by `group_by`. Each page scans about 10,000 jobs, newest first, or fewer if the
+        jobs have more than 10,000 distinct labels. Follow `next_page_token` and sum the pages to get totals. To count a whole queue by
+        state in one call, use getQueue.
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid.
-        permission_denied: The credential is without the scope `read`, or is not for a queue that the call names.
-        invalid_argument: A parameter is malformed or out of range, or the page token was not made by this operation.
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `read` scope or access to a queue in the request.
+        invalid_argument: A parameter is malformed or out of range, or the page token was not issued by this operation.
       parameters:
         - name: group_by
           in: query
           description: |
-            One of `state`, `queue`, `outcome`, `error_reason`, `worker` and `label`, by which a job counts once for each of its labels.
-            Defaults to state.
+            The field to group by: `state`, `queue`, `outcome`, `error_reason`, `worker` or `label`. With `label`, a job counts once for
+            each of its labels. Defaults to state.
           x-server-default: state
           schema:
             type: string
@@ -872,7 +878,7 @@ paths:
           example: error_reason
         - name: queue
           in: query
-          description: 'Only jobs of this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. An unknown queue has no jobs.'
+          description: 'Only jobs in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. An unknown queue has no jobs.'
           schema:
             type: string
             minLength: 1
@@ -888,7 +894,7 @@ paths:
           example: queued
         - name: page_token
           in: query
-          description: The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
+          description: The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
           schema:
             type: string
             minLength: 1
@@ -896,7 +902,9 @@ paths:
           example: Y291bnRzOjEwNA
         - name: labels
           in: query
-          description: 'Only jobs with all of these labels, 1 to 2063 characters: up to 16, separated by commas, each as EnqueueJobRequest has it.'
+          description: |
+            Only jobs with all of these labels: a comma-separated list of up to 16, 1 to 2063 characters in total. See EnqueueJobRequest for
+            the label format.
           schema:
             type: string
             minLength: 1
@@ -906,8 +914,8 @@ paths:
         - name: worker
           in: query
           description: |
-            Only jobs whose `claimed_by` is this worker, so none that was queued again or cancelled since. By the label that it gave, 1 to 128
-            characters of `A-Z a-z 0-9 . _ : / @ -`.
+            Only jobs whose `claimed_by` has this worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Jobs that have since been
+            requeued or cancelled do not match.
           schema:
             type: string
             minLength: 1
@@ -916,7 +924,7 @@ paths:
           example: runner-1
         - name: outcome
           in: query
-          description: Only jobs that were completed with this outcome, `passed` or `failed`.
+          description: Only jobs completed with this outcome, `passed` or `failed`.
           schema:
             type: string
             x-extensible-enum: [passed, failed]
@@ -931,7 +939,8 @@ paths:
           example: lease_expired
         - name: text
           in: query
-          description: 'Only jobs whose summary or last error contains this text, 1 to 256 characters; A to Z in either case.'
+          description: |
+            Only jobs whose summary or last error contains this string, 1 to 256 characters. Matching is case-insensitive for ASCII letters.
           schema:
             type: string
             minLength: 1
@@ -939,14 +948,14 @@ paths:
           example: timed out
         - name: created_after
           in: query
-          description: Only jobs that were enqueued at this time or later.
+          description: Only jobs enqueued at this time or later.
           schema:
             type: string
             format: date-time
           example: '2026-12-01T00:00:00Z'
         - name: created_before
           in: query
-          description: Only jobs that were enqueued before this time.
+          description: Only jobs enqueued before this time.
           schema:
             type: string
             format: date-time
@@ -974,20 +983,21 @@ paths:
       x-scopes: [operate]
       x-since: 1.7.0
       x-repeat: {with: request_id}
-      summary: Cancel, retry, release or move many jobs
+      summary: Cancel, retry, release or move jobs in bulk
       description: |
-        Does the same to all jobs that the request describes and that were there when it came, in the background: the answer comes at once, and
-        getJobChange tells how far it is. With `dry_run` it only counts them. It goes on when its server stops. Several changes run
-        side by side: wait for the end of one before you begin another of the same jobs.
+        Starts a background bulk operation on all jobs that match the filters and existed when the request arrived. The call returns
+        immediately; use getJobChange to track progress. With `dry_run`, the jobs are only counted. A bulk operation survives the shutdown
+        of the server that started it. Bulk operations run concurrently, so wait for one to finish before you start another on the same
+        jobs.
 
-        Unlike other operations it refuses a JSON field that it does not know: a filter that is ignored would change more jobs than were meant.
+        Unlike other operations, changeJobs rejects unknown JSON fields, because an ignored filter would change more jobs than intended.
 
-        With `request_id` the call is safe to repeat: the change that the same principal began under this id is answered.
+        `request_id` makes the call idempotent. A retry by the same principal with the same ID returns the original bulk operation.
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid.
-        permission_denied: The credential is without the scope `operate`, or is not for a queue that the call names.
-        invalid_argument: A field is malformed, or nothing says which jobs; `errors` names it.
-        already_exists: The principal has asked for something else under this `request_id`.
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `operate` scope or access to a queue in the request.
+        invalid_argument: A field is malformed, or the request has no filter; `errors` identifies the field.
+        already_exists: The principal has already used this `request_id` for a different request.
       requestBody:
         required: true
         content:
@@ -1009,14 +1019,14 @@ paths:
       tags: [JobChanges]
       x-scopes: [read]
       x-since: 1.7.0
-      summary: Read how far a change of many jobs is
+      summary: Get the progress of a bulk operation
       description: |
-        Answers how many jobs were found and changed so far.
+        Returns the number of jobs found and changed so far.
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid.
-        permission_denied: The credential is without the scope `read`.
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `read` scope.
         invalid_argument: The `job_change_id` in the path is malformed.
-        not_found: No change has this id, or it ended more than 30 days ago.
+        not_found: The bulk operation does not exist, or finished more than 30 days ago.
       parameters:
         - $ref: '#/components/parameters/JobChangeId'
       responses:
@@ -1032,14 +1042,14 @@ paths:
       x-scopes: [operate]
       x-since: 1.7.0
       x-repeat: {always: true}
-      summary: Stop a change of many jobs
+      summary: Stop a bulk operation
       description: |
-        No more jobs are changed; those that were stay as they are.
+        Stops the bulk operation. Changes already made are not rolled back.
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid.
-        permission_denied: The credential is without the scope `operate`.
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `operate` scope.
         invalid_argument: The `job_change_id` in the path is malformed.
-        not_found: No change has this id, or it ended more than 30 days ago.
+        not_found: The bulk operation does not exist, or finished more than 30 days ago.
       parameters:
         - $ref: '#/components/parameters/JobChangeId'
       responses:
@@ -1055,15 +1065,15 @@ paths:
       x-scopes: [read]
       x-since: 1.7.0
       summary: List schedules by name
-      description: Answers one page of schedules, in the order of their names; of a credential for some queues only, those of these queues.
+      description: Returns one page of schedules, sorted by name. A credential restricted to specific queues sees only the schedules of those queues.
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid.
-        permission_denied: The credential is without the scope `read`.
-        invalid_argument: A parameter is malformed or out of range, or the page token was not made by this operation.
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `read` scope.
+        invalid_argument: A parameter is malformed or out of range, or the page token was not issued by this operation.
       parameters:
         - name: page_size
           in: query
-          description: How many schedules a page holds at most, 1 to 1000; fewer when their payloads are large. Defaults to 100.
+          description: The maximum number of schedules per page, 1 to 1000. Pages are shorter if payloads are large. Defaults to 100.
           x-server-default: 100
           schema:
             type: integer
@@ -1073,7 +1083,7 @@ paths:
           example: 50
         - name: page_token
           in: query
-          description: The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
+          description: The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
           schema:
             type: string
             minLength: 1
@@ -1101,13 +1111,13 @@ paths:
       tags: [Schedules]
       x-scopes: [read]
       x-since: 1.7.0
-      summary: Read a schedule
-      description: Answers the schedule with its next runs.
+      summary: Get a schedule
+      description: Returns the schedule and its next run times.
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid.
-        permission_denied: The credential is without the scope `read`.
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `read` scope.
         invalid_argument: The `schedule` in the path is malformed.
-        not_found: There is no schedule of this name, or none for a queue of the credential.
+        not_found: The schedule does not exist, or the credential has no access to its queue.
       parameters:
         - $ref: '#/components/parameters/ScheduleName'
       responses:
@@ -1121,16 +1131,17 @@ paths:
       x-scopes: [enqueue]
       x-since: 1.7.0
       x-repeat: {always: true}
-      summary: Enqueue a job at set times
+      summary: Create or update a cron schedule
       description: |
-        Makes a schedule, or changes what the request names of one and leaves the rest. At each time of `cron` one job like `job` is enqueued, once
-        however many servers share the database; its `run_at` is that time. With a `unique_key` in it no job is enqueued while the one before has not ended.
-        A run that is due and not enqueued yet is left out where `job` is changed and the new times do not have it (since 1.8.0).
+        Creates a schedule, or updates the specified fields of an existing one. At each time that matches `cron`, one job is enqueued from
+        the `job` template, however many servers share the database. The job's `run_at` is the scheduled time. If the template has a
+        `unique_key`, no job is enqueued while the previous one is unfinished. A run that is due but not yet enqueued is skipped if the
+        update changes `job` and the new times do not include that run (since 1.8.0).
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid.
-        permission_denied: The credential is without the scope `enqueue`, or is not for a queue that the call names.
-        invalid_argument: A field is malformed, or `cron` or `job` is missing for a new schedule; `errors` names it.
-        payload_too_large: The payload is larger than 256 KiB, or the body than 4 MiB.
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `enqueue` scope or access to a queue in the request.
+        invalid_argument: A field is malformed, or `cron` or `job` is missing for a new schedule; `errors` identifies the field.
+        payload_too_large: The payload exceeds 256 KiB, or the body exceeds 4 MiB.
       parameters:
         - $ref: '#/components/parameters/ScheduleName'
       requestBody:
@@ -1156,12 +1167,12 @@ paths:
       x-since: 1.7.0
       x-repeat: {never: true}
       summary: Remove a schedule
-      description: No job is enqueued by it any more; those that were stay. Answers the schedule as it was.
+      description: Deletes the schedule and returns its last state. Jobs that were already enqueued are not affected.
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid.
-        permission_denied: The credential is without the scope `enqueue`.
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `enqueue` scope.
         invalid_argument: The `schedule` in the path is malformed.
-        not_found: There is no schedule of this name, or none for a queue of the credential.
+        not_found: The schedule does not exist, or the credential has no access to its queue.
       parameters:
         - $ref: '#/components/parameters/ScheduleName'
       responses:
@@ -1177,27 +1188,29 @@ paths:
       x-scopes: [read]
       x-since: 1.7.0
       x-long-poll: wait_seconds
-      summary: Follow what happens to a job or a queue
+      summary: Watch job and queue events
       description: |
-        Answers the next events of the audit log that the parameters ask for, in their order, as soon as there are some (long poll). Send `last_seq`
-        of the answer as `after` of the next call, to whichever replica, and none is missed or told twice. A credential for some queues only is told
-        of those. A database that was restored from a backup gives the places since then to other events: its operator says from where to go on.
+        Long-polls for the next audit log events that match the filters, and returns them in order. Pass `last_seq` from the response as
+        `after` in the next call, to any replica, to receive each event exactly once. A credential restricted to specific queues receives
+        only their events. After a restore from backup, later sequence numbers are reused for new events, so ask the operator where to
+        resume.
 
-        With `Accept: text/event-stream` the answer is a stream of server-sent events that stays open: each has its `seq` as `id` and an AuditEvent in
-        JSON as `data`. The header `Last-Event-ID` goes before `after`. A comment is sent whenever nothing else was for `wait_seconds`, or for 15
-        seconds where that is 0. A reader gets no more until it has taken what it was sent, and is cut off when that takes a minute. The stream ends
-        with its credential, and when the server stops or loses its database: connect again. Give an EventSource `after` from the start: some, as
-        that of Firefox, keep no id before their first event, and would miss what happens while they are away.
+        With `Accept: text/event-stream`, the response is an open stream of Server-Sent Events. Each event has its `seq` as `id` and a JSON
+        AuditEvent as `data`. The `Last-Event-ID` header overrides `after`. The server sends a keep-alive comment after `wait_seconds` of
+        inactivity, or after 15 seconds if that is 0. It sends no more until the client has read the pending data, and disconnects a client
+        that takes a minute to do so. The stream also closes when the credential becomes invalid, or the server stops or loses its database;
+        reconnect to continue. Always set `after` for an EventSource. Some implementations, including Firefox, store no ID before their
+        first event and would miss events while disconnected.
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid.
-        permission_denied: The credential is without the scope `read`, or is not for a queue that the call names.
-        invalid_argument: A parameter is malformed, or `after` is beyond the last event, as after a restore.
-        not_found: Without `after` no job has this id, or the events behind `after` are no longer kept (`removed`).
-        resource_exhausted: 1,000 calls wait for events already.
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `read` scope or access to a queue in the request.
+        invalid_argument: A parameter is malformed, or `after` is beyond the last event, for example after a restore.
+        not_found: The job does not exist and `after` is omitted, or retention has deleted the events that follow `after` (`removed`).
+        resource_exhausted: 1,000 calls are already waiting for events.
       parameters:
         - name: queue
           in: query
-          description: 'Only events of this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.'
+          description: 'Only events in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.'
           schema:
             type: string
             minLength: 1
@@ -1215,7 +1228,9 @@ paths:
           example: 019aeb3c-5a40-7c3e-9f0b-2f6b8f1d3c55
         - name: kinds
           in: query
-          description: Only events of these kinds (AuditEvent), separated by commas, 1 to 1024 characters. Without it all but `job_heartbeat`.
+          description: |
+            Only events of these kinds (see AuditEvent), comma-separated, 1 to 1024 characters. If omitted, all kinds except
+            `job_heartbeat`.
           schema:
             type: string
             minLength: 1
@@ -1224,10 +1239,10 @@ paths:
         - name: after
           in: query
           description: |
-            The `seq` after which to begin, 0 to 9007199254740991; 0 is before the oldest that is kept. Without it a job is told of from when it was
-            enqueued, as far as that is kept, and all else from now on. A call that is repeated has a later now: to miss nothing, begin with one
-            that does not wait, and go on from its `last_seq`. Without `after` the first event of a job is looked for by its time, which can miss
-            where the clock of the database was set back or many commits were slow.
+            Return events after this `seq`, 0 to 9007199254740991; 0 starts at the oldest retained event. If omitted, a watch on a job
+            starts at the job's oldest retained event, and any other watch starts now. A retry would then start later, so to miss nothing,
+            first make a call that does not wait and continue from its `last_seq`. Without `after`, a job's first event is located by
+            timestamp, which can miss events if the database clock was set back or many commits were slow.
           schema:
             type: integer
             format: int64
@@ -1246,7 +1261,7 @@ paths:
           example: 20
       responses:
         '200':
-          description: The next events; none when the time was over before one was found.
+          description: The next events, or an empty list if the wait timed out.
           headers:
             X-Request-Id:
               $ref: '#/components/headers/X-Request-Id'
@@ -1271,16 +1286,16 @@ paths:
       x-since: 1.7.0
       summary: List webhooks by name
       description: |
-        Answers one page of webhooks; of a credential for some queues only, those of these queues. An address can be a secret, so `read` is not
-        enough.
+        Returns one page of webhooks. A credential restricted to specific queues sees only the webhooks of those queues. A webhook URL can
+        be a secret, so the `read` scope is not sufficient.
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid.
-        permission_denied: The credential is without the scope `operate`.
-        invalid_argument: A parameter is malformed or out of range, or the page token was not made by this operation.
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `operate` scope.
+        invalid_argument: A parameter is malformed or out of range, or the page token was not issued by this operation.
       parameters:
         - name: page_size
           in: query
-          description: How many webhooks a page holds at most, 1 to 1000. Defaults to 100.
+          description: The maximum number of webhooks per page, 1 to 1000. Defaults to 100.
           x-server-default: 100
           schema:
             type: integer
@@ -1290,7 +1305,7 @@ paths:
           example: 50
         - name: page_token
           in: query
-          description: The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
+          description: The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
           schema:
             type: string
             minLength: 1
@@ -1318,13 +1333,13 @@ paths:
       tags: [Webhooks]
       x-scopes: [operate]
       x-since: 1.7.0
-      summary: Read a webhook
-      description: Answers how far its deliveries have come, and why the last one failed.
+      summary: Get a webhook
+      description: Returns the webhook with its delivery position and last delivery error.
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid.
-        permission_denied: The credential is without the scope `operate`.
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `operate` scope.
         invalid_argument: The `webhook` in the path is malformed.
-        not_found: There is no webhook of this name, or none for a queue of the credential.
+        not_found: The webhook does not exist, or the credential has no access to its queue.
       parameters:
         - $ref: '#/components/parameters/WebhookName'
       responses:
@@ -1338,19 +1353,19 @@ paths:
       x-scopes: [operate]
       x-since: 1.7.0
       x-repeat: {always: true}
-      summary: Have events sent to an address
+      summary: Create or update a webhook
       description: |
-        Makes a webhook, or changes what the request names of one and leaves the rest. Each event is sent as a POST of JSON, `{"type": kind,
-        "timestamp": at, "data": AuditEvent}`, signed as Standard Webhooks says: in their order, one at a time, at least once, and always with the
-        same `webhook-id`.
+        Creates a webhook, or updates the specified fields of an existing one. Each event is sent as a JSON POST,
+        `{"type": kind, "timestamp": at, "data": AuditEvent}`, signed according to Standard Webhooks. Events are delivered in order, one at
+        a time and at least once. Every delivery of an event has the same `webhook-id`.
 
-        An event that is not answered with 2xx within 10 seconds is sent again after a second, then after twice as long each time up to an hour, and
-        those behind it wait; for longer where `Retry-After` asks for that, an hour at most. 410 pauses the webhook. A redirect is not
-        followed. Any call of this operation ends the wait.
+        If the receiver does not return 2xx within 10 seconds, the event is retried and later events wait. The delay starts at one second
+        and doubles up to an hour. `Retry-After` can extend the delay, also up to an hour. Status 410 pauses the webhook. Redirects are not
+        followed. Any call to this operation cancels the current delay.
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid.
-        permission_denied: The credential is without the scope `operate` or not for the queue, or the server may not send to this address.
-        invalid_argument: A field is malformed, or `url` or `secret` is missing for a new webhook; `errors` names it.
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `operate` scope or access to the queue, or the server is not allowed to send to this URL.
+        invalid_argument: A field is malformed, or `url` or `secret` is missing for a new webhook; `errors` identifies the field.
       parameters:
         - $ref: '#/components/parameters/WebhookName'
       requestBody:
@@ -1376,12 +1391,12 @@ paths:
       x-since: 1.7.0
       x-repeat: {never: true}
       summary: Remove a webhook
-      description: Nothing more is sent by it, but for an event that is on its way. Answers the webhook as it was.
+      description: Deletes the webhook and returns its last state. A delivery that is in flight may still arrive.
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid.
-        permission_denied: The credential is without the scope `operate`.
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `operate` scope.
         invalid_argument: The `webhook` in the path is malformed.
-        not_found: There is no webhook of this name, or none for a queue of the credential.
+        not_found: The webhook does not exist, or the credential has no access to its queue.
       parameters:
         - $ref: '#/components/parameters/WebhookName'
       responses:
@@ -1395,24 +1410,26 @@ paths:
       operationId: listAuditEvents
       tags: [Audit]
       x-scopes: [read]
-      summary: Read the audit log in its order
+      summary: List audit log events in order
       description: |
-        Answers sealed events in the order of their `seq`, from the one after `after` on. `seq` has no gap and an event never changes, so a reader
-        goes on with the last `seq` it has, and an empty list means that nothing more is sealed yet. Every accepted change and every refused
-        completion is sealed within 5 seconds. Since 1.7.0 an operator can have old events taken from the log: then the first one that is answered
-        is the oldest there is, and who finds its `seq` further on than the next one asks the operator for the archive.
+        Returns the sealed events that follow `after`, ordered by `seq`. An event is sealed once it is part of the hash chain. `seq` has no
+        gaps and events never change, so resume from the last `seq` that you received. An empty list means that no later event is sealed
+        yet. Every accepted change and every rejected completion is sealed within 5 seconds. Since 1.7.0 an operator can truncate the log,
+        and the response then starts at the oldest retained event. If its `seq` is higher than you expected, ask the operator for the
+        archive.
 
-        To check what was read: `leaf_hash` is SHA-256 of a byte 0 and `preimage`; `chain_hash` is SHA-256 of a byte 1, the `chain_hash` before
-        (32 bytes of 0 before the first event), `seq` in 8 bytes, the highest first, and `leaf_hash`. All other fields are read from `preimage`.
+        To verify an event, check two hashes. `leaf_hash` is the SHA-256 of a 0 byte followed by `preimage`. `chain_hash` is the SHA-256 of
+        a 1 byte, the previous `chain_hash` (32 zero bytes for the first event), `seq` as 8 big-endian bytes, and `leaf_hash`. All other
+        fields are decoded from `preimage`.
       x-since: 1.4.0
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid.
-        permission_denied: The credential is without the scope `read`, or is for some queues only, and the log tells of all.
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `read` scope or is restricted to specific queues. The audit log covers all queues.
         invalid_argument: A parameter is malformed or out of range.
       parameters:
         - name: after
           in: query
-          description: The `seq` after which to begin, 0 to 9007199254740991. Defaults to 0, the beginning.
+          description: Return events after this `seq`, 0 to 9007199254740991. Defaults to 0, the start of the log.
           x-server-default: 0
           schema:
             type: integer
@@ -1422,7 +1439,7 @@ paths:
           example: 41
         - name: limit
           in: query
-          description: How many events to answer at most, 1 to 1000. Defaults to 100.
+          description: The maximum number of events to return, 1 to 1000. Defaults to 100.
           x-server-default: 100
           schema:
             type: integer
@@ -1432,7 +1449,7 @@ paths:
           example: 500
       responses:
         '200':
-          description: The events, none when nothing more is sealed yet.
+          description: The events, or an empty list if no later event is sealed yet.
           headers:
             X-Request-Id:
               $ref: '#/components/headers/X-Request-Id'
@@ -1451,14 +1468,14 @@ paths:
       operationId: getAuditHead
       tags: [Audit]
       x-scopes: [read]
-      summary: Read how far the audit log is sealed
+      summary: Get the head of the audit log
       description: |
-        Answers the last sealed `seq` with its hash, which stands for the whole log up to there, and, where the server has a key for it, a signed
-        checkpoint of the same. Who keeps a checkpoint elsewhere can show that the log was cut or written anew since.
+        Returns the last sealed `seq` and its hash, which covers the whole log up to that event. If the server has a signing key, the
+        response includes a signed checkpoint. A checkpoint stored elsewhere lets you prove that the log was later truncated or rewritten.
       x-since: 1.4.0
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid.
-        permission_denied: The credential is without the scope `read`, or is for some queues only, and the log tells of all.
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `read` scope or is restricted to specific queues. The audit log covers all queues.
         unavailable: The database cannot be reached.
       responses:
         '200':
@@ -1483,28 +1500,29 @@ paths:
       x-scopes: [work]
       x-since: 1.5.0
       x-repeat: {always: true}
-      summary: Lease paths exclusively
+      summary: Acquire an exclusive lease on paths
       description: |
-        Leases all of the paths or none. Two leases of one repo overlap when they name the same path, or one names a folder that the other's
-        path is in. While a lease is held and has not expired no overlapping one is given, not even to its own holder.
+        Leases all of the paths, or none. Two leases in a repository overlap if they share a path, or if one has a directory that contains a
+        path of the other. While a lease is held and unexpired, no overlapping lease is granted, even to the same holder.
 
-        With `wait_seconds` the call waits for what stands in its way. Waiting calls are served in the order in which they came: nobody, waiting
-        or not, gets a path that an earlier one still waits for. Set the client's own time-out above `wait_seconds`. A client that closes its
-        connection waits no longer.
+        With `wait_seconds`, the call waits for conflicting leases to end. Waiting calls are served in arrival order: no call is granted a
+        path that an earlier call is still waiting for. Set the client timeout higher than `wait_seconds`. Closing the connection cancels
+        the wait.
 
-        With `request_id` the call is safe to repeat: while the lease that this holder got under the same id is held, it is answered again,
-        unchanged, with status 200.
+        `request_id` makes the call idempotent. A retry by the same holder with the same ID returns the same lease, unchanged and with
+        status 200, while the lease is held.
       x-long-poll: wait_seconds
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid.
-        permission_denied: The credential is without the scope `work`.
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `work` scope.
         invalid_argument: |
-          A field is missing, malformed or out of range, a path is none or comes twice, the paths are too much together, or the `request_id`
-          was used for other paths whose lease is held; `errors` names the field.
+          A field is missing, malformed or out of range, a path is invalid or duplicated, the paths exceed the total size limit, or the
+          `request_id` belongs to a held lease on different paths; `errors` identifies the field.
         failed_precondition: |
-          An overlapping lease is held, or is waited for since before this call; the detail says by whom and until when. Nothing was leased.
-        resource_exhausted: As many paths are waited for already as the server keeps in mind.
-        unavailable: The database cannot be reached, or the server stops while the call waits. With `request_id` the call is safe to repeat.
+          An overlapping lease is held, or an earlier call is waiting for one. The detail reports the holder and the expiry time. Nothing
+          was leased.
+        resource_exhausted: The server has reached its limit on the paths that calls can wait for.
+        unavailable: The database is unreachable, or the server shut down during the wait. With `request_id`, the call is safe to retry.
       requestBody:
         required: true
         content:
@@ -1516,7 +1534,7 @@ paths:
               $ref: '#/components/schemas/AcquireLeaseRequest'
       responses:
         '200':
-          description: This holder has the lease of this `request_id` already; this is it.
+          description: The lease that this holder already acquired with this `request_id`.
           headers:
             X-Request-Id:
               $ref: '#/components/headers/X-Request-Id'
@@ -1546,19 +1564,19 @@ paths:
       tags: [Leases]
       x-scopes: [read]
       x-since: 1.5.0
-      summary: List the leases of a repo, newest first
+      summary: List the leases of a repository, newest first
       description: |
-        Answers one page, newest first: those that are held and those that ended. A page may hold fewer than `page_size`, where their paths
-        are long. Leases that are given while one pages do not move the pages: follow `next_page_token` until it is absent.
+        Returns one page of current and past leases, newest first. A page can have fewer than `page_size` leases if their paths are long.
+        Follow `next_page_token` until it is absent; new leases do not shift the pages.
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid.
-        permission_denied: The credential is without the scope `read`.
-        invalid_argument: A parameter is missing, malformed or out of range, or the page token was not made by this operation.
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `read` scope.
+        invalid_argument: A parameter is missing, malformed or out of range, or the page token was not issued by this operation.
       parameters:
         - name: repo
           in: query
           required: true
-          description: 'Only leases of this repo, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. An unknown repo has none.'
+          description: 'Only leases in this repository, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. An unknown repository has none.'
           schema:
             type: string
             minLength: 1
@@ -1567,7 +1585,7 @@ paths:
           example: acme/site
         - name: page_size
           in: query
-          description: How many leases a page holds at most, 1 to 1000; fewer when they have many paths. Defaults to 100.
+          description: The maximum number of leases per page, 1 to 1000. Pages are shorter if the entries have many paths. Defaults to 100.
           x-server-default: 100
           schema:
             type: integer
@@ -1577,7 +1595,7 @@ paths:
           example: 50
         - name: page_token
           in: query
-          description: The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
+          description: The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
           schema:
             type: string
             minLength: 1
@@ -1606,16 +1624,17 @@ paths:
       x-scopes: [work]
       x-since: 1.5.0
       x-repeat: {always: true}
-      summary: Keep a lease
+      summary: Renew a file lease
       description: |
-        Lets the lease expire later, counted from the moment this call is applied. A lease that has expired, but that no overlapping one was
-        given since, is still its holder's and is kept; unless it was among so many in the way of an acquire that they were ended in steps.
+        Extends the lease from the moment the call is applied. The holder can still renew an expired lease if no overlapping lease has been
+        granted since. The exception is a lease that the server ended while clearing, in batches, a large number of expired leases for an
+        acquire call.
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid.
-        permission_denied: The credential is without the scope `work`.
-        invalid_argument: A field is missing, malformed or out of range; `errors` names it.
-        not_found: No lease has this id.
-        failed_precondition: The caller does not hold the lease (any more). Stop changing its files.
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `work` scope.
+        invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
+        not_found: No lease has this ID.
+        failed_precondition: The caller does not currently hold the lease. Stop changing its files.
       parameters:
         - $ref: '#/components/parameters/LeaseId'
       requestBody:
@@ -1640,16 +1659,16 @@ paths:
       x-scopes: [work]
       x-since: 1.5.0
       x-repeat: {always: true}
-      summary: Give a lease back
+      summary: Release a file lease
       description: |
-        Ends the lease; its paths can be leased again at once. A lease that its holder has released before is answered as it is, so the call is
-        safe to repeat.
+        Ends the lease and makes its paths available immediately. The call is idempotent: if the holder has already released the lease, the
+        lease is returned unchanged.
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid.
-        permission_denied: The credential is without the scope `work`.
-        invalid_argument: A field is missing, malformed or out of range; `errors` names it.
-        not_found: No lease has this id.
-        failed_precondition: The caller does not hold the lease (any more).
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `work` scope.
+        invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
+        not_found: No lease has this ID.
+        failed_precondition: The caller does not currently hold the lease.
       parameters:
         - $ref: '#/components/parameters/LeaseId'
       requestBody:
@@ -1674,33 +1693,32 @@ paths:
       x-scopes: [work]
       x-since: 1.5.0
       x-repeat: {always: true}
-      summary: Take a change in while its leases hold
+      summary: Record a change if the caller still holds its file leases
       description: |
-        Records that a change of these paths is part of the repo from now on, as the next number of its `sequence`; all of it or nothing. It
-        is taken in only if each path is covered by a lease whose token is listed: a lease that the caller holds, that has not expired by the
-        database's clock, and since which no overlapping one was given. The repo remembers the token of each path it took in: a smaller one is
-        refused for ever for whatever overlaps that path.
+        Atomically records a change to these paths and assigns it the repository's next `sequence` number. Every path must be covered by a
+        lease whose token is listed. The caller must hold that lease, the lease must be unexpired by the database clock, and no overlapping
+        lease may have been granted since. The repository stores the token of each integrated path and permanently rejects lower tokens for
+        overlapping paths.
 
-        With `base` the change is refused when another integration, newer than that one and not rejected, touched an overlapping path.
+        With `base`, the call fails if an integration that is newer than `base`, and not rejected, changed an overlapping path.
 
-        With `validation` a job is put on its queue in the same step, with the change's digest as its `subject_digest`; what becomes of the job
-        is the integration's `state`. The credential must then have the scope `enqueue` as well, and be for that queue, as enqueueJob asks.
+        With `validation`, the same transaction enqueues a job whose `subject_digest` is the digest of the change. That job determines the
+        integration's `state`. As with enqueueJob, the credential then also needs the `enqueue` scope and access to the queue.
 
-        With `request_id` the call is safe to repeat: the integration that this holder made under the same id is answered again, with status
-        200, whatever became of its leases and of the `max_attempts` and `fencing_tokens` it was asked with. That holds for as long as the
-        server keeps the integration.
+        `request_id` makes the call idempotent for as long as the integration is retained. A retry by the same holder with the same ID
+        returns the original integration with status 200, even if the leases have ended or `max_attempts` and `fencing_tokens` differ.
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid.
+        unauthenticated: The credential is invalid, or a required credential is missing.
         permission_denied: |
-          The credential is without the scope `work`, or a `validation` is asked for and it is without the scope `enqueue` or not for the
-          validation's queue.
+          The credential lacks the `work` scope, or the request has a `validation` and the credential lacks the `enqueue` scope or access to
+          its queue.
         invalid_argument: |
-          A field is missing, malformed or out of range, a path is none or comes twice, the paths are too much together, or the `request_id`
-          was used for another change; `errors` names the field.
+          A field is missing, malformed or out of range, a path is invalid or duplicated, the paths exceed the total size limit, or the
+          `request_id` was used for a different change; `errors` identifies the field.
         failed_precondition: |
-          A path is not covered by a current lease of the caller, or was changed since `base`; `errors` names the first such path and `reason`
-          says why. Or no integration of the repo has the id `base`. Nothing was stored.
-        payload_too_large: The validation's payload is larger than 256 KiB, or the body than 4 MiB.
+          A path is not covered by a current lease of the caller, or has changed since `base`; `errors` identifies the first such path and
+          `reason` gives the cause. Also returned if `base` is not an integration in this repository. Nothing was stored.
+        payload_too_large: The validation payload exceeds 256 KiB, or the body exceeds 4 MiB.
       requestBody:
         required: true
         content:
@@ -1712,7 +1730,7 @@ paths:
               $ref: '#/components/schemas/IntegrateRequest'
       responses:
         '200':
-          description: This holder has integrated under this `request_id` already; this is what came of it.
+          description: The integration that this holder already recorded with this `request_id`.
           headers:
             X-Request-Id:
               $ref: '#/components/headers/X-Request-Id'
@@ -1742,19 +1760,19 @@ paths:
       tags: [Integrations]
       x-scopes: [read]
       x-since: 1.5.0
-      summary: List the integrations of a repo, newest first
+      summary: List the integrations of a repository, newest first
       description: |
-        Answers one page, newest first. A page may hold fewer than `page_size`, where their paths are long. Integrations that come while one
-        pages do not move the pages: follow `next_page_token` until it is absent.
+        Returns one page of integrations, newest first. A page can have fewer than `page_size` integrations if their paths are long. Follow
+        `next_page_token` until it is absent; new integrations do not shift the pages.
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid.
-        permission_denied: The credential is without the scope `read`.
-        invalid_argument: A parameter is missing, malformed or out of range, or the page token was not made by this operation.
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `read` scope.
+        invalid_argument: A parameter is missing, malformed or out of range, or the page token was not issued by this operation.
       parameters:
         - name: repo
           in: query
           required: true
-          description: 'Only integrations of this repo, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. An unknown repo has none.'
+          description: 'Only integrations in this repository, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. An unknown repository has none.'
           schema:
             type: string
             minLength: 1
@@ -1763,7 +1781,7 @@ paths:
           example: acme/site
         - name: page_size
           in: query
-          description: How many integrations a page holds at most, 1 to 1000; fewer when they have many paths. Defaults to 100.
+          description: The maximum number of integrations per page, 1 to 1000. Pages are shorter if the entries have many paths. Defaults to 100.
           x-server-default: 100
           schema:
             type: integer
@@ -1773,7 +1791,7 @@ paths:
           example: 50
         - name: page_token
           in: query
-          description: The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
+          description: The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
           schema:
             type: string
             minLength: 1
@@ -1801,18 +1819,18 @@ paths:
       tags: [Integrations]
       x-scopes: [read]
       x-since: 1.5.0
-      summary: Read an integration
-      description: Answers the integration with the state that its job gives it now.
+      summary: Get an integration
+      description: Returns the integration, with a state that reflects its validation job.
       x-error-codes:
-        unauthenticated: The call carries no credential where one is required, or one that is not valid.
-        permission_denied: The credential is without the scope `read`.
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `read` scope.
         invalid_argument: The `integration_id` in the path is malformed.
-        not_found: No integration has this id.
+        not_found: No integration has this ID.
       parameters:
         - $ref: '#/components/parameters/IntegrationId'
       responses:
         '200':
-          description: The integration as it stands.
+          description: The current state of the integration.
           headers:
             X-Request-Id:
               $ref: '#/components/headers/X-Request-Id'
@@ -1832,7 +1850,7 @@ components:
       name: job_id
       in: path
       required: true
-      description: The `job_id` that enqueueJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+      description: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
       schema:
         type: string
         minLength: 1
@@ -1854,7 +1872,7 @@ components:
       name: job_change_id
       in: path
       required: true
-      description: The `job_change_id` that changeJobs answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+      description: The `job_change_id` returned by changeJobs, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
       schema:
         type: string
         minLength: 1
@@ -1888,7 +1906,7 @@ components:
       name: lease_id
       in: path
       required: true
-      description: The `lease_id` that acquireLease answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+      description: The `lease_id` returned by acquireLease, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
       schema:
         type: string
         minLength: 1
@@ -1899,7 +1917,7 @@ components:
       name: integration_id
       in: path
       required: true
-      description: The `integration_id` that integrate answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+      description: The `integration_id` returned by integrate, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
       schema:
         type: string
         minLength: 1
@@ -1912,29 +1930,30 @@ components:
       type: http
       scheme: bearer
       description: |
-        A token of `agwp-server token create`, or a JWT of an issuer that the server was told to trust. Since 1.4.0; older servers ignore it.
+        A token from `agwp-server token create`, or a JWT from an issuer that the server trusts. Since 1.4.0; older servers ignore the
+        token.
 
   headers:
     X-Request-Id:
-      description: Names this request in the server's log; the caller's own where that was sane.
+      description: Identifies the request in the server log. Echoes the caller's value if that value is valid.
       schema:
         type: string
       example: 7f3f8f0e-5f0c-4a53-8f3b-0d8f7d0b8a11
     Retry-After:
-      description: Seconds to wait before the call is repeated. Sent with `resource_exhausted` and `unavailable`.
+      description: Seconds to wait before retrying. Sent with `resource_exhausted` and `unavailable`.
       schema:
         type: integer
         format: int32
       example: 1
     WWW-Authenticate:
-      description: The kind of credential to send, `Bearer`. Sent with `unauthenticated`, since 1.4.0.
+      description: The authentication scheme, `Bearer`. Sent with `unauthenticated` since 1.4.0.
       schema:
         type: string
       example: Bearer
 
   responses:
     Job:
-      description: The job as it stands after the call.
+      description: The state of the job after the call.
       headers:
         X-Request-Id:
           $ref: '#/components/headers/X-Request-Id'
@@ -1946,7 +1965,7 @@ components:
           schema:
             $ref: '#/components/schemas/Job'
     JobResults:
-      description: What came of each call.
+      description: The result of each entry in the batch.
       headers:
         X-Request-Id:
           $ref: '#/components/headers/X-Request-Id'
@@ -1958,7 +1977,7 @@ components:
           schema:
             $ref: '#/components/schemas/JobResults'
     Queue:
-      description: The queue as it stands after the call.
+      description: The state of the queue after the call.
       headers:
         X-Request-Id:
           $ref: '#/components/headers/X-Request-Id'
@@ -1970,7 +1989,7 @@ components:
           schema:
             $ref: '#/components/schemas/Queue'
     JobChange:
-      description: The change as it stands after the call.
+      description: The state of the bulk operation after the call.
       headers:
         X-Request-Id:
           $ref: '#/components/headers/X-Request-Id'
@@ -1982,7 +2001,7 @@ components:
           schema:
             $ref: '#/components/schemas/JobChange'
     Webhook:
-      description: The webhook as it stands after the call, or stood before it was removed.
+      description: The state of the webhook after the call, or before it was removed.
       headers:
         X-Request-Id:
           $ref: '#/components/headers/X-Request-Id'
@@ -1994,7 +2013,7 @@ components:
           schema:
             $ref: '#/components/schemas/Webhook'
     Schedule:
-      description: The schedule as it stands after the call, or stood before it was removed.
+      description: The state of the schedule after the call, or before it was removed.
       headers:
         X-Request-Id:
           $ref: '#/components/headers/X-Request-Id'
@@ -2006,7 +2025,7 @@ components:
           schema:
             $ref: '#/components/schemas/Schedule'
     Lease:
-      description: The lease as it stands after the call.
+      description: The state of the lease after the call.
       headers:
         X-Request-Id:
           $ref: '#/components/headers/X-Request-Id'
@@ -2019,11 +2038,10 @@ components:
             $ref: '#/components/schemas/Lease'
     Problem:
       description: |
-        The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401),
-        `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists`
-        (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429),
-        `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether
-        the call was applied.
+        The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401),
+        `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409),
+        `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500)
+        or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
       headers:
         X-Request-Id:
           $ref: '#/components/headers/X-Request-Id'
@@ -2043,22 +2061,23 @@ components:
     Job:
       type: object
       additionalProperties: true
-      description: A validation job and what became of it.
+      description: A validation job and its current state.
       required: [job_id, queue, state, priority, attempts, max_attempts, run_at, created_at, updated_at]
       properties:
         job_id:
           type: string
-          description: Names the job. Made by the server; unique for ever.
+          description: The job ID, generated by the server and never reused.
           x-protobuf-index: 1
         queue:
           type: string
-          description: The queue the job is on.
+          description: The queue that contains the job.
           x-protobuf-index: 2
         state:
           type: string
           description: |
-            `queued` waits to be claimed, `claimed` has a holder; ended are `succeeded` (a worker completed it, see `outcome`), `dead` (no
-            attempt is left, or a worker said so) and `cancelled`. Later releases may add values.
+            The job state. A `queued` job is waiting to be claimed, and a `claimed` job has a holder. The finished states are `succeeded` (a
+            worker completed the job; see `outcome`), `dead` (attempts are exhausted, or a failure was terminal) and `cancelled`.
+            Later releases may add values.
           x-extensible-enum: [queued, claimed, succeeded, dead, cancelled]
           x-protobuf-enum-name: JobState
           x-protobuf-enum: {queued: 1, claimed: 2, succeeded: 3, dead: 4, cancelled: 5}
@@ -2067,45 +2086,45 @@ components:
           type: object
           additionalProperties: true
           description: |
-            What the worker is to do, as the producer gave it. In Protobuf the UTF-8 bytes of the JSON object. Absent where a heartbeat said
-            `omit_payload`.
+            The input for the worker, as the producer sent it. In Protobuf, this field contains the UTF-8 bytes of the JSON object. Absent
+            in the response to a heartbeat with `omit_payload`.
           x-protobuf-data-type: bytes
           x-protobuf-index: 4
         priority:
           type: integer
           format: int32
-          description: Jobs with a higher priority are claimed first, -2147483648 to 2147483647.
+          description: The priority, -2147483648 to 2147483647. Jobs with a higher priority are claimed first.
           x-protobuf-index: 5
         attempts:
           type: integer
           format: int64
           description: |
-            How many times the job was claimed, 0 to 4294967295. Raised by each claim and never lowered, so each claim of a job
-            has a number of its own. After a restore from a backup it goes on above all numbers that were given out, provided that the operator
-            has lifted it far enough with `agwp-server restored`.
+            How many times the job has been claimed, 0 to 4294967295. Each claim increments the value and it never decreases, so it is the
+            claim's fencing token. After a restore from backup, it continues above all previously issued values if the operator has advanced
+            it far enough with `agwp-server restored`.
           x-protobuf-data-type: uint32
           x-protobuf-index: 6
         max_attempts:
           type: integer
           format: int64
           description: |
-            How many attempts may be used up before the job ends as `dead`. A claim that was released does not count.
+            How many attempts are allowed before the job becomes `dead`. Released claims do not count.
           x-protobuf-data-type: uint32
           x-protobuf-index: 7
         claimed_by:
           type: string
           description: |
-            The holder, `<principal>|<worker label>`, while the job is claimed; the last holder once a worker has ended it.
+            The current holder, `<principal>|<worker label>`, or the last holder if a worker has finished the job.
           x-protobuf-index: 8
         lease_expires_at:
           type: string
           format: date-time
-          description: When the lease runs out by the database's clock. Present while the job is claimed.
+          description: When the lease expires, by the database clock. Present while the job is claimed.
           x-protobuf-index: 9
         run_at:
           type: string
           format: date-time
-          description: The job is not claimed before this time. A retry moves it.
+          description: The earliest time at which the job can be claimed. A retry updates this time.
           x-protobuf-index: 10
         created_at:
           type: string
@@ -2120,86 +2139,87 @@ components:
         finished_at:
           type: string
           format: date-time
-          description: When the job ended. Present in the states `succeeded`, `dead` and `cancelled`.
+          description: When the job finished. Present in the states `succeeded`, `dead` and `cancelled`.
           x-protobuf-index: 13
         outcome:
           type: string
-          description: What the validation found, `passed` or `failed`. Present once the job succeeded. Later releases may add values.
+          description: The validation outcome, `passed` or `failed`. Present once the job has succeeded. Later releases may add values.
           x-extensible-enum: [passed, failed]
           x-protobuf-enum-name: JobOutcome
           x-protobuf-enum: {passed: 1, failed: 2}
           x-protobuf-index: 14
         summary:
           type: string
-          description: What the worker says of the outcome, for people.
+          description: The worker's human-readable summary of the outcome.
           x-protobuf-index: 15
         result:
           # Else some generators call it JobResult, which is another schema, and leave out both and the job.
           title: JobResultValue
           type: object
           additionalProperties: true
-          description: What the worker found, for programs. In Protobuf the UTF-8 bytes of the JSON object.
+          description: The worker's machine-readable result. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
           x-protobuf-data-type: bytes
           x-protobuf-index: 16
         last_error:
           allOf:
             - $ref: '#/components/schemas/JobError'
-          description: Why the latest failed attempt ended. Kept when the job is retried.
+          description: The error from the most recent failed attempt. Preserved when the job is retried.
           x-protobuf-index: 17
         progress:
           type: integer
           format: int32
-          description: Percent done, 0 to 100, as the holder last said.
+          description: Percent complete, 0 to 100, as last reported by the holder.
           x-protobuf-data-type: uint32
           x-protobuf-index: 18
         status_message:
           type: string
-          description: What the holder last said it is doing, for people.
+          description: The human-readable status last reported by the holder.
           x-protobuf-index: 19
         unique_key:
           type: string
-          description: While this job has not ended, enqueueJob with the same queue and key answers it instead of storing another.
+          description: |
+            The deduplication key. Until this job finishes, enqueueJob with the same queue and key returns this job instead of creating
+            another.
           x-protobuf-index: 20
         subject_digest:
           type: string
-          description: What is to be validated, as `sha256:<64 lower-case hex digits>`.
+          description: The digest of the artifact to validate, as `sha256:<64 lower-case hex digits>`.
           x-protobuf-index: 21
         attestation_digest:
           type: string
-          description: The SHA-256 of the stored attestation, as `sha256:<64 lower-case hex digits>`. Present when there is one.
+          description: The SHA-256 of the stored attestation, as `sha256:<64 lower-case hex digits>`. Absent if the job has no attestation.
           x-protobuf-index: 22
         log_url:
           type: string
-          description: Where the worker left its log, as it said on completion. The server never opens it.
+          description: The log URL that the worker reported on completion. The server never fetches it.
           x-protobuf-index: 23
         next_job:
           allOf:
             - $ref: '#/components/schemas/Job'
           description: |
-            The job that `claim_next` claimed. Only in answers to a call with `claim_next`, and absent from those where nothing was claimable. The
-            fields beside it say how the call left the job, before that claim; a failed job that may be tried again at once can be the next one.
+            The job claimed by `claim_next`. Present only in the response to a call with `claim_next`, and only if a job was claimable. The
+            other fields describe the original job before that claim. A failed job with no retry delay can be its own next job.
           x-protobuf-index: 24
           x-since: 1.3.0
         attestation_key_id:
           type: string
           description: |
-            The key that signed the stored attestation, as `sha256:<64 lower-case hex digits>` of its public half (DER SubjectPublicKeyInfo). The
-            server verified it when the job was completed, with a key of the holder's principal. Absent when the attestation is not
-            signed, or by no such key, or is no Statement about this job, its `subject_digest` and this claim.
+            The ID of the key that signed the stored attestation: `sha256:<64 lower-case hex digits>` of the public key (DER
+            SubjectPublicKeyInfo). The server verified the signature on completion, against the keys of the holder's principal. Absent if
+            the attestation is not signed with such a key, or is not a Statement about this job, its `subject_digest` and this claim.
           x-protobuf-index: 25
           x-since: 1.4.0
         concurrency_key:
           type: string
-          description: Jobs of the queue with the same key are claimed one at a time, or as many as the queue lets.
+          description: Jobs in the queue that share this key are claimed one at a time, or up to the queue's per-key limit.
           x-protobuf-index: 26
           x-since: 1.7.0
         waiting_for:
           type: string
           description: |
-            Why no claim is given the job though it is queued: a job of `after` has not passed,
-            `run_at` has not come, the queue is `paused`, or as many jobs are claimed, or were of late,
-            as the queue's `concurrency_limit`, the job's `concurrency_key` or the queue's `rate_limit` lets. Only in answers of getJob, and absent
-            where the next claim may take it. Later releases may add values.
+            Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is
+            `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's
+            `concurrency_key`). Returned only by getJob, and absent if the job is claimable. Later releases may add values.
           x-extensible-enum: [run_at, paused, concurrency_limit, concurrency_key, rate_limit, after]
           x-protobuf-enum-name: JobWait
           x-protobuf-enum: {run_at: 1, paused: 2, concurrency_limit: 3, concurrency_key: 4, rate_limit: 5, after: 6}
@@ -2208,19 +2228,19 @@ components:
         traceparent:
           type: string
           description: |
-            The trace in which the job was enqueued, as the header `traceparent` of W3C Trace Context has it. A worker that goes on with it shows
+            The trace in which the job was enqueued, in W3C Trace Context `traceparent` format. A worker that continues this trace appears
             in the same trace as the producer.
           x-protobuf-index: 28
           x-since: 1.7.0
         claimed_at:
           type: string
           format: date-time
-          description: When the latest claim began. Absent before the first, and where a server before 1.7.0 gave that claim.
+          description: When the most recent claim started. Absent if the job was never claimed, or if a server before 1.7.0 granted that claim.
           x-protobuf-index: 29
           x-since: 1.7.0
         labels:
           type: array
-          description: What the producer called the job, to find it by with listJobs.
+          description: The labels set by the producer, for filtering with listJobs.
           items:
             type: string
           x-protobuf-index: 30
@@ -2229,36 +2249,36 @@ components:
           type: integer
           format: int32
           x-protobuf-data-type: uint32
-          description: How many seconds the job waits for its second attempt. Absent where its queue decides.
+          description: The delay in seconds before the second attempt. Absent if the queue's setting applies.
           x-protobuf-index: 31
           x-since: 1.7.0
         retry_delay_max_seconds:
           type: integer
           format: int32
           x-protobuf-data-type: uint32
-          description: To how many seconds that grows at most. Absent where the producer did not say.
+          description: The maximum retry delay in seconds. Absent if the producer did not set it.
           x-protobuf-index: 32
           x-since: 1.7.0
         non_retryable_reasons:
           type: string
-          description: For which reasons of a failure the job ends as `dead` at once, separated by commas. Absent where its queue decides.
+          description: Comma-separated failure reasons that make the job `dead` immediately. Absent if the queue's setting applies.
           x-protobuf-index: 33
           x-since: 1.7.0
         dead_letter_of:
           type: string
-          description: The `job_id` of the dead job that this one was enqueued for, by the `dead_letter_queue` of its queue. Absent for all others.
+          description: The `job_id` of the original dead job. Present only on jobs created in a `dead_letter_queue`.
           x-protobuf-index: 34
           x-since: 1.7.0
         name:
           type: string
-          description: What the producer called the job in its graph.
+          description: The name of the job in its dependency graph.
           x-protobuf-index: 35
           x-since: 1.7.0
         after:
           type: array
           items:
             type: string
-          description: The `job_id` of each job that this one waits for, or has waited for.
+          description: The `job_id` of each dependency, including dependencies that have finished.
           x-protobuf-index: 36
           x-since: 1.7.0
         on_dependency_failure:
@@ -2266,14 +2286,14 @@ components:
           x-extensible-enum: [cancel, keep, run]
           x-protobuf-enum-name: DependencyFailure
           x-protobuf-enum: {cancel: 1, keep: 2, run: 3}
-          description: What becomes of the job when one of `after` does not pass, as EnqueueJobRequest has it. Later releases may add values.
+          description: The action when a dependency in `after` does not pass; see EnqueueJobRequest. Later releases may add values.
           x-protobuf-index: 37
           x-since: 1.7.0
         retry_jitter_percent:
           type: integer
           format: int32
           x-protobuf-data-type: uint32
-          description: By up to how many percent, at random, the delay after a failure is shorter. Absent where its queue decides.
+          description: The maximum percentage by which the retry delay after a failure is randomly shortened. Absent if the queue's setting applies.
           x-protobuf-index: 38
           x-since: 1.7.0
       example:
@@ -2294,19 +2314,19 @@ components:
     JobError:
       type: object
       additionalProperties: true
-      description: Why an attempt ended without a verdict.
+      description: The error that ended an attempt without an outcome.
       required: [reason, at]
       properties:
         reason:
           type: string
           description: |
-            A word for programs: what the worker gave to failJob (`failed` where it gave none), `lease_expired` when the lease of the
-            last allowed attempt ran out. Since 1.7.0 also `no_claims_left` when the job was given the last number that a claim can have, and
-            `dependency_failed` when one of its `after` did not pass.
+            A machine-readable reason: the value that the worker sent to failJob (`failed` by default), or `lease_expired` if the lease of
+            the last allowed attempt expired. Since 1.7.0 it can also be `no_claims_left` if the job reached the highest possible fencing
+            token, or `dependency_failed` if a dependency in `after` did not pass.
           x-protobuf-index: 1
         message:
           type: string
-          description: A sentence for people.
+          description: A human-readable error message.
           x-protobuf-index: 2
         at:
           type: string
@@ -2320,14 +2340,14 @@ components:
 
     JobOutcome:
       type: string
-      description: What a validation found.
+      description: The outcome of a validation.
       enum: [passed, failed]
       x-protobuf-enum: {passed: 1, failed: 2}
       example: passed
 
     EnqueueJobRequest:
       type: object
-      description: A job to be done.
+      description: A job to enqueue.
       required: [queue]
       properties:
         queue:
@@ -2335,14 +2355,14 @@ components:
           minLength: 1
           maxLength: 128
           pattern: '^[A-Za-z0-9._:-]+$'
-          description: 'The queue to put the job on, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.'
+          description: 'The destination queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.'
           x-protobuf-index: 1
         payload:
           type: object
           additionalProperties: true
           description: |
-            What the worker is to do: a JSON object, at most 256 KiB as UTF-8 JSON, nested at most 64 deep. Defaults to the empty
-            object. In Protobuf the UTF-8 bytes of the JSON object.
+            The input for the worker: a JSON object of at most 256 KiB in UTF-8, nested at most 64 levels deep. Defaults to the empty
+            object. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
           x-protobuf-data-type: bytes
           x-protobuf-index: 2
         priority:
@@ -2350,13 +2370,13 @@ components:
           format: int32
           minimum: -2147483648
           maximum: 2147483647
-          description: Jobs with a higher priority are claimed first, -2147483648 to 2147483647. Defaults to 0.
+          description: The priority, -2147483648 to 2147483647. Jobs with a higher priority are claimed first. Defaults to 0.
           x-server-default: 0
           x-protobuf-index: 3
         run_at:
           type: string
           format: date-time
-          description: Not to be claimed before this time, by the database's clock; years 1 to 9999. Defaults to now.
+          description: The earliest time at which the job can be claimed, by the database clock, in the years 1 to 9999. Defaults to now.
           x-server-default: now
           x-protobuf-index: 4
         max_attempts:
@@ -2364,7 +2384,8 @@ components:
           format: int64
           minimum: 1
           maximum: 1000000
-          description: How many attempts may be used up before the job ends as `dead`, 1 to 1000000. Defaults to 5, unless its queue says otherwise.
+          description: |
+            How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, unless the queue sets another default.
           x-server-default: 5
           x-protobuf-data-type: uint32
           x-protobuf-index: 5
@@ -2373,36 +2394,36 @@ components:
           minLength: 1
           maxLength: 256
           description: |
-            Makes the call safe to repeat: while a job of the same queue and key has not ended, it is answered instead. 1 to 256
-            characters.
+            A deduplication key that makes the call idempotent, 1 to 256 characters. If an unfinished job has the same queue and key, that
+            job is returned instead.
           x-protobuf-index: 6
         subject_digest:
           type: string
           pattern: '^sha256:[0-9a-f]{64}$'
-          description: What is to be validated, as `sha256:` and 64 lower-case hex digits.
+          description: The digest of the artifact to validate, as `sha256:` followed by 64 lower-case hex digits.
           x-protobuf-index: 7
         concurrency_key:
           type: string
           minLength: 1
           maxLength: 256
           description: |
-            Of the jobs of a queue with the same key only one is claimed at a time, or as many as the queue's `concurrency_limit_per_key` says. The
-            others wait, and hold up no job that stands behind them. 1 to 256 characters.
+            A key that limits concurrency, 1 to 256 characters. Jobs in the queue that share the key are claimed one at a time, or up to the
+            queue's `concurrency_limit_per_key`. Jobs that are waiting on their key do not block other jobs.
           x-protobuf-index: 8
           x-since: 1.7.0
         traceparent:
           type: string
           pattern: '^[0-9a-f]{2}-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}$'
           description: |
-            The trace that the job belongs to, in the form of the header `traceparent` of W3C Trace Context. Left out, it is that header of
-            the call, where there is one; else a server that sends traces gives the job that of the call.
+            The job's trace, in W3C Trace Context `traceparent` format. If omitted, the request header of that name is used. If the header
+            is also missing, a server that exports traces uses its own trace of the request.
           x-protobuf-index: 9
           x-since: 1.7.0
         labels:
           type: array
           maxItems: 16
           description: |
-            Names to find the job by with listJobs, such as `commit=9f86d08` or `nightly`: up to 16, each of 1 to 128 characters of
+            Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters of
             `A-Z a-z 0-9 . _ : / @ = + -`.
           items:
             type: string
@@ -2418,8 +2439,8 @@ components:
           maximum: 86400
           x-protobuf-data-type: uint32
           description: |
-            How many seconds the job waits for its second attempt, 1 to 86400, doubled with each further one. Left out, it is as its queue says
-            (UpdateQueueRequest).
+            The delay in seconds before the second attempt, 1 to 86400. The delay doubles with each further attempt. If omitted, the queue's
+            setting applies (see UpdateQueueRequest).
           x-protobuf-index: 11
           x-since: 1.7.0
         retry_delay_max_seconds:
@@ -2429,8 +2450,8 @@ components:
           maximum: 86400
           x-protobuf-data-type: uint32
           description: |
-            To how many seconds `retry_delay_seconds`, which must be given too and not be greater, grows at most: 1 to 86400; the same for both is
-            the same delay each time. Left out, it is an hour, or `retry_delay_seconds` where that is more.
+            The maximum retry delay in seconds, 1 to 86400. Requires `retry_delay_seconds` and must not be less than it. Set both to the
+            same value for a constant delay. If omitted, the maximum is one hour or `retry_delay_seconds`, whichever is greater.
           x-protobuf-index: 12
           x-since: 1.7.0
         non_retryable_reasons:
@@ -2438,8 +2459,8 @@ components:
           maxLength: 4096
           pattern: '^[A-Za-z0-9._:/,-]*$'
           description: |
-            The job ends as `dead` at once when it fails for one of these reasons, separated by commas, at most 4096 characters; empty for none. Left
-            out, they are those of its queue.
+            Comma-separated failure reasons that make the job `dead` immediately, at most 4096 characters. An empty string means none. If
+            omitted, the queue's setting applies.
           x-protobuf-index: 13
           x-since: 1.7.0
         name:
@@ -2448,8 +2469,8 @@ components:
           maxLength: 128
           pattern: '^[A-Za-z0-9._:-]+$'
           description: |
-            What the job is called in a graph: other jobs of the same enqueueJobs name it so in `after`, and none of them may have the same. 1 to 128
-            characters of `A-Z a-z 0-9 . _ : -`.
+            The name by which other jobs in the same enqueueJobs call refer to this job in `after`, 1 to 128 characters of
+            `A-Z a-z 0-9 . _ : -`. Must be unique within the call.
           x-protobuf-index: 14
           x-since: 1.7.0
         after:
@@ -2461,11 +2482,11 @@ components:
             maxLength: 128
             pattern: '^[A-Za-z0-9._:-]+$'
           description: |
-            The job stays `queued`, and no claim takes it, until all of these have succeeded with the outcome `passed`: up to 100, each the `job_id`
-            of a stored job or the `name` of one in the same call, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. One that there is not, or a cycle, is
-            refused.
+            Up to 100 dependencies. The job stays `queued` and cannot be claimed until all of them have succeeded with the outcome `passed`.
+            Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters of
+            `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.
 
-            A server before 1.7.0 ignores this and lets the job be claimed at once: the job that it answers has no `after`.
+            A server before 1.7.0 ignores this field, makes the job claimable immediately and returns it without `after`.
           x-protobuf-index: 15
           x-since: 1.7.0
         on_dependency_failure:
@@ -2473,9 +2494,9 @@ components:
             - $ref: '#/components/schemas/DependencyFailure'
           x-server-default: cancel
           description: |
-            What becomes of the job when one of `after` ends in another way: `cancel` ends it as `cancelled`, with the reason `dependency_failed` in
-            `last_error`; `keep` lets it wait, as for a retry of that one; `run` lets it be claimed all the same once all have ended. Defaults to
-            cancel.
+            The action when a dependency in `after` finishes without passing. `cancel` marks this job `cancelled`, with the reason
+            `dependency_failed` in `last_error`. `keep` leaves it waiting, so that the dependency can be retried. `run` makes it claimable
+            once all dependencies have finished. Defaults to cancel.
           x-protobuf-index: 16
           x-since: 1.7.0
         retry_jitter_percent:
@@ -2485,8 +2506,8 @@ components:
           minimum: 0
           maximum: 100
           description: |
-            By up to how many percent, at random, the delay after a failure is shorter, so that jobs which failed together do not come back together:
-            0 to 100; 0 is the exact delay. Left out, it is as its queue says.
+            The maximum percentage by which the retry delay after a failure is randomly shortened, 0 to 100. Jitter spreads out the retries
+            of jobs that failed together; 0 disables it. If omitted, the queue's setting applies.
           x-protobuf-index: 17
           x-since: 1.7.0
       example:
@@ -2496,7 +2517,7 @@ components:
 
     EnqueueJobsRequest:
       type: object
-      description: Jobs that are stored together or not at all.
+      description: A batch of jobs to enqueue atomically.
       required: [jobs]
       properties:
         jobs:
@@ -2522,7 +2543,7 @@ components:
       properties:
         jobs:
           type: array
-          description: One job for each request, in its order.
+          description: One job per entry, in request order.
           items:
             $ref: '#/components/schemas/Job'
           x-protobuf-index: 1
@@ -2548,13 +2569,13 @@ components:
       properties:
         jobs:
           type: array
-          description: The jobs of this page, newest first.
+          description: The jobs on this page, newest first.
           items:
             $ref: '#/components/schemas/Job'
           x-protobuf-index: 1
         next_page_token:
           type: string
-          description: Send it as `page_token` for the next page. Absent on the last page.
+          description: Pass this value as `page_token` to get the next page. Absent on the last page.
           x-protobuf-index: 2
       example:
         jobs:
@@ -2572,7 +2593,7 @@ components:
 
     ClaimJobRequest:
       type: object
-      description: What a worker is ready to do.
+      description: A worker's request for jobs.
       required: [queues, worker]
       properties:
         queues:
@@ -2593,15 +2614,15 @@ components:
           maxLength: 128
           pattern: '^[A-Za-z0-9._:/@-]+$'
           description: |
-            The worker's label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Two workers of one principal that run at the same
-            time need different labels.
+            The worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Concurrent workers with the same principal need different
+            labels.
           x-protobuf-index: 2
         lease_seconds:
           type: integer
           format: int32
           minimum: 1
           maximum: 86400
-          description: Seconds the claim is held unless a heartbeat renews it, 1 to 86400. Defaults to 60.
+          description: The lease duration in seconds, 1 to 86400. Heartbeats extend the lease. Defaults to 60.
           x-server-default: 60
           x-protobuf-data-type: uint32
           x-protobuf-index: 3
@@ -2620,8 +2641,8 @@ components:
           minimum: 1
           maximum: 100
           description: |
-            How many jobs to claim at most, 1 to 100; fewer are given once their payloads take 8 MiB together, or less while the server is short of
-            memory, and where jobs with one `concurrency_key` follow each other. Defaults to 1.
+            The maximum number of jobs to claim, 1 to 100. Fewer are returned once their payloads total 8 MiB (less if the server is low on
+            memory), or if consecutive jobs share a `concurrency_key`. Defaults to 1.
           x-server-default: 1
           x-protobuf-data-type: uint32
           x-protobuf-index: 5
@@ -2631,10 +2652,10 @@ components:
           maxLength: 128
           pattern: '^[A-Za-z0-9._:-]+$'
           description: |
-            Makes the call safe to repeat: while jobs claimed by this holder under this id are held, they are answered again. 1 to
-            128 characters of `A-Z a-z 0-9 . _ : -`; use a new one for each new claim. Since 1.8.0 a repeat that says `wait_seconds` 0 also ends
-            the wait of the first: send one when you give up a claim that waits, since a proxy may hide that you have hung up. A repeat that
-            comes before the first is committed may find no job; those of the first then stay claimed until their leases run out.
+            An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder
+            returns the same jobs while they are still held. Since 1.8.0 a retry with `wait_seconds` 0 also ends the original call's wait.
+            Send one when you abandon a long poll, because a proxy can hide the disconnect. A retry that arrives before the original call
+            commits may return no jobs; the original call's jobs then stay claimed until their leases expire.
           x-made-by-client: true
           x-protobuf-index: 6
       example:
@@ -2646,7 +2667,7 @@ components:
     ClaimJobResponse:
       type: object
       additionalProperties: true
-      description: What was claimed.
+      description: The result of a claim request.
       required: [jobs]
       properties:
         jobs:
@@ -2658,8 +2679,8 @@ components:
         fencing_enforced:
           type: boolean
           description: |
-            True: this server checks the `fencing_token` of every call that carries one. Absent from servers before 1.2.0; those of 1.0.0
-            ignore the token.
+            True if the server checks every `fencing_token` that it receives. Servers before 1.2.0 omit this field, and 1.0.0 ignores the
+            token.
           x-protobuf-index: 2
           x-since: 1.2.0
       example:
@@ -2680,7 +2701,7 @@ components:
 
     HeartbeatJobRequest:
       type: object
-      description: A sign of life of the holder.
+      description: A heartbeat from the job's holder.
       required: [worker]
       properties:
         worker:
@@ -2688,14 +2709,14 @@ components:
           minLength: 1
           maxLength: 128
           pattern: '^[A-Za-z0-9._:/@-]+$'
-          description: 'The label the job was claimed with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.'
+          description: 'The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.'
           x-protobuf-index: 1
         lease_seconds:
           type: integer
           format: int32
           minimum: 1
           maximum: 86400
-          description: Seconds the claim is held from now on, 1 to 86400. Defaults to 60.
+          description: The new lease duration in seconds from now, 1 to 86400. Defaults to 60.
           x-server-default: 60
           x-protobuf-data-type: uint32
           x-protobuf-index: 2
@@ -2704,13 +2725,13 @@ components:
           format: int32
           minimum: 0
           maximum: 100
-          description: Percent done, 0 to 100. Left as it was when not given.
+          description: Percent complete, 0 to 100. Unchanged if omitted.
           x-protobuf-data-type: uint32
           x-protobuf-index: 3
         status_message:
           type: string
           maxLength: 4096
-          description: What the worker is doing, for people, at most 4096 characters. Left as it was when not given.
+          description: A human-readable status, at most 4096 characters. Unchanged if omitted.
           x-protobuf-index: 4
         fencing_token:
           type: integer
@@ -2718,18 +2739,17 @@ components:
           minimum: 0
           maximum: 4294967295
           description: |
-            The claim this call belongs to: the job's `attempts` as claimJob answered it, 1 to 4294967295. The call is applied only
-            while that claim is the current one; otherwise it is refused with `not_found`, and changes nothing. Not given, or 0: only
-            the worker's name is checked, or the call is refused with `failed_precondition` where the token is required. A decimal
-            string of the number is read as the number.
+            The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current,
+            the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call
+            returns `failed_precondition` if tokens are required. A decimal string is also accepted.
           x-protobuf-data-type: uint64
           x-protobuf-index: 5
           x-since: 1.1.0
         omit_payload:
           type: boolean
           description: |
-            True leaves `payload` out of the job that is answered: its holder has it, and it may be 256 KiB. Defaults to false. An older
-            server answers it all the same.
+            If true, the response omits `payload`, which the holder already has and which can be 256 KiB. Defaults to false. Older servers
+            always return the payload.
           x-server-default: false
           x-protobuf-index: 6
           x-since: 1.8.0
@@ -2742,7 +2762,7 @@ components:
 
     CompleteJobRequest:
       type: object
-      description: The verdict of the holder.
+      description: The outcome reported by the job's holder.
       required: [worker, outcome]
       properties:
         worker:
@@ -2750,38 +2770,38 @@ components:
           minLength: 1
           maxLength: 128
           pattern: '^[A-Za-z0-9._:/@-]+$'
-          description: 'The label the job was claimed with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.'
+          description: 'The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.'
           x-protobuf-index: 1
         outcome:
           allOf:
             - $ref: '#/components/schemas/JobOutcome'
-          description: What the validation found, `passed` or `failed`.
+          description: The validation outcome, `passed` or `failed`.
           x-protobuf-index: 2
         summary:
           type: string
           maxLength: 4096
-          description: What to say of it, for people, at most 4096 characters.
+          description: A human-readable summary of the outcome, at most 4096 characters.
           x-protobuf-index: 3
         result:
           type: object
           additionalProperties: true
           description: |
-            What was found, for programs: a JSON object, at most 256 KiB as UTF-8 JSON, nested at most 64 deep. In Protobuf the UTF-8
-            bytes of the JSON object.
+            The machine-readable result: a JSON object of at most 256 KiB in UTF-8, nested at most 64 levels deep. In Protobuf, this field
+            contains the UTF-8 bytes of the JSON object.
           x-protobuf-data-type: bytes
           x-protobuf-index: 4
         attestation:
           allOf:
             - $ref: '#/components/schemas/Attestation'
           description: |
-            The evidence. Stored byte for byte, in the transaction that ends the job. What it is and says matters only where the queue requires
-            attestations.
+            The attestation, stored byte for byte in the transaction that completes the job. Its content can cause a rejection only if the
+            queue requires attestations.
           x-protobuf-index: 5
         log_url:
           type: string
           maxLength: 2048
           pattern: '^https?://\S+$'
-          description: Where the log is, an `http` or `https` URL of at most 2048 characters. The server never opens it.
+          description: The `http` or `https` URL of the job's log, at most 2048 characters. The server never fetches it.
           x-protobuf-index: 6
         fencing_token:
           type: integer
@@ -2789,10 +2809,9 @@ components:
           minimum: 0
           maximum: 4294967295
           description: |
-            The claim this call belongs to: the job's `attempts` as claimJob answered it, 1 to 4294967295. The call is applied only
-            while that claim is the current one; otherwise it is refused with `failed_precondition`, and changes nothing. Not given, or
-            0: only the worker's name is checked, or the call is refused with `failed_precondition` where the token is required. A
-            decimal string of the number is read as the number.
+            The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current,
+            the call returns `failed_precondition` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or
+            the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
           x-protobuf-data-type: uint64
           x-protobuf-index: 7
           x-since: 1.1.0
@@ -2800,8 +2819,8 @@ components:
           allOf:
             - $ref: '#/components/schemas/ClaimNext'
           description: |
-            Claims a job for the same worker in the same transaction, when this call is applied; the answer holds it as `next_job`. Servers before
-            1.3.0 ignore this: where `next_job` is absent, claim with claimJob.
+            If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. Servers
+            before 1.3.0 ignore this field. If `next_job` is absent, call claimJob.
           x-protobuf-index: 8
           x-since: 1.3.0
       example:
@@ -2816,10 +2835,11 @@ components:
     Attestation:
       type: object
       description: |
-        A signed or bare statement of what was validated. Where the queue requires attestations it must be an in-toto Statement v1, or a DSSE
-        envelope around one: strict UTF-8 JSON nested at most 32 deep without duplicate keys, 1 to 64 subjects with a digest each, 1 to 8
-        signatures with a `keyid` of at most 256 characters. Elsewhere any bytes are taken (1.4.0 and 1.5.0 refused there what had one of these
-        media types and was none). A Statement v0.1 is read as one of v1, and refused where attestations are required.
+        A signed or unsigned statement of what was validated. If the queue requires attestations, it must be an in-toto Statement v1, bare
+        or in a DSSE envelope. It must then be strict UTF-8 JSON without duplicate keys, nested at most 32 levels deep, with 1 to 64
+        subjects that each have a digest. An envelope needs 1 to 8 signatures, with a `keyid` of at most 256 characters. Other queues accept
+        any bytes (1.4.0 and 1.5.0 rejected invalid content with these media types on every queue). A Statement v0.1 is parsed like v1, but
+        is rejected if attestations are required.
       required: [media_type, body]
       properties:
         media_type:
@@ -2828,13 +2848,14 @@ components:
           maxLength: 128
           pattern: '^[A-Za-z0-9!#$&^_.+-]+/[A-Za-z0-9!#$&^_.+-]+$'
           description: |
-            What the body is, `application/vnd.in-toto+json` for an in-toto Statement, `application/vnd.dsse.envelope.v1+json` for one that
-            is signed, or another `type/subtype` without parameters, which is not read; 3 to 128 characters.
+            The media type of the body, 3 to 128 characters: `application/vnd.in-toto+json` for an in-toto Statement,
+            `application/vnd.dsse.envelope.v1+json` for a signed Statement, or any other `type/subtype` without parameters. Other types are
+            not parsed.
           x-protobuf-index: 1
         body:
           type: string
           format: byte
-          description: The bytes, 1 byte to 1 MiB; base64 in JSON.
+          description: The attestation content, 1 byte to 1 MiB. Base64-encoded in JSON.
           x-protobuf-index: 2
       example:
         media_type: application/vnd.in-toto+json
@@ -2842,7 +2863,7 @@ components:
 
     FailJobRequest:
       type: object
-      description: Why the holder gives the attempt up.
+      description: A failure reported by the job's holder.
       required: [worker]
       properties:
         worker:
@@ -2850,19 +2871,19 @@ components:
           minLength: 1
           maxLength: 128
           pattern: '^[A-Za-z0-9._:/@-]+$'
-          description: 'The label the job was claimed with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.'
+          description: 'The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.'
           x-protobuf-index: 1
         reason:
           type: string
           minLength: 1
           maxLength: 256
-          description: A word for programs, 1 to 256 characters, shown in `last_error`. Defaults to `failed`.
+          description: A machine-readable reason, 1 to 256 characters, stored in `last_error`. Defaults to `failed`.
           x-server-default: failed
           x-protobuf-index: 2
         message:
           type: string
           maxLength: 4096
-          description: A sentence for people, at most 4096 characters, shown in `last_error`.
+          description: A human-readable message, at most 4096 characters, stored in `last_error`.
           x-protobuf-index: 3
         retry_delay_seconds:
           type: integer
@@ -2870,14 +2891,15 @@ components:
           minimum: 0
           maximum: 31536000
           description: |
-            Seconds before the job may be claimed again, 0 to 31536000 (a year). When not given, the server doubles a delay of 1 second with
-            each used attempt up to 1 hour and takes a random time between half of it and all of it.
+            Seconds before the job can be claimed again, 0 to 31536000 (one year). If omitted, the retry settings of the job or queue apply.
+            By default, the backoff starts at 1 second and doubles with each used attempt up to 1 hour, and jitter shortens it by up to
+            half.
           x-server-default: exponential backoff with jitter
           x-protobuf-data-type: uint32
           x-protobuf-index: 4
         terminal:
           type: boolean
-          description: True ends the job as `dead`, whatever attempts are left. Defaults to false.
+          description: If true, the job becomes `dead` even if attempts remain. Defaults to false.
           x-server-default: false
           x-protobuf-index: 5
         fencing_token:
@@ -2886,10 +2908,9 @@ components:
           minimum: 0
           maximum: 4294967295
           description: |
-            The claim this call belongs to: the job's `attempts` as claimJob answered it, 1 to 4294967295. The call is applied only
-            while that claim is the current one; otherwise it is refused with `not_found`, and changes nothing. Not given, or 0: only
-            the worker's name is checked, or the call is refused with `failed_precondition` where the token is required. A decimal
-            string of the number is read as the number.
+            The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current,
+            the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call
+            returns `failed_precondition` if tokens are required. A decimal string is also accepted.
           x-protobuf-data-type: uint64
           x-protobuf-index: 6
           x-since: 1.1.0
@@ -2897,8 +2918,8 @@ components:
           allOf:
             - $ref: '#/components/schemas/ClaimNext'
           description: |
-            Claims a job for the same worker in the same transaction, when this call is applied; the answer holds it as `next_job`. Servers before
-            1.3.0 ignore this: where `next_job` is absent, claim with claimJob.
+            If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. Servers
+            before 1.3.0 ignore this field. If `next_job` is absent, call claimJob.
           x-protobuf-index: 7
           x-since: 1.3.0
       example:
@@ -2910,7 +2931,7 @@ components:
 
     ReleaseJobRequest:
       type: object
-      description: The holder hands its claim back.
+      description: A holder's request to release its claim.
       required: [worker]
       properties:
         worker:
@@ -2918,7 +2939,7 @@ components:
           minLength: 1
           maxLength: 128
           pattern: '^[A-Za-z0-9._:/@-]+$'
-          description: 'The label the job was claimed with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.'
+          description: 'The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.'
           x-protobuf-index: 1
         fencing_token:
           type: integer
@@ -2926,10 +2947,9 @@ components:
           minimum: 0
           maximum: 4294967295
           description: |
-            The claim this call belongs to: the job's `attempts` as claimJob answered it, 1 to 4294967295. The call is applied only
-            while that claim is the current one; otherwise it is refused with `not_found`, and changes nothing. Not given, or 0: only
-            the worker's name is checked, or the call is refused with `failed_precondition` where the token is required. A decimal
-            string of the number is read as the number.
+            The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current,
+            the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call
+            returns `failed_precondition` if tokens are required. A decimal string is also accepted.
           x-protobuf-data-type: uint64
           x-protobuf-index: 2
           x-since: 1.1.0
@@ -2939,7 +2959,7 @@ components:
 
     ClaimNext:
       type: object
-      description: What a worker is ready to do next.
+      description: A request to claim the worker's next job.
       required: [queues]
       properties:
         queues:
@@ -2960,7 +2980,7 @@ components:
           format: int32
           minimum: 1
           maximum: 86400
-          description: Seconds the claim is held unless a heartbeat renews it, 1 to 86400. Defaults to 60.
+          description: The lease duration in seconds, 1 to 86400. Heartbeats extend the lease. Defaults to 60.
           x-server-default: 60
           x-protobuf-data-type: uint32
           x-protobuf-index: 2
@@ -2971,10 +2991,10 @@ components:
           maxLength: 128
           pattern: '^[A-Za-z0-9._:-]+$'
           description: |
-            Names the claim, so that its job is found when the answer was lost: a completion that is repeated is answered with it while it is held,
-            and so is claimJob with the same worker and this id, which is the way after a lost answer of failJob. A repeat without an id, or with
-            another one, claims nothing. 1 to 128 characters of `A-Z a-z 0-9 . _ : -`; use a new one for each new claim, also within one
-            batch: two with the same id are given the same job.
+            An idempotency key for recovering the claimed job if the response is lost, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. While
+            the job is held, a retried completion returns it again. So does claimJob with the same worker and ID, which is how to recover
+            from a lost failJob response. A retry with no ID or a different ID claims nothing. Use a new ID for each new claim, even within
+            a batch, because entries with the same ID receive the same job.
           x-made-by-client: true
           x-protobuf-index: 3
           x-since: 1.3.0
@@ -2984,14 +3004,14 @@ components:
 
     HeartbeatJobsRequest:
       type: object
-      description: Signs of life of holders.
+      description: A batch of heartbeats.
       required: [heartbeats]
       properties:
         heartbeats:
           type: array
           minItems: 1
           maxItems: 100
-          description: The calls, 1 to 100, each for another job.
+          description: The entries, 1 to 100, each for a different job.
           items:
             $ref: '#/components/schemas/JobHeartbeat'
           x-protobuf-index: 1
@@ -3003,7 +3023,7 @@ components:
 
     JobHeartbeat:
       type: object
-      description: A sign of life for one job.
+      description: The heartbeat for one job in a batch.
       required: [job_id, heartbeat]
       properties:
         job_id:
@@ -3011,13 +3031,13 @@ components:
           minLength: 1
           maxLength: 64
           pattern: '^[A-Za-z0-9_-]+$'
-          description: The `job_id` that claimJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+          description: The `job_id` returned by claimJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
           x-protobuf-index: 1
           x-since: 1.3.0
         heartbeat:
           allOf:
             - $ref: '#/components/schemas/HeartbeatJobRequest'
-          description: What is said of the job.
+          description: The request to apply to this job.
           x-protobuf-index: 2
           x-since: 1.3.0
       example:
@@ -3026,14 +3046,14 @@ components:
 
     CompleteJobsRequest:
       type: object
-      description: Verdicts of holders.
+      description: A batch of completions.
       required: [completions]
       properties:
         completions:
           type: array
           minItems: 1
           maxItems: 100
-          description: The calls, 1 to 100, each for another job.
+          description: The entries, 1 to 100, each for a different job.
           items:
             $ref: '#/components/schemas/JobCompletion'
           x-protobuf-index: 1
@@ -3045,7 +3065,7 @@ components:
 
     JobCompletion:
       type: object
-      description: The verdict on one job.
+      description: The completion of one job in a batch.
       required: [job_id, completion]
       properties:
         job_id:
@@ -3053,13 +3073,13 @@ components:
           minLength: 1
           maxLength: 64
           pattern: '^[A-Za-z0-9_-]+$'
-          description: The `job_id` that claimJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+          description: The `job_id` returned by claimJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
           x-protobuf-index: 1
           x-since: 1.3.0
         completion:
           allOf:
             - $ref: '#/components/schemas/CompleteJobRequest'
-          description: What is said of the job.
+          description: The request to apply to this job.
           x-protobuf-index: 2
           x-since: 1.3.0
       example:
@@ -3068,14 +3088,14 @@ components:
 
     FailJobsRequest:
       type: object
-      description: Attempts that holders give up.
+      description: A batch of failed attempts.
       required: [failures]
       properties:
         failures:
           type: array
           minItems: 1
           maxItems: 100
-          description: The calls, 1 to 100, each for another job.
+          description: The entries, 1 to 100, each for a different job.
           items:
             $ref: '#/components/schemas/JobFailure'
           x-protobuf-index: 1
@@ -3087,7 +3107,7 @@ components:
 
     JobFailure:
       type: object
-      description: The end of the attempt at one job.
+      description: The failure of one job in a batch.
       required: [job_id, failure]
       properties:
         job_id:
@@ -3095,13 +3115,13 @@ components:
           minLength: 1
           maxLength: 64
           pattern: '^[A-Za-z0-9_-]+$'
-          description: The `job_id` that claimJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+          description: The `job_id` returned by claimJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
           x-protobuf-index: 1
           x-since: 1.3.0
         failure:
           allOf:
             - $ref: '#/components/schemas/FailJobRequest'
-          description: What is said of the job.
+          description: The request to apply to this job.
           x-protobuf-index: 2
           x-since: 1.3.0
       example:
@@ -3111,12 +3131,12 @@ components:
     JobResults:
       type: object
       additionalProperties: true
-      description: What came of each call.
+      description: The result of each entry in the batch.
       required: [results]
       properties:
         results:
           type: array
-          description: One result for each call, in their order.
+          description: One result per entry, in request order.
           items:
             $ref: '#/components/schemas/JobResult'
           x-protobuf-index: 1
@@ -3128,18 +3148,18 @@ components:
     JobResult:
       type: object
       additionalProperties: true
-      description: What came of one call, a `job` or an `error`.
+      description: The result of one batch entry, either a `job` or an `error`.
       properties:
         job:
           allOf:
             - $ref: '#/components/schemas/Job'
-          description: The job as it stands after the call. Absent when the call was refused.
+          description: The state of the job after the call. Absent if the entry was rejected.
           x-protobuf-index: 1
           x-since: 1.3.0
         error:
           allOf:
             - $ref: '#/components/schemas/Error'
-          description: Why the call was refused and changed nothing. Absent when it was applied.
+          description: The error, if the entry was rejected. A rejected entry changes nothing.
           x-protobuf-index: 2
           x-since: 1.3.0
       example:
@@ -3148,7 +3168,7 @@ components:
     Queue:
       type: object
       additionalProperties: true
-      description: A queue and how much is on it.
+      description: A queue with its settings and job counts.
       required: [queue, paused, depth]
       properties:
         queue:
@@ -3157,33 +3177,33 @@ components:
           x-protobuf-index: 1
         paused:
           type: boolean
-          description: True while no job of the queue is given to claims.
+          description: True if the queue is paused, so that its jobs cannot be claimed.
           x-protobuf-index: 2
         depth:
           allOf:
             - $ref: '#/components/schemas/QueueDepth'
-          description: How many jobs of the queue are in each state.
+          description: How many jobs in the queue are in each state.
           x-protobuf-index: 3
         oldest_claimable_age_seconds:
           type: integer
           format: int64
           description: |
-            Whole seconds since the oldest claimable job became claimable. Absent when no job of the queue is claimable. Jobs of a
-            paused queue count as claimable here.
+            Seconds since the oldest claimable job became claimable. Absent when no job in the queue is claimable. Jobs in a paused queue
+            count as claimable here.
           x-protobuf-data-type: uint64
           x-protobuf-index: 4
         require_fencing:
           type: boolean
           description: |
-            True while calls of holders for jobs of this queue must carry a `fencing_token`. A server started with `--require-fencing` requires
-            it of every queue, whatever is said here.
+            True if holders of this queue's jobs must send a `fencing_token`. A server started with `--require-fencing` requires tokens on
+            every queue, regardless of this setting.
           x-protobuf-index: 5
           x-since: 1.2.0
         unfenced_calls:
           type: array
           description: |
-            Who called heartbeat, complete, fail or release for a job of this queue without a fencing token, and would be refused (or was) where
-            it is required: the 1000 latest of the last 30 days, latest first. Absent from listQueues, and when there is none.
+            The workers that called heartbeat, complete, fail or release on this queue without a fencing token. Such calls are rejected when
+            tokens are required. Lists the 1000 most recent entries from the last 30 days, newest first. Absent if empty, and in listQueues.
           items:
             $ref: '#/components/schemas/UnfencedCalls'
           x-protobuf-index: 6
@@ -3191,9 +3211,9 @@ components:
         attestation:
           type: string
           description: |
-            What a completion of a job of this queue must carry: `none` nothing, and any evidence is taken, `required` an in-toto Statement, bare
-            or in a DSSE envelope, `signed` one in an envelope with a valid signature by a key of the caller that is not revoked. Later
-            releases may add values.
+            The attestation policy for completions. `none` accepts any attestation or none. `required` needs an in-toto Statement, bare or
+            in a DSSE envelope. `signed` needs a Statement in an envelope with a valid signature from one of the caller's unrevoked keys.
+            Later releases may add values.
           x-extensible-enum: [none, required, signed]
           x-protobuf-enum-name: AttestationPolicy
           x-protobuf-enum: {none: 1, required: 2, signed: 3}
@@ -3202,9 +3222,9 @@ components:
         attestation_faults:
           type: array
           description: |
-            Whose completions of jobs of this queue were taken with evidence that would be refused where attestations are required, and why:
-            the 1000 latest of the last 30 days, latest first. Completions without any evidence are not among them. Absent from listQueues,
-            and when there is none.
+            The workers whose attestations were accepted but would be rejected if this queue required attestations, with the cause. Lists
+            the 1000 most recent entries from the last 30 days, newest first. Completions without an attestation are not included. Absent if
+            empty, and in listQueues.
           items:
             $ref: '#/components/schemas/AttestationFaults'
           x-protobuf-index: 8
@@ -3213,9 +3233,9 @@ components:
           type: integer
           format: int32
           description: |
-            How many seconds jobs of this queue are kept after they succeeded. Then they are removed with their attestations; one that validates
-            an integration stays. Absent where updateQueue did not say it: then the server's `--retain-succeeded` holds, and without that they are
-            kept for ever.
+            The retention period for succeeded jobs, in seconds. After this period, jobs are deleted with their attestations, except jobs
+            that validate an integration. Absent if not set by updateQueue. The server's `--retain-succeeded` then applies, and without that
+            option the jobs are kept indefinitely.
           x-protobuf-data-type: uint32
           x-protobuf-index: 9
           x-since: 1.7.0
@@ -3223,8 +3243,8 @@ components:
           type: integer
           format: int32
           description: |
-            How many seconds jobs of this queue are kept after they ended as `dead`, as `retain_succeeded_seconds` says it of those that
-            succeeded. Absent where updateQueue did not say it: then the server's `--retain-dead` holds.
+            The retention period for `dead` jobs, in seconds; see `retain_succeeded_seconds`. Absent if not set by updateQueue, in which
+            case the server's `--retain-dead` applies.
           x-protobuf-data-type: uint32
           x-protobuf-index: 10
           x-since: 1.7.0
@@ -3232,8 +3252,8 @@ components:
           type: integer
           format: int32
           description: |
-            How many seconds jobs of this queue are kept after they were cancelled, as `retain_succeeded_seconds` says it of those that
-            succeeded. Absent where updateQueue did not say it: then the server's `--retain-cancelled` holds.
+            The retention period for cancelled jobs, in seconds; see `retain_succeeded_seconds`. Absent if not set by updateQueue, in which
+            case the server's `--retain-cancelled` applies.
           x-protobuf-data-type: uint32
           x-protobuf-index: 11
           x-since: 1.7.0
@@ -3241,8 +3261,9 @@ components:
           type: integer
           format: int32
           description: |
-            How many seconds attestations of this queue are kept after their jobs ended, be the jobs kept longer or not. Absent where updateQueue did
-            not say it: then the server's `--retain-attestations` holds, and without that they are kept as long as their jobs.
+            The retention period for attestations, in seconds after the job finishes, independent of job retention. Absent if not set by
+            updateQueue. The server's `--retain-attestations` then applies, and without that option attestations are kept as long as their
+            jobs.
           x-protobuf-data-type: uint32
           x-protobuf-index: 12
           x-since: 1.7.0
@@ -3250,68 +3271,68 @@ components:
           type: integer
           format: int32
           description: |
-            How many jobs of this queue may be claimed at once; a claim whose lease ran out counts until the job is given to somebody else or has ended.
-            Absent for any number.
+            How many jobs in this queue can be claimed concurrently. An expired claim counts until the job is claimed again or finishes.
+            Absent if unlimited.
           x-protobuf-data-type: uint32
           x-protobuf-index: 13
           x-since: 1.7.0
         concurrency_limit_per_key:
           type: integer
           format: int32
-          description: How many jobs of this queue with the same `concurrency_key` may be claimed at once. Absent for 1.
+          description: How many jobs with the same `concurrency_key` can be claimed concurrently. If absent, the limit is 1.
           x-protobuf-data-type: uint32
           x-protobuf-index: 14
           x-since: 1.7.0
         rate_limit:
           type: integer
           format: int32
-          description: How many jobs of this queue may be claimed in any `rate_limit_period_seconds`. Absent for any number.
+          description: How many jobs can be claimed in any window of `rate_limit_period_seconds`. Absent if unlimited.
           x-protobuf-data-type: uint32
           x-protobuf-index: 15
           x-since: 1.7.0
         rate_limit_period_seconds:
           type: integer
           format: int32
-          description: How many seconds `rate_limit` is for. Absent where that is.
+          description: The length of the `rate_limit` window in seconds. Absent if the queue has no rate limit.
           x-protobuf-data-type: uint32
           x-protobuf-index: 16
           x-since: 1.7.0
         retry_delay_seconds:
           type: integer
           format: int32
-          description: How many seconds a job waits for its second attempt, doubled with each further one. Absent where that was not set.
+          description: The delay in seconds before a job's second attempt. The delay doubles with each further attempt. Absent if not set.
           x-protobuf-data-type: uint32
           x-protobuf-index: 17
           x-since: 1.7.0
         retry_delay_max_seconds:
           type: integer
           format: int32
-          description: To how many seconds that grows at most. Absent where that was not set.
+          description: The maximum retry delay in seconds. Absent if not set.
           x-protobuf-data-type: uint32
           x-protobuf-index: 18
           x-since: 1.7.0
         non_retryable_reasons:
           type: string
-          description: For which reasons of a failure a job ends as `dead` at once, separated by commas. Absent for none.
+          description: Comma-separated failure reasons that make a job `dead` immediately. Absent if there are none.
           x-protobuf-index: 19
           x-since: 1.7.0
         max_attempts:
           type: integer
           format: int64
           x-protobuf-data-type: uint32
-          description: How many attempts new jobs have that do not say it themselves. Absent where that was not set.
+          description: How many attempts a new job is allowed by default. Absent if not set.
           x-protobuf-index: 20
           x-since: 1.7.0
         dead_letter_queue:
           type: string
-          description: Where a job is enqueued for each one that ends as `dead`. Absent for nowhere.
+          description: The queue that receives a copy of each job that becomes `dead`. Absent if not set.
           x-protobuf-index: 21
           x-since: 1.7.0
         retry_jitter_percent:
           type: integer
           format: int32
           x-protobuf-data-type: uint32
-          description: By up to how many percent, at random, the delay after a failure is shorter. Absent for 50.
+          description: The maximum percentage by which the retry delay after a failure is randomly shortened. If absent, the value is 50.
           x-protobuf-index: 22
           x-since: 1.7.0
       example:
@@ -3337,7 +3358,7 @@ components:
     UnfencedCalls:
       type: object
       additionalProperties: true
-      description: The calls without a fencing token of one worker for the jobs of one queue.
+      description: The calls that one worker made on one queue without a fencing token.
       required: [principal, worker, calls, last_at]
       properties:
         principal:
@@ -3347,22 +3368,21 @@ components:
           x-since: 1.2.0
         worker:
           type: string
-          description: The worker label the calls named.
+          description: The worker label in the calls.
           x-protobuf-index: 2
           x-since: 1.2.0
         calls:
           type: integer
           format: int64
           description: |
-            How many there were: those that were applied, and those refused because a token is required. Calls refused for another reason do
-            not count.
+            How many calls were applied, or were rejected because a token is required. Calls rejected for other reasons are not counted.
           x-protobuf-data-type: uint64
           x-protobuf-index: 3
           x-since: 1.2.0
         last_at:
           type: string
           format: date-time
-          description: When the latest was, by the database's clock.
+          description: The time of the most recent occurrence, by the database clock.
           x-protobuf-index: 4
           x-since: 1.2.0
       example:
@@ -3374,7 +3394,7 @@ components:
     AttestationFaults:
       type: object
       additionalProperties: true
-      description: The completions of one worker for the jobs of one queue that were taken with one kind of fault in their evidence.
+      description: The accepted completions from one worker on one queue whose attestations had the same kind of defect.
       required: [principal, worker, kind, completions, last_at]
       properties:
         principal:
@@ -3384,16 +3404,17 @@ components:
           x-since: 1.6.0
         worker:
           type: string
-          description: The worker label the completions named.
+          description: The worker label in the completions.
           x-protobuf-index: 2
           x-since: 1.6.0
         kind:
           type: string
           description: |
-            Why a queue that requires attestations would refuse the evidence: `malformed` (not what its media type says), `over_limit` (more
-            or longer than an Attestation is read), `not_a_statement` (another media type, or a DSSE envelope around another payload),
-            `old_statement` (a Statement v0.1), `other_job`, `other_principal`, `other_subject`, `other_attempt` (it names another than
-            the completion). One completion can have several, and counts with each. Later releases may add values.
+            Why a queue that requires attestations would reject the attestation: `malformed` (it does not match its media type),
+            `over_limit` (it exceeds a parsing limit; see Attestation), `not_a_statement` (another media type, or a DSSE envelope with
+            another payload), `old_statement` (a Statement v0.1), or `other_job`, `other_principal`, `other_subject` or `other_attempt`
+            (that value does not match the completion). A completion with several defects is counted under each.
+            Later releases may add values.
           x-extensible-enum:
             - malformed
             - over_limit
@@ -3418,14 +3439,14 @@ components:
         completions:
           type: integer
           format: int64
-          description: How many there were. One that was repeated counts once, and one that was refused not at all.
+          description: How many completions had this defect. A retried completion counts once, and rejected completions are not counted.
           x-protobuf-data-type: uint64
           x-protobuf-index: 4
           x-since: 1.6.0
         last_at:
           type: string
           format: date-time
-          description: When the latest was, by the database's clock.
+          description: The time of the most recent occurrence, by the database clock.
           x-protobuf-index: 5
           x-since: 1.6.0
       example:
@@ -3438,19 +3459,19 @@ components:
     QueueDepth:
       type: object
       additionalProperties: true
-      description: Jobs by state.
+      description: Job counts by state.
       required: [queued, claimed, succeeded, dead, cancelled]
       properties:
         queued:
           type: integer
           format: int64
-          description: How many jobs wait, those whose `run_at` has not come included.
+          description: How many jobs are queued, including jobs whose `run_at` is in the future.
           x-protobuf-data-type: uint64
           x-protobuf-index: 1
         claimed:
           type: integer
           format: int64
-          description: How many jobs have a holder, those whose lease ran out included.
+          description: How many jobs are claimed, including jobs whose lease has expired.
           x-protobuf-data-type: uint64
           x-protobuf-index: 2
         succeeded:
@@ -3462,7 +3483,7 @@ components:
         dead:
           type: integer
           format: int64
-          description: How many jobs ended without a verdict.
+          description: How many jobs failed permanently, without an outcome.
           x-protobuf-data-type: uint64
           x-protobuf-index: 4
         cancelled:
@@ -3482,13 +3503,13 @@ components:
       properties:
         queues:
           type: array
-          description: The queues of this page, by name.
+          description: The queues on this page, sorted by name.
           items:
             $ref: '#/components/schemas/Queue'
           x-protobuf-index: 1
         next_page_token:
           type: string
-          description: Send it as `page_token` for the next page. Absent on the last page.
+          description: Pass this value as `page_token` to get the next page. Absent on the last page.
           x-protobuf-index: 2
       example:
         queues:
@@ -3498,25 +3519,25 @@ components:
 
     UpdateQueueRequest:
       type: object
-      description: What to change of a queue.
+      description: The queue settings to update.
       properties:
         paused:
           type: boolean
-          description: True stops giving jobs of this queue to claims, false goes on. Left as it was when not given.
+          description: True pauses claims on this queue, and false resumes them. Unchanged if omitted.
           x-protobuf-index: 1
         require_fencing:
           type: boolean
           description: |
-            True refuses calls of holders for jobs of this queue that carry no `fencing_token`, false takes them. Left as it was when not
-            given; false for a new queue.
+            If true, calls from holders of this queue's jobs are rejected unless they have a `fencing_token`. False for a new queue.
+            Unchanged if omitted.
           x-protobuf-index: 2
           x-since: 1.2.0
         attestation:
           allOf:
             - $ref: '#/components/schemas/AttestationPolicy'
           description: |
-            What completions of jobs of this queue must carry, `none`, `required` or `signed` as in Queue. Left as it was when not given; `none`
-            for a new queue.
+            The attestation policy for completions: `none`, `required` or `signed` (see Queue). A new queue has `none`. Unchanged if
+            omitted.
           x-protobuf-index: 3
           x-since: 1.4.0
         retain_succeeded_seconds:
@@ -3525,8 +3546,8 @@ components:
           minimum: 0
           maximum: 315360000
           description: |
-            Removes jobs of this queue, with their attestations, so many seconds after they succeeded: 1 to 315360000, or 0 to go back to what the
-            server is set to. Left as it was when not given.
+            Deletes jobs and their attestations this many seconds after the jobs succeed, 1 to 315360000. 0 restores the server's setting.
+            Unchanged if omitted.
           x-protobuf-data-type: uint32
           x-protobuf-index: 4
           x-since: 1.7.0
@@ -3536,8 +3557,8 @@ components:
           minimum: 0
           maximum: 315360000
           description: |
-            Removes jobs of this queue, with their attestations, so many seconds after they ended as `dead`: 1 to 315360000, or 0 to go back to
-            what the server is set to. Left as it was when not given.
+            Deletes jobs and their attestations this many seconds after the jobs become `dead`, 1 to 315360000. 0 restores the server's
+            setting. Unchanged if omitted.
           x-protobuf-data-type: uint32
           x-protobuf-index: 5
           x-since: 1.7.0
@@ -3547,8 +3568,8 @@ components:
           minimum: 0
           maximum: 315360000
           description: |
-            Removes jobs of this queue, with their attestations, so many seconds after they were cancelled: 1 to 315360000, or 0 to go back to
-            what the server is set to. Left as it was when not given.
+            Deletes jobs and their attestations this many seconds after the jobs are cancelled, 1 to 315360000. 0 restores the server's
+            setting. Unchanged if omitted.
           x-protobuf-data-type: uint32
           x-protobuf-index: 6
           x-since: 1.7.0
@@ -3558,8 +3579,8 @@ components:
           minimum: 0
           maximum: 315360000
           description: |
-            Removes attestations of this queue so many seconds after their jobs ended, before the jobs or after: 1 to 315360000, or 0 to go back to
-            what the server is set to. Left as it was when not given.
+            Deletes attestations this many seconds after their jobs finish, independent of job retention, 1 to 315360000. 0 restores the
+            server's setting. Unchanged if omitted.
           x-protobuf-data-type: uint32
           x-protobuf-index: 7
           x-since: 1.7.0
@@ -3569,8 +3590,8 @@ components:
           minimum: 0
           maximum: 1000000
           description: |
-            Lets at most so many jobs of this queue be claimed at once, by whomever: 1 to 1000000, or 0 for any number. What is claimed already stays
-            so, and goes to the next worker when its lease runs out, even above a limit that was lowered. Left as it was when not given.
+            The maximum number of concurrently claimed jobs across all workers, 1 to 1000000, or 0 for unlimited. Lowering the limit does
+            not end existing claims, and their jobs can be reclaimed on lease expiry even above the new limit. Unchanged if omitted.
           x-protobuf-data-type: uint32
           x-protobuf-index: 8
           x-since: 1.7.0
@@ -3580,8 +3601,8 @@ components:
           minimum: 0
           maximum: 1000000
           description: |
-            Lets at most so many jobs of this queue with the same `concurrency_key` be claimed at once: 1 to 1000000, or 0 to go back to 1. Left as it
-            was when not given.
+            The maximum number of concurrently claimed jobs with the same `concurrency_key`, 1 to 1000000. 0 restores the default of 1.
+            Unchanged if omitted.
           x-protobuf-data-type: uint32
           x-protobuf-index: 9
           x-since: 1.7.0
@@ -3591,8 +3612,8 @@ components:
           minimum: 0
           maximum: 10000
           description: |
-            Lets at most so many jobs of this queue be claimed in any `rate_limit_period_seconds`: 1 to 10000, or 0 for any number. Left as it was when
-            not given.
+            The maximum number of jobs claimed in any window of `rate_limit_period_seconds`, 1 to 10000, or 0 for unlimited. Unchanged if
+            omitted.
           x-protobuf-data-type: uint32
           x-protobuf-index: 10
           x-since: 1.7.0
@@ -3601,7 +3622,7 @@ components:
           format: int32
           minimum: 1
           maximum: 86400
-          description: How many seconds `rate_limit` is for, 1 to 86400. Left as it was when not given; 1 where it was never given.
+          description: The length of the `rate_limit` window in seconds, 1 to 86400. Initially 1. Unchanged if omitted.
           x-protobuf-data-type: uint32
           x-protobuf-index: 11
           x-since: 1.7.0
@@ -3611,11 +3632,11 @@ components:
           minimum: 0
           maximum: 86400
           description: |
-            How many seconds a job of this queue waits for its second attempt when a worker gave the first up without a `retry_delay_seconds`, or let its
-            lease run out: 1 to 86400, doubled with each further attempt; after a failure less by `retry_jitter_percent`.
-            With it a claim ends when its lease runs out, and not only when another takes the job; not one that had run out before.
-            0 goes back to about a second after a failure, and none after a lease.
-            Left as it was when not given.
+            The delay in seconds before a job's second attempt, 1 to 86400. It applies when a worker fails an attempt without its own
+            `retry_delay_seconds`, or when a lease expires. The delay doubles with each further attempt, and after a failure
+            `retry_jitter_percent` shortens it. With this setting, a claim ends as soon as its lease expires, not only when another worker
+            claims the job. Leases that had already expired are not affected. 0 restores the default: about one second after a failure, and
+            no delay after a lease expires. Unchanged if omitted.
           x-protobuf-data-type: uint32
           x-protobuf-index: 12
           x-since: 1.7.0
@@ -3625,8 +3646,9 @@ components:
           minimum: 0
           maximum: 86400
           description: |
-            How many seconds a delay by this queue's `retry_delay_seconds` is at most, the first too: 1 to 86400; the same for both is the same delay
-            each time. 0 goes back to 3600, or to `retry_delay_seconds` where that is more. Left as it was when not given.
+            The cap in seconds on every delay derived from this queue's `retry_delay_seconds`, including the first, 1 to 86400. Set both to
+            the same value for a constant delay. 0 restores the default: 3600 or `retry_delay_seconds`, whichever is greater. Unchanged if
+            omitted.
           x-protobuf-data-type: uint32
           x-protobuf-index: 13
           x-since: 1.7.0
@@ -3635,8 +3657,8 @@ components:
           maxLength: 4096
           pattern: '^[A-Za-z0-9._:/,-]*$'
           description: |
-            Jobs of this queue that fail for one of these reasons end as `dead` at once: what workers give failJob as `reason`, separated by commas,
-            at most 4096 characters; empty for none. Left as it was when not given.
+            Comma-separated failJob `reason` values that make a job `dead` immediately, at most 4096 characters. An empty string means none.
+            Unchanged if omitted.
           x-protobuf-index: 14
           x-since: 1.7.0
         max_attempts:
@@ -3646,8 +3668,7 @@ components:
           maximum: 1000000
           x-protobuf-data-type: uint32
           description: |
-            How many attempts jobs have that are enqueued from now on without a `max_attempts` of their own, 1 to 1000000; 0 goes back to 5. Left as
-            it was when not given.
+            The default `max_attempts` for jobs enqueued from now on, 1 to 1000000. 0 restores the default of 5. Unchanged if omitted.
           x-protobuf-index: 15
           x-since: 1.7.0
         dead_letter_queue:
@@ -3655,9 +3676,10 @@ components:
           maxLength: 128
           pattern: '^[A-Za-z0-9._:-]*$'
           description: |
-            For each job of this queue that ends as `dead`, a job with the same payload, priority, subject, labels and trace is enqueued on that other
-            queue, and names it as `dead_letter_of`. The dead job stays and can be retried; a dead letter that dies makes no other. At most 128
-            characters of `A-Z a-z 0-9 . _ : -`; empty for none. Needs the scope `enqueue` too. Left as it was when not given.
+            Another queue that receives a copy of each job that becomes `dead`, at most 128 characters of `A-Z a-z 0-9 . _ : -`. An empty
+            string means none. The copy has the same payload, priority, subject, labels and trace, and refers to the original in
+            `dead_letter_of`. The original remains and can be retried. A copy that dies is not copied again. Setting this field also
+            requires the `enqueue` scope. Unchanged if omitted.
           x-protobuf-index: 16
           x-since: 1.7.0
         retry_jitter_percent:
@@ -3667,8 +3689,8 @@ components:
           minimum: 0
           maximum: 100
           description: |
-            By up to how many percent, at random, the delay after a failure is shorter, so that jobs which failed together do not come back together:
-            0 to 100; 0 is the exact delay. It is 50 at first, and left as it was when not given.
+            The maximum percentage by which the retry delay after a failure is randomly shortened, 0 to 100. Jitter spreads out the retries
+            of jobs that failed together; 0 disables it. Initially 50. Unchanged if omitted.
           x-protobuf-index: 17
           x-since: 1.7.0
       example:
@@ -3677,17 +3699,17 @@ components:
     JobChange:
       type: object
       additionalProperties: true
-      description: What is done to many jobs at once, and how far it is.
+      description: A bulk operation and its progress.
       required: [job_change_id, change, state, dry_run, found, changed, refused, created_at]
       properties:
         job_change_id:
           type: string
-          description: Names the change. Made by the server; unique for ever.
+          description: The ID of the bulk operation, generated by the server and never reused.
           x-protobuf-index: 1
           x-since: 1.7.0
         change:
           type: string
-          description: What is done to each job, as ChangeJobsRequest has it. Later releases may add values.
+          description: The action applied to each job; see ChangeJobsRequest. Later releases may add values.
           x-extensible-enum: [cancel, retry, release, move]
           x-protobuf-enum-name: JobChangeKind
           x-protobuf-enum: {cancel: 1, retry: 2, release: 3, move: 4}
@@ -3696,7 +3718,8 @@ components:
         state:
           type: string
           description: |
-            `running` until all jobs were looked at, then `done`; `stopped` when somebody stopped it before. Later releases may add values.
+            The state: `running` until all jobs have been scanned and then `done`, or `stopped` if the operation was stopped early.
+            Later releases may add values.
           x-extensible-enum: [running, done, stopped]
           x-protobuf-enum-name: JobChangeState
           x-protobuf-enum: {running: 1, done: 2, stopped: 3}
@@ -3710,14 +3733,14 @@ components:
         found:
           type: integer
           format: int64
-          description: How many jobs were found so far that the request describes.
+          description: How many matching jobs have been found so far.
           x-protobuf-data-type: uint64
           x-protobuf-index: 5
           x-since: 1.7.0
         changed:
           type: integer
           format: int64
-          description: How many of them were changed.
+          description: How many matching jobs have been changed.
           x-protobuf-data-type: uint64
           x-protobuf-index: 6
           x-since: 1.7.0
@@ -3725,20 +3748,20 @@ components:
           type: integer
           format: int64
           description: |
-            How many of them could not be changed: they were no longer as described, or retryJob would have refused them.
+            How many matching jobs could not be changed, because they no longer matched or retryJob would have rejected them.
           x-protobuf-data-type: uint64
           x-protobuf-index: 7
           x-since: 1.7.0
         created_at:
           type: string
           format: date-time
-          description: When it began.
+          description: When the bulk operation started.
           x-protobuf-index: 8
           x-since: 1.7.0
         finished_at:
           type: string
           format: date-time
-          description: When it ended. Absent while it is running.
+          description: When the bulk operation finished. Absent while it is running.
           x-protobuf-index: 9
           x-since: 1.7.0
       example:
@@ -3753,15 +3776,15 @@ components:
 
     ChangeJobsRequest:
       type: object
-      description: What to do to which jobs. A job is changed when all that is said of it is so; something must be said.
+      description: A bulk action and its filters. At least one filter is required, and a job must match all filters.
       required: [change]
       properties:
         change:
           allOf:
             - $ref: '#/components/schemas/JobChangeKind'
           description: |
-            `cancel` ends queued and claimed jobs, `retry` puts dead and cancelled ones back on their queues, `release` takes claimed ones from their
-            holders without using up an attempt, `move` gives queued ones the `priority` and the `run_at` of the request.
+            The action. `cancel` cancels queued and claimed jobs. `retry` requeues dead and cancelled jobs. `release` requeues claimed jobs
+            without using an attempt. `move` sets the `priority` and `run_at` of queued jobs.
           x-protobuf-index: 1
           x-since: 1.7.0
         queue:
@@ -3769,7 +3792,7 @@ components:
           minLength: 1
           maxLength: 128
           pattern: '^[A-Za-z0-9._:-]+$'
-          description: 'Only jobs of this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.'
+          description: 'Only jobs in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.'
           x-protobuf-index: 2
           x-since: 1.7.0
         labels:
@@ -3789,8 +3812,8 @@ components:
           maxLength: 128
           pattern: '^[A-Za-z0-9._:/@-]+$'
           description: |
-            Only jobs whose `claimed_by` is this worker, so none that was queued again or cancelled since. By the label that it gave, 1 to 128
-            characters of `A-Z a-z 0-9 . _ : / @ -`.
+            Only jobs whose `claimed_by` has this worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Jobs that have since been
+            requeued or cancelled do not match.
           x-protobuf-index: 4
           x-since: 1.7.0
         error_reason:
@@ -3804,19 +3827,20 @@ components:
           type: string
           minLength: 1
           maxLength: 256
-          description: 'Only jobs whose summary or last error contains this text, 1 to 256 characters; A to Z in either case.'
+          description: |
+            Only jobs whose summary or last error contains this string, 1 to 256 characters. Matching is case-insensitive for ASCII letters.
           x-protobuf-index: 6
           x-since: 1.7.0
         created_after:
           type: string
           format: date-time
-          description: Only jobs that were enqueued at this time or later.
+          description: Only jobs enqueued at this time or later.
           x-protobuf-index: 7
           x-since: 1.7.0
         created_before:
           type: string
           format: date-time
-          description: Only jobs that were enqueued before this time.
+          description: Only jobs enqueued before this time.
           x-protobuf-index: 8
           x-since: 1.7.0
         priority:
@@ -3824,18 +3848,18 @@ components:
           format: int32
           minimum: -2147483648
           maximum: 2147483647
-          description: The new priority for `move`, -2147483648 to 2147483647. Left as it was when not given.
+          description: The new priority for `move`, -2147483648 to 2147483647. Unchanged if omitted.
           x-protobuf-index: 9
           x-since: 1.7.0
         run_at:
           type: string
           format: date-time
-          description: The new time for `move` before which the jobs are not claimed. Left as it was when not given.
+          description: The new earliest claim time for `move`. Unchanged if omitted.
           x-protobuf-index: 10
           x-since: 1.7.0
         dry_run:
           type: boolean
-          description: True changes nothing and only counts the jobs. Defaults to false.
+          description: If true, counts the matching jobs and changes nothing. Defaults to false.
           x-server-default: false
           x-protobuf-index: 11
           x-since: 1.7.0
@@ -3844,7 +3868,7 @@ components:
           minLength: 1
           maxLength: 128
           pattern: '^[A-Za-z0-9._:-]+$'
-          description: 'Makes the call safe to repeat, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.'
+          description: 'An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.'
           x-protobuf-index: 12
           x-made-by-client: true
           x-since: 1.7.0
@@ -3852,7 +3876,7 @@ components:
           type: string
           minLength: 1
           maxLength: 16
-          description: 'Only jobs in this state, 1 to 16 characters: one of the states that `change` is for, such as `dead` for `retry`.'
+          description: Only jobs in this state, 1 to 16 characters. Must be a state that `change` applies to, such as `dead` for `retry`.
           x-protobuf-index: 13
           x-since: 1.7.0
       example:
@@ -3862,14 +3886,14 @@ components:
 
     JobChangeKind:
       type: string
-      description: What is done to many jobs.
+      description: The action of a bulk operation.
       enum: [cancel, retry, release, move]
       x-protobuf-enum: {cancel: 1, retry: 2, release: 3, move: 4}
       example: retry
 
     DependencyFailure:
       type: string
-      description: What becomes of a job when one that it comes after does not pass.
+      description: The action when a job's dependency does not pass.
       enum: [cancel, keep, run]
       x-protobuf-enum: {cancel: 1, keep: 2, run: 3}
       example: keep
@@ -3879,18 +3903,18 @@ components:
       additionalProperties: true
       x-page: {items: groups, of: JobGroup, next: next_page_token, parameter: page_token}
       required: [groups]
-      description: How many of the jobs that one page looked at are in each group.
+      description: Counts by group for the jobs scanned in one page.
       properties:
         groups:
           type: array
           items:
             $ref: '#/components/schemas/JobGroup'
-          description: The groups, the largest first. The next page may have the same again.
+          description: The groups, largest first. The same group can appear on several pages.
           x-protobuf-index: 1
           x-since: 1.7.0
         next_page_token:
           type: string
-          description: Send it as `page_token` to count older jobs. Absent on the last page.
+          description: Pass this value as `page_token` to count older jobs. Absent on the last page.
           x-protobuf-index: 2
           x-since: 1.7.0
       example:
@@ -3901,18 +3925,18 @@ components:
       type: object
       additionalProperties: true
       required: [value, jobs]
-      description: Jobs that have the same of what they were counted by.
+      description: The jobs that share a value of the grouping field.
       properties:
         value:
           type: string
-          description: What they have in common; empty for those that have none.
+          description: The value of the grouping field. Empty for jobs that have no value.
           x-protobuf-index: 1
           x-since: 1.7.0
         jobs:
           type: integer
           format: int64
           x-protobuf-data-type: uint64
-          description: How many jobs they are.
+          description: How many jobs are in the group.
           x-protobuf-index: 2
           x-since: 1.7.0
       example:
@@ -3923,20 +3947,20 @@ components:
       type: object
       additionalProperties: true
       required: [events, last_seq]
-      description: The next events that were asked for.
+      description: The next events that match the filters.
       properties:
         events:
           type: array
           items:
             $ref: '#/components/schemas/AuditEvent'
-          description: The events by `seq`, 1,000 at most.
+          description: Up to 1,000 events, ordered by `seq`.
           x-protobuf-index: 1
           x-since: 1.7.0
         last_seq:
           type: integer
           format: int64
           x-protobuf-data-type: uint64
-          description: 'How many events of the log were looked at or passed over: send it as `after` to go on.'
+          description: 'The log position: how many events have been scanned or skipped. Pass this value as `after` to continue.'
           x-protobuf-index: 2
           x-since: 1.7.0
       example:
@@ -3947,7 +3971,7 @@ components:
       type: object
       additionalProperties: true
       required: [webhook, url, paused, after, failures]
-      description: An address to which events are sent. Its secret is never answered.
+      description: An endpoint that receives events. The secret is never returned.
       properties:
         webhook:
           type: string
@@ -3956,47 +3980,47 @@ components:
           x-since: 1.7.0
         url:
           type: string
-          description: Where events are sent.
+          description: The URL that receives events.
           x-protobuf-index: 2
           x-since: 1.7.0
         queue:
           type: string
-          description: Whose events are sent. Absent for all events.
+          description: The queue whose events are sent. Absent if events are not filtered by queue.
           x-protobuf-index: 3
           x-since: 1.7.0
         kinds:
           type: string
-          description: Which kinds of events are sent, separated by commas. Absent for all but `job_heartbeat`.
+          description: The comma-separated event kinds to send. If absent, all kinds except `job_heartbeat` are sent.
           x-protobuf-index: 4
           x-since: 1.7.0
         paused:
           type: boolean
-          description: Whether events wait until it is resumed.
+          description: True if delivery is paused. Events wait until the webhook is resumed.
           x-protobuf-index: 5
           x-since: 1.7.0
         after:
           type: integer
           format: int64
           x-protobuf-data-type: uint64
-          description: 'How many events of the audit log it is done with: the next is the one behind this `seq`.'
+          description: 'The delivery position: how many audit log events have been processed. Delivery continues after this `seq`.'
           x-protobuf-index: 6
           x-since: 1.7.0
         failures:
           type: integer
           format: int32
           x-protobuf-data-type: uint32
-          description: How many times the next event was tried in vain.
+          description: How many times delivery of the next event has failed.
           x-protobuf-index: 7
           x-since: 1.7.0
         last_error:
           type: string
-          description: Why that failed last. Absent while all is well.
+          description: The most recent delivery error. Absent while deliveries succeed.
           x-protobuf-index: 8
           x-since: 1.7.0
         next_attempt_at:
           type: string
           format: date-time
-          description: When it is tried again at the latest. Absent while all is well, and while it is paused.
+          description: The latest time at which delivery will be retried. Absent while deliveries succeed or the webhook is paused.
           x-protobuf-index: 9
           x-since: 1.7.0
       example:
@@ -4008,15 +4032,15 @@ components:
 
     UpdateWebhookRequest:
       type: object
-      description: What to set of a webhook. What is not given is left as it was.
+      description: The webhook settings to update. Omitted fields are unchanged.
       properties:
         url:
           type: string
           minLength: 1
           maxLength: 2048
           description: |
-            Where to send events, 1 to 2048 characters: an https address without a user, on a host that the server was started with as
-            `--webhook-host`. Private addresses, and http, only within its `--webhook-network`.
+            The https URL that receives events, 1 to 2048 characters, without user information. The server must allow the host with
+            `--webhook-host`. Private addresses and plain http are allowed only within a `--webhook-network`.
           x-protobuf-index: 1
           x-since: 1.7.0
         secret:
@@ -4024,28 +4048,30 @@ components:
           minLength: 1
           maxLength: 256
           description: |
-            What deliveries are signed with, 1 to 256 characters: `whsec_` and 24 to 64 random bytes in base64. After a change they carry the
-            signature of the one before too, for 24 hours.
+            The signing secret, 1 to 256 characters: `whsec_` followed by 24 to 64 random bytes in base64. For 24 hours after a rotation,
+            deliveries are also signed with the previous secret.
           x-protobuf-index: 2
           x-since: 1.7.0
         queue:
           type: string
           maxLength: 128
           pattern: '^[A-Za-z0-9._:-]*$'
-          description: 'Only events of this queue, at most 128 characters of `A-Z a-z 0-9 . _ : -`; empty for all events, as a new webhook has it.'
+          description: |
+            Only events in this queue, at most 128 characters of `A-Z a-z 0-9 . _ : -`. An empty string, the initial value, selects all
+            events.
           x-protobuf-index: 3
           x-since: 1.7.0
         kinds:
           type: string
           maxLength: 1024
           description: |
-            Only events of these kinds (AuditEvent), separated by commas, at most 1024 characters; empty for all but `job_heartbeat`, as a new webhook
-            has it.
+            Only events of these kinds (see AuditEvent), comma-separated, at most 1024 characters. An empty string, the initial value,
+            selects all kinds except `job_heartbeat`.
           x-protobuf-index: 4
           x-since: 1.7.0
         paused:
           type: boolean
-          description: True lets events wait, false sends them from where it had stopped.
+          description: True pauses delivery, and false resumes it where it stopped.
           x-protobuf-index: 5
           x-since: 1.7.0
         after:
@@ -4055,8 +4081,8 @@ components:
           maximum: 9007199254740991
           x-protobuf-data-type: uint64
           description: |
-            The `seq` after which to go on, 0 to 9007199254740991: an earlier one replays events, 0 all that are kept, and a later one skips. A new
-            webhook begins now.
+            Continue delivery after this `seq`, 0 to 9007199254740991. A lower value replays events, 0 replays all retained events, and a
+            higher value skips events. By default, a new webhook starts at the current end of the log.
           x-protobuf-index: 6
           x-since: 1.7.0
       example:
@@ -4076,12 +4102,12 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/Webhook'
-          description: The webhooks of this page, by name.
+          description: The webhooks on this page, sorted by name.
           x-protobuf-index: 1
           x-since: 1.7.0
         next_page_token:
           type: string
-          description: Send it as `page_token` for the next page. Absent on the last page.
+          description: Pass this value as `page_token` to get the next page. Absent on the last page.
           x-protobuf-index: 2
           x-since: 1.7.0
       example:
@@ -4095,7 +4121,7 @@ components:
     Schedule:
       type: object
       additionalProperties: true
-      description: Jobs that are enqueued at set times.
+      description: A cron schedule that enqueues jobs.
       required: [schedule, cron, time_zone, job, missed_runs, paused]
       properties:
         schedule:
@@ -4105,7 +4131,7 @@ components:
           x-since: 1.7.0
         cron:
           type: string
-          description: When jobs are enqueued, as UpdateScheduleRequest has it.
+          description: The cron expression; see UpdateScheduleRequest.
           x-protobuf-index: 2
           x-since: 1.7.0
         time_zone:
@@ -4116,12 +4142,12 @@ components:
         job:
           allOf:
             - $ref: '#/components/schemas/ScheduledJob'
-          description: What each of the jobs is.
+          description: The template for each job.
           x-protobuf-index: 4
           x-since: 1.7.0
         missed_runs:
           type: string
-          description: What becomes of runs that no server was there for, as UpdateScheduleRequest has it. Later releases may add values.
+          description: The policy for runs missed while no server was running; see UpdateScheduleRequest. Later releases may add values.
           x-extensible-enum: [skip, one, all]
           x-protobuf-enum-name: MissedRuns
           x-protobuf-enum: {skip: 1, one: 2, all: 3}
@@ -4129,12 +4155,12 @@ components:
           x-since: 1.7.0
         paused:
           type: boolean
-          description: Whether no jobs are enqueued for now.
+          description: True if the schedule is paused and enqueues no jobs.
           x-protobuf-index: 6
           x-since: 1.7.0
         next_runs:
           type: array
-          description: When the next jobs are enqueued, five at most. Absent while the schedule is paused, and when no time will come any more.
+          description: Up to five upcoming run times. Absent if the schedule is paused or has no future runs.
           items:
             type: string
             format: date-time
@@ -4143,12 +4169,12 @@ components:
         last_run_at:
           type: string
           format: date-time
-          description: For which time a job was enqueued last. Absent before the first.
+          description: The scheduled time of the most recently enqueued job. Absent before the first run.
           x-protobuf-index: 8
           x-since: 1.7.0
         last_job_id:
           type: string
-          description: The job that was enqueued last, which may no longer be kept. Absent before the first.
+          description: The ID of the most recently enqueued job, which retention may have deleted. Absent before the first run.
           x-protobuf-index: 9
           x-since: 1.7.0
       example:
@@ -4163,52 +4189,52 @@ components:
     ScheduledJob:
       type: object
       additionalProperties: true
-      description: What the jobs of a schedule are, as it was said; what is absent is as enqueueJob has it.
+      description: The job template of a schedule, as submitted. Absent fields use the enqueueJob defaults.
       required: [queue]
       properties:
         queue:
           type: string
-          description: The queue that they are put on.
+          description: The destination queue.
           x-protobuf-index: 1
           x-since: 1.7.0
         payload:
           type: object
           additionalProperties: true
-          description: What the worker is to do. In Protobuf the UTF-8 bytes of the JSON object.
+          description: The input for the worker. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
           x-protobuf-data-type: bytes
           x-protobuf-index: 2
           x-since: 1.7.0
         priority:
           type: integer
           format: int32
-          description: Jobs with a higher priority are claimed first, -2147483648 to 2147483647.
+          description: The priority, -2147483648 to 2147483647. Jobs with a higher priority are claimed first.
           x-protobuf-index: 3
           x-since: 1.7.0
         max_attempts:
           type: integer
           format: int64
-          description: How many attempts may be used up before a job ends as `dead`.
+          description: How many attempts are allowed before a job becomes `dead`.
           x-protobuf-data-type: uint32
           x-protobuf-index: 4
           x-since: 1.7.0
         unique_key:
           type: string
-          description: While a job of the queue with this key has not ended, none is enqueued.
+          description: The deduplication key. No job is enqueued while an unfinished job in the queue has this key.
           x-protobuf-index: 5
           x-since: 1.7.0
         subject_digest:
           type: string
-          description: What is to be validated, as `sha256:<64 lower-case hex digits>`.
+          description: The digest of the artifact to validate, as `sha256:<64 lower-case hex digits>`.
           x-protobuf-index: 6
           x-since: 1.7.0
         concurrency_key:
           type: string
-          description: Jobs of the queue with the same key are claimed one at a time, or as many as the queue lets.
+          description: Jobs in the queue that share this key are claimed one at a time, or up to the queue's per-key limit.
           x-protobuf-index: 7
           x-since: 1.7.0
         labels:
           type: array
-          description: Names to find the jobs by.
+          description: Labels for filtering the jobs.
           items:
             type: string
           x-protobuf-index: 8
@@ -4217,26 +4243,26 @@ components:
           type: integer
           format: int32
           x-protobuf-data-type: uint32
-          description: How many seconds the job waits for its second attempt. Absent where its queue decides.
+          description: The delay in seconds before the second attempt. Absent if the queue's setting applies.
           x-protobuf-index: 9
           x-since: 1.7.0
         retry_delay_max_seconds:
           type: integer
           format: int32
           x-protobuf-data-type: uint32
-          description: To how many seconds that grows at most. Absent where the producer did not say.
+          description: The maximum retry delay in seconds. Absent if the producer did not set it.
           x-protobuf-index: 10
           x-since: 1.7.0
         non_retryable_reasons:
           type: string
-          description: For which reasons of a failure the job ends as `dead` at once, separated by commas. Absent where its queue decides.
+          description: Comma-separated failure reasons that make the job `dead` immediately. Absent if the queue's setting applies.
           x-protobuf-index: 11
           x-since: 1.7.0
         retry_jitter_percent:
           type: integer
           format: int32
           x-protobuf-data-type: uint32
-          description: By up to how many percent, at random, the delay after a failure is shorter. Absent where its queue decides.
+          description: The maximum percentage by which the retry delay after a failure is randomly shortened. Absent if the queue's setting applies.
           x-protobuf-index: 12
           x-since: 1.7.0
       example:
@@ -4252,14 +4278,14 @@ components:
       properties:
         schedules:
           type: array
-          description: The schedules of this page, by name.
+          description: The schedules on this page, sorted by name.
           items:
             $ref: '#/components/schemas/Schedule'
           x-protobuf-index: 1
           x-since: 1.7.0
         next_page_token:
           type: string
-          description: Send it as `page_token` for the next page. Absent on the last page.
+          description: Pass this value as `page_token` to get the next page. Absent on the last page.
           x-protobuf-index: 2
           x-since: 1.7.0
       example:
@@ -4273,16 +4299,16 @@ components:
 
     UpdateScheduleRequest:
       type: object
-      description: What to make of a schedule.
+      description: The schedule settings to create or update.
       properties:
         cron:
           type: string
           minLength: 1
           maxLength: 256
           description: |
-            When jobs are enqueued, 1 to 256 characters: minute, hour, day of the month, month and day of the week as cron has them, for example
-            `30 2 * * 1-5`. Where neither of the two days is `*`, alone or with the step 1, one that fits is enough, also one with a greater step.
-            Needed for a new schedule, else left as it was when not given.
+            A cron expression of 1 to 256 characters: minute, hour, day of month, month and day of week, for example `30 2 * * 1-5`. If both
+            day fields are restricted, a date needs to match only one of them. A day field is unrestricted only if it is `*`, alone or with
+            a step of 1. Required for a new schedule; otherwise unchanged if omitted.
           x-protobuf-index: 1
           x-since: 1.7.0
         time_zone:
@@ -4290,35 +4316,36 @@ components:
           minLength: 1
           maxLength: 64
           description: |
-            The time zone in which `cron` is meant, 1 to 64 characters, as the IANA names them, for example `Europe/Berlin`. Where a clock is put
-            forward over a time, its job is enqueued right after that; where it is put back, the job of a set hour is enqueued once. With `*` for
-            the hour, jobs come whenever the clock shows one of their times.
-            Defaults to `UTC`; of a schedule that there is it is left as it was when not given.
+            The IANA time zone for `cron`, 1 to 64 characters, for example `Europe/Berlin`. If a daylight saving change skips a run time,
+            the job is enqueued right after the change. If the change repeats a time, a job with a fixed hour is enqueued once. With `*` as
+            the hour, a job is enqueued whenever the local time matches. Defaults to `UTC`. For an existing schedule, unchanged if omitted.
           x-server-default: UTC
           x-protobuf-index: 2
           x-since: 1.7.0
         job:
           allOf:
             - $ref: '#/components/schemas/EnqueueJobRequest'
-          description: What each of the jobs is; `run_at`, `name` and `after` may not be given. Needed for a new schedule, else left as it was when not given.
+          description: |
+            The template for each job, which must not set `run_at`, `name` or `after`. Required for a new schedule; otherwise unchanged if
+            omitted.
           x-protobuf-index: 3
           x-since: 1.7.0
         missed_runs:
           allOf:
             - $ref: '#/components/schemas/MissedRuns'
           description: |
-            What becomes of runs that are more than a minute late, since no server was there: `skip` leaves them out, `one` enqueues one job for all
-            of them, `all` one for each of the last 24 hours, and one at least. With `all` too there is one job for what was missed before a change
-            of `cron` or `time_zone`.
-            Defaults to `one`; of a schedule that there is it is left as it was when not given.
+            The policy for runs that are over a minute late because no server was running. `skip` drops them. `one` enqueues a single job
+            for all of them. `all` enqueues a job for each run missed in the last 24 hours, and at least one. Even with `all`, runs missed
+            before a change to `cron` or `time_zone` produce a single job. Defaults to `one`. For an existing schedule, unchanged if
+            omitted.
           x-server-default: one
           x-protobuf-index: 4
           x-since: 1.7.0
         paused:
           type: boolean
           description: |
-            True enqueues no jobs for now, false goes on with the next time that comes.
-            Defaults to false; of a schedule that there is it is left as it was when not given.
+            True pauses the schedule, and false resumes it at the next scheduled time. Defaults to false. For an existing schedule,
+            unchanged if omitted.
           x-server-default: false
           x-protobuf-index: 5
           x-since: 1.7.0
@@ -4329,14 +4356,14 @@ components:
 
     MissedRuns:
       type: string
-      description: What becomes of runs of a schedule that no server was there for.
+      description: The policy for scheduled runs missed while no server was running.
       enum: [skip, one, all]
       x-protobuf-enum: {skip: 1, one: 2, all: 3}
       example: one
 
     AttestationPolicy:
       type: string
-      description: What a completion of a job of a queue must carry.
+      description: The attestation that a queue requires on completions.
       enum: [none, required, signed]
       x-protobuf-enum: {none: 1, required: 2, signed: 3}
       example: required
@@ -4350,116 +4377,117 @@ components:
         seq:
           type: integer
           format: int64
-          description: 'Where the event stands in the log: 1 to 9007199254740991, without a gap.'
+          description: The position of the event in the log, 1 to 9007199254740991, with no gaps.
           x-protobuf-data-type: uint64
           x-protobuf-index: 1
           x-since: 1.4.0
         kind:
           type: string
           description: |
-            What happened: `job_enqueued`, `job_claimed`, `job_heartbeat`, `job_completed`, `job_failed`, `job_released`,
-            `job_cancelled`, `job_retried`, `job_lease_expired`, `completion_refused`, `queue_updated`, `token_created`,
-            `token_revoked`, `key_added`, `key_revoked`; since 1.5.0 also `lease_acquired`, `lease_renewed`, `lease_released`, `lease_expired`
-            (an overlapping lease was given after it had run out), `integration_accepted`, `integration_moved` (the job that validates it
-            ended, or was put back), `integration_refused`; since 1.7.0 also `database_restored`, `jobs_removed`,
-            `records_removed` (attestations, leases or integrations), `log_cut`, `schedule_updated`,
-            `schedule_removed`, `jobs_changed` (what changeJobs began), `job_moved`, `webhook_updated` and `webhook_removed`;
-            or a word of a later release.
-            Absent, as all fields below but `preimage` and the hashes, when the event is of a format this server does not know.
+            The event kind: `job_enqueued`, `job_claimed`, `job_heartbeat`, `job_completed`, `job_failed`, `job_released`, `job_cancelled`,
+            `job_retried`, `job_lease_expired`, `completion_refused`, `queue_updated`, `token_created`, `token_revoked`, `key_added` or
+            `key_revoked`. Since 1.5.0: `lease_acquired`, `lease_renewed`, `lease_released`, `lease_expired` (an overlapping lease was
+            granted after expiry), `integration_accepted`, `integration_moved` (the validation job finished or was retried) and
+            `integration_refused`. Since 1.7.0: `database_restored`, `jobs_removed`, `records_removed` (attestations, leases or
+            integrations), `log_cut`, `schedule_updated`, `schedule_removed`, `jobs_changed` (a bulk operation started by changeJobs),
+            `job_moved`, `webhook_updated` and `webhook_removed`. Later releases may add values. If the server does not recognize the
+            event's format, only `seq`, `preimage` and the hashes are present.
           x-protobuf-index: 2
           x-since: 1.4.0
         at:
           type: string
           format: date-time
-          description: When the change was made, by the database's clock. Events of changes at the same time may stand in either order.
+          description: When the change was made, by the database clock. Concurrent changes can appear in either order.
           x-protobuf-index: 3
           x-since: 1.4.0
         principal:
           type: string
           description: |
-            The principal of who made the change; of `job_lease_expired` of who held the claim. Absent where a command made it beside the
-            server.
+            The principal that made the change or, for `job_lease_expired`, held the claim. Absent if a command changed the database
+            directly.
           x-protobuf-index: 4
           x-since: 1.4.0
         worker:
           type: string
-          description: The worker label of the caller; of `job_lease_expired` that of who held the claim. Absent where the call has none.
+          description: The worker label of the caller or, for `job_lease_expired`, of the holder. Absent if the call has no worker label.
           x-protobuf-index: 5
           x-since: 1.4.0
         queue:
           type: string
-          description: The queue that was changed, or that of the job. Absent when a completion was refused for a job that is not known.
+          description: The queue that was changed, or the job's queue. Absent for a rejected completion of an unknown job.
           x-protobuf-index: 6
           x-since: 1.4.0
         job_id:
           type: string
-          description: The job that was changed, or that a refused completion was for.
+          description: The job that was changed, or the target of a rejected completion.
           x-protobuf-index: 7
           x-since: 1.4.0
         attempts:
           type: integer
           format: int64
           description: |
-            How many claims the job had at the change: the fencing token. Of `completion_refused` the token that was sent, absent
-            when none was.
+            How many times the job had been claimed, which is the fencing token. For `completion_refused`, the token that the caller sent,
+            if any.
           x-protobuf-data-type: uint32
           x-protobuf-index: 8
           x-since: 1.4.0
         outcome:
           type: string
           description: |
-            Of `job_completed` what the validation found, `passed` or `failed`; else the state the change left the job in. An
-            expired lease leaves it `claimed`, which anybody may claim now, or `dead`. Of `completion_refused` the outcome that was
-            refused.
+            For `job_completed`, the outcome, `passed` or `failed`. For `completion_refused`, the rejected outcome. Otherwise, the state of
+            the job after the change. An expired lease leaves the job `claimed` (and claimable by any worker) or `dead`.
           x-protobuf-index: 9
           x-since: 1.4.0
         reason:
           type: string
-          description: Of `job_failed` the worker's reason, of `completion_refused` the `reason` or the `code` of the error.
+          description: For `job_failed`, the worker's reason. For `completion_refused`, the `reason` or `code` of the error.
           x-protobuf-index: 10
           x-since: 1.4.0
         subject_digest:
           type: string
-          description: Of `job_enqueued` the digest of what is to be validated, as the producer gave it.
+          description: For `job_enqueued`, the digest of the artifact to validate, as the producer sent it.
           x-protobuf-index: 11
           x-since: 1.4.0
         payload_digest:
           type: string
-          description: Of `job_enqueued` the SHA-256 of the stored JSON of the payload, `sha256:<hex>`.
+          description: For `job_enqueued`, the SHA-256 of the stored payload JSON, as `sha256:<hex>`.
           x-protobuf-index: 12
           x-since: 1.4.0
         result_digest:
           type: string
-          description: Of `job_completed` the SHA-256 of the stored JSON of the result, `sha256:<hex>`. Absent without a result.
+          description: For `job_completed`, the SHA-256 of the stored result JSON, as `sha256:<hex>`. Absent if there is no result.
           x-protobuf-index: 13
           x-since: 1.4.0
         attestation_digest:
           type: string
-          description: Of `job_completed` and `completion_refused` the SHA-256 of the attestation, `sha256:<hex>`. Absent without one.
+          description: |
+            For `job_completed` and `completion_refused`, the SHA-256 of the attestation, as `sha256:<hex>`. Absent if there is no
+            attestation.
           x-protobuf-index: 14
           x-since: 1.4.0
         subject:
           type: string
-          description: What was changed where it is neither a job nor a queue, the id of a token, a key, a lease or an integration.
+          description: The ID of the token, key, lease or integration that was changed. Not used for jobs and queues.
           x-protobuf-index: 15
           x-since: 1.4.0
         detail:
           type: string
           description: |
-            What the change was where no other field says it; of `queue_updated` the settings after it, of a token or key whose it is; since
-            1.6.0 of `job_completed` what is wrong with its evidence, as `attestation_faults=old_statement,other_subject` with the kinds of
-            AttestationFaults. Absent where nothing is.
+            Details that no other field covers, if any. For `queue_updated`, the new settings. For a token or key, its owner. For
+            `job_completed` (since 1.6.0), the attestation's defects as AttestationFaults kinds, for example
+            `attestation_faults=old_statement,other_subject`.
           x-protobuf-index: 16
           x-since: 1.4.0
         request_id:
           type: string
-          description: The `X-Request-Id` of the call that made the change. Absent when no call did.
+          description: The `X-Request-Id` of the request that made the change. Absent if no request caused the change.
           x-protobuf-index: 17
           x-since: 1.4.0
         preimage:
           type: string
           format: byte
-          description: 'The bytes that are hashed: all of the above but `seq`, in the audit format of the server''s documentation. Less than 64 KiB.'
+          description: |
+            The hashed bytes: all fields except `seq` and the hashes, in the audit format described in the server manual. Less than 64 KiB.
           x-protobuf-index: 18
           x-since: 1.4.0
         leaf_hash:
@@ -4491,12 +4519,12 @@ components:
       type: object
       additionalProperties: true
       x-page: {items: events, of: AuditEvent, next: events.seq, parameter: after}
-      description: Events of the audit log in their order.
+      description: Audit log events in order.
       required: [events]
       properties:
         events:
           type: array
-          description: The events, by `seq`.
+          description: The events, sorted by `seq`.
           items:
             $ref: '#/components/schemas/AuditEvent'
           x-protobuf-index: 1
@@ -4518,39 +4546,39 @@ components:
     AuditHead:
       type: object
       additionalProperties: true
-      description: How far the audit log is sealed.
+      description: The last sealed position of the audit log.
       required: [seq, chain_hash]
       properties:
         seq:
           type: integer
           format: int64
-          description: How many events are sealed, which is the `seq` of the last, 0 to 9007199254740991.
+          description: The `seq` of the last sealed event, which equals the number of sealed events, 0 to 9007199254740991.
           x-protobuf-data-type: uint64
           x-protobuf-index: 1
           x-since: 1.4.0
         chain_hash:
           type: string
-          description: The `chain_hash` of the last event, `sha256:<hex>`; 32 bytes of 0 while there is none.
+          description: The `chain_hash` of the last event, as `sha256:<hex>`. The hash is 32 zero bytes if the log is empty.
           x-protobuf-index: 2
           x-since: 1.4.0
         sealed_at:
           type: string
           format: date-time
-          description: When the last event was sealed, by the database's clock. Absent while there is none.
+          description: When the last event was sealed, by the database clock. Absent if the log is empty.
           x-protobuf-index: 3
           x-since: 1.4.0
         unsealed_age_seconds:
           type: integer
           format: int64
-          description: Whole seconds since the oldest event that is not sealed yet was written. Absent when every event is sealed.
+          description: The age of the oldest unsealed event in seconds. Absent if every event is sealed.
           x-protobuf-data-type: uint64
           x-protobuf-index: 4
           x-since: 1.4.0
         checkpoint:
           type: string
           description: |
-            The head as a checkpoint of C2SP, a note signed with Ed25519: the lines origin, `seq`, hash in base64, none, signature.
-            Absent when the server has no key to sign it.
+            The head as a C2SP checkpoint, a note signed with Ed25519. Its lines are the origin, `seq`, the base64 hash, a blank line and
+            the signature. Absent if the server has no signing key.
           x-protobuf-index: 5
           x-since: 1.4.0
       example:
@@ -4562,57 +4590,57 @@ components:
     Lease:
       type: object
       additionalProperties: true
-      description: An exclusive lease on paths of a repo.
+      description: An exclusive lease on paths of a repository.
       required: [lease_id, repo, paths, holder, fencing_token, acquired_at, expires_at, state]
       properties:
         lease_id:
           type: string
-          description: Names the lease. Made by the server; unique for ever.
+          description: The lease ID, generated by the server and never reused.
           x-protobuf-index: 1
           x-since: 1.5.0
         repo:
           type: string
-          description: The repo the paths are in.
+          description: The repository that contains the paths.
           x-protobuf-index: 2
           x-since: 1.5.0
         paths:
           type: array
-          description: The leased paths as they were asked for; a folder ends in `/` and stands for all that is in it.
+          description: The leased paths, as requested. A directory ends in `/` and covers everything under it.
           items:
             type: string
           x-protobuf-index: 3
           x-since: 1.5.0
         holder:
           type: string
-          description: Who holds or held it, `<principal>|<label>`.
+          description: The current or last holder, `<principal>|<label>`.
           x-protobuf-index: 4
           x-since: 1.5.0
         fencing_token:
           type: integer
           format: int64
           description: |
-            The number of the lease, 1 to 9007199254740991: larger than that of every lease of the repo before it, and never used again. Send
-            it with every call on the lease, and keep it with what you write elsewhere.
+            The fencing token, 1 to 9007199254740991. It is higher than the token of every earlier lease in the repository and is never
+            reused. Send it with every call on the lease, and include it in writes to other systems.
           x-protobuf-data-type: uint64
           x-protobuf-index: 5
           x-since: 1.5.0
         acquired_at:
           type: string
           format: date-time
-          description: When the lease was given.
+          description: When the lease was granted.
           x-protobuf-index: 6
           x-since: 1.5.0
         expires_at:
           type: string
           format: date-time
-          description: When the lease expires, or expired, by the database's clock, unless it is renewed or released before.
+          description: The expiry time by the database clock, unless the lease is renewed or released first.
           x-protobuf-index: 7
           x-since: 1.5.0
         state:
           type: string
           description: |
-            `held`; `released` by its holder; `expired`, which its holder may still renew until an overlapping lease is given. Later releases
-            may add values.
+            The lease state: `held`, `released` or `expired`. The holder can renew an expired lease until an overlapping lease is granted.
+            Later releases may add values.
           x-extensible-enum: [held, released, expired]
           x-protobuf-enum-name: LeaseState
           x-protobuf-enum: {held: 1, released: 2, expired: 3}
@@ -4630,7 +4658,7 @@ components:
 
     AcquireLeaseRequest:
       type: object
-      description: What is to be leased, by whom and for how long.
+      description: The paths to lease, the holder and the lease duration.
       required: [repo, paths, holder]
       properties:
         repo:
@@ -4638,7 +4666,9 @@ components:
           minLength: 1
           maxLength: 256
           pattern: '^[A-Za-z0-9._:/@-]+$'
-          description: 'The repo the paths are in, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. It exists from its first lease.'
+          description: |
+            The repository that contains the paths, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. The first lease creates the
+            repository.
           x-protobuf-index: 1
           x-since: 1.5.0
         paths:
@@ -4646,10 +4676,10 @@ components:
           minItems: 1
           maxItems: 1000
           description: |
-            The files, and the folders, which end in `/`, to lease: 1 to 1000, none twice. A path is relative, with `/` between its segments,
-            in Unicode's form NFC, at most 1024 characters and 1,024 bytes of UTF-8 long and 64 segments deep; no segment is empty, `.` or
-            `..`, and it holds no backslash and no control character. Each path, and each folder it is in, counts twice its length and 64
-            more, and all together at most 4 MiB; 1000 paths of 150 characters and 14 segments stay below that.
+            The files and directories to lease, 1 to 1000, without duplicates. A directory ends in `/`. Each path must be relative, use `/`
+            as its separator and be in Unicode NFC. It is limited to 1024 characters, 1,024 bytes of UTF-8 and 64 segments. Segments must
+            not be empty, `.` or `..`, or contain backslashes or control characters. The total size is limited to 4 MiB, counting each path
+            and each of its parent directories as twice its length plus 64. For example, 1000 paths of 150 characters and 14 segments fit.
           items:
             type: string
             minLength: 1
@@ -4662,8 +4692,8 @@ components:
           maxLength: 128
           pattern: '^[A-Za-z0-9._:/@-]+$'
           description: |
-            The holder's label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Two programs of one principal that run at the same time need
-            different labels.
+            The holder label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Concurrent clients with the same principal need different
+            labels.
           x-protobuf-index: 3
           x-since: 1.5.0
         ttl_seconds:
@@ -4681,7 +4711,7 @@ components:
           format: int32
           minimum: 0
           maximum: 60
-          description: Seconds to wait for what stands in the way, 0 to 60. Defaults to 0, which does not wait.
+          description: Seconds to wait for conflicting leases to end, 0 to 60. Defaults to 0, which does not wait.
           x-server-default: 0
           x-protobuf-data-type: uint32
           x-protobuf-index: 5
@@ -4692,8 +4722,8 @@ components:
           maxLength: 128
           pattern: '^[A-Za-z0-9._:-]+$'
           description: |
-            Makes the call safe to repeat: while the lease given to this holder under this id is held, it is answered again. 1 to 128
-            characters of `A-Z a-z 0-9 . _ : -`; use a new one for each new lease.
+            An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. A retry by the same holder returns the same lease while it is
+            held. Use a new ID for each new lease.
           x-made-by-client: true
           x-protobuf-index: 6
           x-since: 1.5.0
@@ -4706,7 +4736,7 @@ components:
 
     RenewLeaseRequest:
       type: object
-      description: The holder keeps its lease.
+      description: A holder's request to renew its lease.
       required: [holder, fencing_token]
       properties:
         holder:
@@ -4714,7 +4744,7 @@ components:
           minLength: 1
           maxLength: 128
           pattern: '^[A-Za-z0-9._:/@-]+$'
-          description: 'The label the lease was acquired with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.'
+          description: 'The holder label used to acquire the lease, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.'
           x-protobuf-index: 1
           x-since: 1.5.0
         fencing_token:
@@ -4723,8 +4753,7 @@ components:
           minimum: 1
           maximum: 9007199254740991
           description: |
-            The lease's `fencing_token` as acquireLease answered it, 1 to 9007199254740991. A decimal string of the number is read as the
-            number.
+            The `fencing_token` returned by acquireLease, 1 to 9007199254740991. A decimal string is also accepted.
           x-protobuf-data-type: uint64
           x-protobuf-index: 2
           x-since: 1.5.0
@@ -4745,7 +4774,7 @@ components:
 
     ReleaseLeaseRequest:
       type: object
-      description: The holder gives its lease back.
+      description: A holder's request to release its lease.
       required: [holder, fencing_token]
       properties:
         holder:
@@ -4753,7 +4782,7 @@ components:
           minLength: 1
           maxLength: 128
           pattern: '^[A-Za-z0-9._:/@-]+$'
-          description: 'The label the lease was acquired with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.'
+          description: 'The holder label used to acquire the lease, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.'
           x-protobuf-index: 1
           x-since: 1.5.0
         fencing_token:
@@ -4762,8 +4791,7 @@ components:
           minimum: 1
           maximum: 9007199254740991
           description: |
-            The lease's `fencing_token` as acquireLease answered it, 1 to 9007199254740991. A decimal string of the number is read as the
-            number.
+            The `fencing_token` returned by acquireLease, 1 to 9007199254740991. A decimal string is also accepted.
           x-protobuf-data-type: uint64
           x-protobuf-index: 2
           x-since: 1.5.0
@@ -4780,14 +4808,14 @@ components:
       properties:
         leases:
           type: array
-          description: The leases of this page, newest first.
+          description: The leases on this page, newest first.
           items:
             $ref: '#/components/schemas/Lease'
           x-protobuf-index: 1
           x-since: 1.5.0
         next_page_token:
           type: string
-          description: Send it as `page_token` for the next page. Absent on the last page.
+          description: Pass this value as `page_token` to get the next page. Absent on the last page.
           x-protobuf-index: 2
           x-since: 1.5.0
       example:
@@ -4804,7 +4832,7 @@ components:
 
     Validation:
       type: object
-      description: The job that is to validate a change.
+      description: The job that validates a change.
       required: [queue]
       properties:
         queue:
@@ -4812,15 +4840,15 @@ components:
           minLength: 1
           maxLength: 128
           pattern: '^[A-Za-z0-9._:-]+$'
-          description: 'The queue to put the job on, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.'
+          description: 'The destination queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.'
           x-protobuf-index: 1
           x-since: 1.5.0
         payload:
           type: object
           additionalProperties: true
           description: |
-            What the worker is to do: a JSON object, at most 256 KiB as UTF-8 JSON, nested at most 64 deep. Defaults to the empty
-            object. In Protobuf the UTF-8 bytes of the JSON object.
+            The input for the worker: a JSON object of at most 256 KiB in UTF-8, nested at most 64 levels deep. Defaults to the empty
+            object. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
           x-protobuf-data-type: bytes
           x-protobuf-index: 2
           x-since: 1.5.0
@@ -4829,7 +4857,8 @@ components:
           format: int64
           minimum: 1
           maximum: 1000000
-          description: How many attempts may be used up before the job ends as `dead`, 1 to 1000000. Defaults to 5, unless its queue says otherwise.
+          description: |
+            How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, unless the queue sets another default.
           x-server-default: 5
           x-protobuf-data-type: uint32
           x-protobuf-index: 3
@@ -4848,13 +4877,13 @@ components:
           minLength: 1
           maxLength: 256
           pattern: '^[A-Za-z0-9._:/@-]+$'
-          description: 'The repo the change is of, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`.'
+          description: 'The repository that the change applies to, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`.'
           x-protobuf-index: 1
           x-since: 1.5.0
         change_digest:
           type: string
           pattern: '^sha256:[0-9a-f]{64}$'
-          description: The change, as `sha256:` and 64 lower-case hex digits.
+          description: The digest of the change, as `sha256:` followed by 64 lower-case hex digits.
           x-protobuf-index: 2
           x-since: 1.5.0
         paths:
@@ -4862,8 +4891,8 @@ components:
           minItems: 1
           maxItems: 1000
           description: |
-            The files and folders that the change touches, 1 to 1000, each at most 1024 characters, none twice; a folder ends in `/`. The
-            rules of acquireLease hold for them.
+            The changed files and directories, 1 to 1000, without duplicates, each at most 1024 characters. A directory ends in `/`. The
+            path rules of acquireLease apply.
           items:
             type: string
             minLength: 1
@@ -4875,8 +4904,8 @@ components:
           minItems: 1
           maxItems: 1000
           description: |
-            The `fencing_token` of each lease the change relies on: 1 to 1000 numbers, each 1 to 9007199254740991; a decimal string of a
-            number is read as the number. Together the leases must cover all paths: each by its own name or by that of a folder it is in.
+            The `fencing_token` of each lease that the change relies on: 1 to 1000 tokens, each 1 to 9007199254740991. Decimal strings are
+            also accepted. Together, the leases must cover every path, directly or through a parent directory.
           items:
             type: integer
             format: int64
@@ -4891,8 +4920,8 @@ components:
           maxLength: 64
           pattern: '^[A-Za-z0-9_-]+$'
           description: |
-            The `integration_id` that the change builds on, 1 to 64 characters of `A-Z a-z 0-9 _ -`: the newest that its author has seen, also
-            when that one touched other paths. Not given: what came in meanwhile is not looked at.
+            The `integration_id` that the change is based on, 1 to 64 characters of `A-Z a-z 0-9 _ -`. Use the newest integration that the
+            author has seen, even if it changed other paths. If omitted, the server does not check for intervening changes.
           x-protobuf-index: 5
           x-since: 1.5.0
         holder:
@@ -4900,13 +4929,13 @@ components:
           minLength: 1
           maxLength: 128
           pattern: '^[A-Za-z0-9._:/@-]+$'
-          description: 'The label the leases were acquired with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.'
+          description: 'The holder label used to acquire the leases, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.'
           x-protobuf-index: 6
           x-since: 1.5.0
         validation:
           allOf:
             - $ref: '#/components/schemas/Validation'
-          description: The job that is to validate the change. Without it the integration is `accepted` and no job is made.
+          description: The job that validates the change. If omitted, the integration is `accepted` and no job is created.
           x-protobuf-index: 7
           x-since: 1.5.0
         request_id:
@@ -4915,8 +4944,8 @@ components:
           maxLength: 128
           pattern: '^[A-Za-z0-9._:-]+$'
           description: |
-            Makes the call safe to repeat: what this holder has integrated under this id is answered again. 1 to 128 characters of
-            `A-Z a-z 0-9 . _ : -`; use a new one for each new change.
+            An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. A retry by the same holder returns the original integration.
+            Use a new ID for each new change.
           x-made-by-client: true
           x-protobuf-index: 8
           x-since: 1.5.0
@@ -4931,41 +4960,41 @@ components:
     Integration:
       type: object
       additionalProperties: true
-      description: A change that was taken in.
+      description: A change recorded under valid file leases.
       required: [integration_id, sequence, repo, change_digest, paths, fencing_tokens, state, created_at]
       properties:
         integration_id:
           type: string
-          description: Names the integration. Made by the server; unique for ever.
+          description: The integration ID, generated by the server and never reused.
           x-protobuf-index: 1
           x-since: 1.5.0
         sequence:
           type: integer
           format: int64
-          description: The place of the integration in its repo, 1 to 9007199254740991, without a gap.
+          description: The position of the integration in its repository, 1 to 9007199254740991, with no gaps.
           x-protobuf-data-type: uint64
           x-protobuf-index: 2
           x-since: 1.5.0
         repo:
           type: string
-          description: The repo the change is of.
+          description: The repository that the change applies to.
           x-protobuf-index: 3
           x-since: 1.5.0
         change_digest:
           type: string
-          description: The change, as `sha256:` and 64 lower-case hex digits.
+          description: The digest of the change, as `sha256:` followed by 64 lower-case hex digits.
           x-protobuf-index: 4
           x-since: 1.5.0
         paths:
           type: array
-          description: What the change touches, as integrate was told.
+          description: The changed paths, as submitted.
           items:
             type: string
           x-protobuf-index: 5
           x-since: 1.5.0
         fencing_tokens:
           type: array
-          description: The tokens of the leases it relied on, as integrate was told, each 1 to 9007199254740991.
+          description: The tokens of the leases that the change relied on, as submitted, each 1 to 9007199254740991.
           items:
             type: integer
             format: int64
@@ -4974,15 +5003,15 @@ components:
           x-since: 1.5.0
         base:
           type: string
-          description: The `integration_id` it builds on. Absent where none was given.
+          description: The `integration_id` that the change is based on. Absent if not specified.
           x-protobuf-index: 7
           x-since: 1.5.0
         state:
           type: string
           description: |
-            Without a validation `accepted`. Else what its job says: `validated` (succeeded, outcome passed), `rejected` (succeeded with outcome
-            failed, dead or cancelled), and `validating` while the job has not ended; a job that is retried is `validating` again. Later
-            releases may add values.
+            The state is `accepted` if no validation was requested. Otherwise it follows the job: `validating` (unfinished), `validated`
+            (succeeded with the outcome passed) or `rejected` (succeeded with the outcome failed, dead or cancelled). Retrying the job
+            returns the integration to `validating`. Later releases may add values.
           x-extensible-enum: [validating, validated, rejected, accepted]
           x-protobuf-enum-name: IntegrationState
           x-protobuf-enum: {validating: 1, validated: 2, rejected: 3, accepted: 4}
@@ -4990,7 +5019,7 @@ components:
           x-since: 1.5.0
         job_id:
           type: string
-          description: The job that validates it. Absent where no validation was asked for.
+          description: The ID of the validation job. Absent if no validation was requested.
           x-protobuf-index: 9
           x-since: 1.5.0
         created_at:
@@ -5019,14 +5048,14 @@ components:
       properties:
         integrations:
           type: array
-          description: The integrations of this page, newest first.
+          description: The integrations on this page, newest first.
           items:
             $ref: '#/components/schemas/Integration'
           x-protobuf-index: 1
           x-since: 1.5.0
         next_page_token:
           type: string
-          description: Send it as `page_token` for the next page. Absent on the last page.
+          description: Pass this value as `page_token` to get the next page. Absent on the last page.
           x-protobuf-index: 2
           x-since: 1.5.0
       example:
@@ -5044,26 +5073,26 @@ components:
     Problem:
       type: object
       additionalProperties: true
-      description: Why a call was refused, as RFC 9457 has it.
+      description: An error in RFC 9457 problem details format.
       required: [type, title, status, detail, code]
       x-json-only: true
       properties:
         type:
           type: string
-          description: A URI for the kind of problem, `urn:agwp:problem:<code>`.
+          description: A URI that identifies the problem type, `urn:agwp:problem:<code>`.
         title:
           type: string
-          description: The kind of problem in a few words.
+          description: A short summary of the problem type.
         status:
           type: integer
           format: int32
           description: The HTTP status, 400 to 599.
         detail:
           type: string
-          description: What was wrong this time, and what to send instead.
+          description: A human-readable explanation of this error and how to fix it.
         code:
           type: string
-          description: The kind of problem as a word for programs. Later releases may add values.
+          description: The machine-readable error code. Later releases may add values.
           x-extensible-enum:
             - invalid_argument
             - unauthenticated
@@ -5080,25 +5109,31 @@ components:
             - unavailable
         errors:
           type: array
-          description: The fields at fault, where a field is; of more than 5,000 the first so many.
+          description: The invalid fields, if any. Limited to the first 5,000.
           items:
             $ref: '#/components/schemas/FieldError'
         reason:
           type: string
           description: |
-            Why a call on a job was refused: `unknown_job` (no job has the id), `not_holder` (the caller does not hold it, or not any more),
-            `stale_fencing_token` (the caller's name holds it, by a later claim than the one of the token), `fencing_token_required` (the call
-            carries no token and must), `job_ended` (it is `succeeded` or `dead`), `job_cancelled`. Since 1.4.0 why a completion was refused that
-            the job's holder sent: `attestation_required` (the queue requires an in-toto Statement and the call carries none),
-            `attestation_unsigned` (the queue requires a signed one), `attestation_invalid` (no signature is valid by a key of the caller),
-            `attestation_mismatch` (the queue requires one, and this one is about another subject, job, attempt or principal). Of leases and
-            integrations (since 1.5.0): `unknown_lease`, `lease_held` (an overlapping one is held, or waited for since before),
-            `not_holder` (the caller holds no lease that covers the path), `stale_fencing_token` (the token is not that of the lease, or an
-            overlapping lease was given since), `lease_released`, `lease_expired`, `unknown_integration`, `stale_base` (the path was changed
-            since `base`, or `base` is no integration of the repo). Of all of them (since 1.7.0): `removed` (there is none any more: it is as old as
-            those that were removed some time after they ended). Of any call (since 1.8.0): `slow_body` (its body did not come whole in time; nothing
-            was done, and it may be sent again as it is). Absent where none of them is why. It never tells the current token. Later releases may
-            add values.
+            The machine-readable cause. Absent if none of the following values applies. An error never reveals the current fencing token.
+            Later releases may add values.
+
+            For jobs: `unknown_job` (no job has this ID), `not_holder` (the caller does not currently hold the job), `stale_fencing_token`
+            (a later claim under the caller's name holds the job), `fencing_token_required` (a required token is missing), `job_ended` (the
+            job is `succeeded` or `dead`) and `job_cancelled`.
+
+            For completions by the holder (since 1.4.0): `attestation_required` (a required in-toto Statement is missing),
+            `attestation_unsigned` (the queue requires a signature), `attestation_invalid` (no signature verifies with the caller's keys)
+            and `attestation_mismatch` (a required attestation names another subject, job, attempt or principal).
+
+            For file leases and integrations (since 1.5.0): `unknown_lease`, `lease_held` (an overlapping lease is held, or an earlier call
+            is waiting for one), `not_holder` (no lease of the caller covers the path), `stale_fencing_token` (the token does not match the
+            lease, or an overlapping lease has since been granted), `lease_released`, `lease_expired`, `unknown_integration` and
+            `stale_base` (the path has changed since `base`, or `base` is not an integration in the repository).
+
+            For any of these records (since 1.7.0): `removed` (the record was not found and is old enough for retention to have deleted it).
+            For any call (since 1.8.0): `slow_body` (the request body timed out; nothing was applied, so the request can be retried
+            unchanged).
           x-extensible-enum:
             - unknown_job
             - not_holder
@@ -5132,16 +5167,16 @@ components:
     FieldError:
       type: object
       additionalProperties: true
-      description: A field at fault.
+      description: A validation error for one field.
       required: [field, message]
       properties:
         field:
           type: string
-          description: The field as the request names it, for example `jobs[3].queue`.
+          description: The path of the field in the request, for example `jobs[3].queue`.
           x-protobuf-index: 1
         message:
           type: string
-          description: What it must be.
+          description: The rule that the value violates.
           x-protobuf-index: 2
       example:
         field: lease_seconds
@@ -5151,7 +5186,7 @@ components:
       type: object
       additionalProperties: true
       description: |
-        What a `Problem` says, where there is no HTTP answer of its own to say it: in Protobuf, and for one call of many.
+        The equivalent of `Problem` for Protobuf responses and for individual batch entries.
       required: [code, detail]
       properties:
         code:

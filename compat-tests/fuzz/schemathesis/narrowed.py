@@ -7,36 +7,36 @@ from urllib.parse import parse_qs, urlsplit
 # positive_data_acceptance wants all taken that fits the schema, but a schema cannot say every rule, and that of a released operation may not be
 # tightened (ADR-0025). Each row is a refusal of the server, and the words with which the contract announces it.
 RULES_IN_WORDS = [
-    (r"must not hold U\+0000|must be without the character U\+0000", "No text and no name of a member holds U+0000"),
-    (r"must be nested at most", "nested at most 64 deep"),
+    (r"must not contain U\+0000|must not contain the character U\+0000", "Strings and object keys must not contain U+0000"),
+    (r"must be nested at most", "nested at most 64 levels deep"),
     (r'must be an RFC 3339 time.* got "(0001-01-01|9999-12-31)', "years 1 to 9999"),
-    (r"^page_token must be the next_page_token", "the page token was not made by this operation"),
+    (r"^page_token must be the next_page_token", "the page token was not issued by this operation"),
     (r"^(state|outcome|group_by|kinds) must be one of", "x-extensible-enum"),
-    (r"after must have names of jobs of this call|after .*cycle", "One that there is not, or a cycle, is refused"),
-    (r"^jobs\[\d+\]\.name ", "none of them may have the same"),
-    (r"retry_delay_max_seconds needs a retry_delay_seconds", "which must be given too and not be greater"),
-    (r"job_id is that of \w+\[\d+\] too", "two of them name one job"),
-    (r"attestation\.body must not be empty", "The bytes, 1 byte to 1 MiB"),
-    (r"^the request has no field", "it refuses a JSON field that it does not know"),
-    (r"^queue must be given, or something else", "nothing says which jobs"),
-    (r"^priority and run_at go together with the change move", "`move` gives queued ones the `priority` and the `run_at` of the request"),
-    (r"^dead_letter_queue must be another queue", "is enqueued on that other queue"),
+    (r"after must contain names of jobs in this batch|after .*cycle", "Unknown jobs and cycles are rejected"),
+    (r"^jobs\[\d+\]\.name ", "Must be unique within the call"),
+    (r"retry_delay_max_seconds requires retry_delay_seconds", "Requires `retry_delay_seconds` and must not be less than it"),
+    (r"job_id duplicates \w+\[\d+\]", "two entries name the same job"),
+    (r"attestation\.body must not be empty", "The attestation content, 1 byte to 1 MiB"),
+    (r"^the request has no field", "changeJobs rejects unknown JSON fields"),
+    (r"^at least one filter is required", "the request has no filter"),
+    (r"^the change move requires priority or run_at", "`move` sets the `priority` and `run_at` of queued jobs"),
+    (r"^dead_letter_queue must be a queue other than", "Another queue that receives a copy"),
     (r"^(cron|job) is required", "`cron` or `job` is missing for a new schedule"),
-    (r"^cron must", "day of the week as cron has them"),
-    (r"^time_zone must be a name", "as the IANA names them"),
-    (r"^job\.run_at must be left out|^job must be without name and after", "`run_at`, `name` and `after` may not be given"),
+    (r"^cron must", "minute, hour, day of month, month and day of week"),
+    (r"^time_zone must be an IANA time zone", "The IANA time zone"),
+    (r"^job\.run_at must be omitted|^job must not set name or after", "must not set `run_at`, `name` or `after`"),
     (r"^after must be at most \d+, the last event", "`after` is beyond the last event"),
     (r"^(url|secret) is required", "`url` or `secret` is missing for a new webhook"),
-    (r"^url must be an address", "an https address without a user"),
-    (r"^secret must be", "`whsec_` and 24 to 64 random bytes in base64"),
-    (r"^paths\[\d+\] .* (must|is too much)", "a path is none or comes twice, the paths are too much together"),
-    (r"^request_id was used for other paths", "was used for other paths whose lease is held"),
-    (r"^request_id was used for another change", "the `request_id` was used for another change"),
+    (r"^url must be a URL", "The https URL that receives events, 1 to 2048 characters, without user information"),
+    (r"^secret must be", "`whsec_` followed by 24 to 64 random bytes in base64"),
+    (r"^paths\[\d+\] .* (must|exceeds the 4 MiB limit)", "a path is invalid or duplicated, the paths exceed the total size limit"),
+    (r"^request_id belongs to a held lease", "belongs to a held lease on different paths"),
+    (r"^request_id was used for another change", "the `request_id` was used for a different change"),
 ]
 
 # negative_data_rejection wants all refused that does not fit the schema. The contract allows the first of these in words. The second, bytes as a
 # list of numbers, it does not; but releases have taken it, and a minor release tightens nothing (ADR-0025).
-TOKEN_AS_TEXT = "A decimal string of the number is read as the number"
+TOKEN_AS_TEXT = "A decimal string is also accepted"
 TAKEN = re.compile(rb'"fencing_tokens?": (\[[^\]]*)?"\d+"|"body": \[')
 # Releases have also taken a number in a query that is empty, as one that is left out; and 1.0, which later drafts of JSON Schema call an integer too.
 WRONG_IN_QUERY = re.compile(r"parameter `(\w+)` in query - violates `type`")
@@ -45,8 +45,8 @@ NUMBER_WITH_POINT = re.compile(rb": (-?\d+[.e][-+e\d]+)[,}]")
 
 # ensure_resource_availability takes an attestation for a part of its job, which is there from the start; and wants a new job found by
 # a call that only its holder may make.
-MAY_HAVE_NONE = "or it has no attestation"
-MAY_NOT_HOLD = "No job has this id, or the caller does not hold it"
+MAY_HAVE_NONE = "or has no attestation"
+MAY_NOT_HOLD = "The job does not exist, or the caller does not currently hold it"
 
 # allow_header_conformance does not see that GET /v1/jobs/claim is getJob, of a job that there is not. AllowTest holds each path to its Allow.
 ALSO_A_JOB = re.compile(r"/v1/jobs/\w+")

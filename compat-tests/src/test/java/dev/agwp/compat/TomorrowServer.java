@@ -65,7 +65,7 @@ public final class TomorrowServer implements AutoCloseable {
 
   /** Whether later releases may add values: the contract says so, or says that the property is as another one. */
   static boolean isOpen(String message, String name, JsonNode property) {
-    return property.has("x-extensible-enum") || property.path("description").asText().contains("or a word of a later release")
+    return property.has("x-extensible-enum") || property.path("description").asText().contains("Later releases may add values")
         || property.path("description").asText().equals("As in `Problem`.") && isOpen("Problem", name, properties("Problem").path(name));
   }
 

@@ -72,7 +72,7 @@ final class WrongUseTest {
   void a_url_that_is_none_or_has_too_much_is_told_alike_in_every_language() {
     assertThat(told(enqueue("localhost:8080"))).allSatisfy(
         (language, said) -> assertThat(said).as(language).contains("the server must be an http or https URL such as http://127.0.0.1:8080, got "));
-    assertThat(wordings(enqueue(SharedServer.uri() + "/v1"))).singleElement().asString().contains("the URL of the server without /v1");
+    assertThat(wordings(enqueue(SharedServer.uri() + "/v1"))).singleElement().asString().contains("the server URL without /v1");
   }
 
   @Test
@@ -91,7 +91,7 @@ final class WrongUseTest {
 
   /** The second is refused before it has been read. */
   @ParameterizedTest
-  @CsvSource({"300000, keep what is larger elsewhere", "5000000, the request body must be at most"})
+  @CsvSource({"300000, store larger data elsewhere", "5000000, the request body must be at most"})
   void a_payload_that_is_too_large_is_told_in_the_words_of_the_server_in_every_language(int bytes, String words) {
     ObjectNode order = enqueue(SharedServer.uri().toString());
     order.withObject("/request/payload").put("text", "x".repeat(bytes));

@@ -308,7 +308,7 @@ final class AgwpClientTest {
     AgwpException refused = catchThrowableOfType(AgwpException.class,
         () -> client.heartbeatJob(job.getJobId(), new HeartbeatJobRequest().worker("w")));
 
-    assertThat(refused).isNotInstanceOf(LostClaimException.class).hasMessageContaining("send the attempts");
+    assertThat(refused).isNotInstanceOf(LostClaimException.class).hasMessageContaining("send the job's attempts");
     assertThat(refused.reason()).isEqualTo("fencing_token_required");
     client.heartbeatJob(job.getJobId(), new HeartbeatJobRequest().worker("w").fencingToken(1L));
   }

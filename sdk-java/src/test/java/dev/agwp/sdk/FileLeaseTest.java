@@ -248,7 +248,7 @@ final class FileLeaseTest {
 
     held.get().close();
 
-    assertThat(losses).singleElement().asString().contains("an overlapping lease was given");
+    assertThat(losses).singleElement().asString().contains("an overlapping lease has since been granted");
     assertThat(held.get().isLost()).isTrue();
   }
 

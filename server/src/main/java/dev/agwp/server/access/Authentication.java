@@ -100,7 +100,7 @@ public final class Authentication implements ContainerRequestFilter {
     Caller caller = callerFrom(ClientConnection.address(request), credentials(request), certified(request));
     checkScopes(caller, OF_OTHER_RESOURCES);
     if (!caller.queues().areAll()) {
-      throw new ApiException(PERMISSION_DENIED, "this credential is for " + caller.queues() + " only, and this tells of all queues");
+      throw new ApiException(PERMISSION_DENIED, "this credential is for " + caller.queues() + " only, but this endpoint covers all queues");
     }
   }
 
@@ -108,14 +108,14 @@ public final class Authentication implements ContainerRequestFilter {
     int waitSeconds = requests.count(principal);
     if (waitSeconds > 0) {
       throw new ApiException(RESOURCE_EXHAUSTED, "the principal " + principal + " makes more than " + options.requestsPerSecond()
-          + " requests a second; wait as Retry-After says").retryAfter(waitSeconds);
+          + " requests per second; retry after the delay in Retry-After").retryAfter(waitSeconds);
     }
   }
 
   private static void checkScopes(Caller caller, Set<Scope> needed) {
     for (Scope scope : needed) {
       if (!caller.scopes().contains(scope)) {
-        throw new ApiException(PERMISSION_DENIED, "this credential of " + caller.principal() + " is without the scope " + scope.word());
+        throw new ApiException(PERMISSION_DENIED, "this credential of " + caller.principal() + " lacks the scope " + scope.word());
       }
     }
   }

@@ -46,7 +46,7 @@ final class BadCredentials {
     int waitSeconds = ofAddress.look(network);
     if (waitSeconds > 0 && good.getIfPresent(hash) == null) {
       throw new ApiException(RESOURCE_EXHAUSTED, "more than " + perMinute
-          + " bad credentials a minute came from this address; wait as Retry-After says").retryAfter(waitSeconds);
+          + " invalid credentials per minute came from this address; retry after the delay in Retry-After").retryAfter(waitSeconds);
     }
     try {
       Caller caller = check.get();

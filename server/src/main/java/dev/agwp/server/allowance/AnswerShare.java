@@ -93,7 +93,7 @@ public final class AnswerShare {
     synchronized (memory) {
       long all = bytes + rowBytes;
       if (all > SURE_BYTES && !rows.contains(rowId) && !memory.allows(this, all * MEMORY_PER_BYTE)) {
-        throw new ApiException(UNAVAILABLE, "large answers take all memory that there is for them; nothing was done, send it again, or ask for less");
+        throw new ApiException(UNAVAILABLE, "the memory limit for large responses is reached; nothing was done, retry or request less data");
       }
       hold(rowId, rowBytes);
     }
@@ -110,7 +110,7 @@ public final class AnswerShare {
     }
     apart = fileBytes * Unread.MEMORY_PER_BYTE_MAX;
     if (!memory.takesFile(this)) {
-      throw new ApiException(UNAVAILABLE, "too many fetch large files at once, or do not read them; ask again");
+      throw new ApiException(UNAVAILABLE, "too many large downloads are in progress or stalled; try again");
     }
   }
 
@@ -125,7 +125,7 @@ public final class AnswerShare {
     }
     apart = answerBytes * Unread.MEMORY_PER_BYTE_MAX;
     if (!memory.takesRead(this)) {
-      throw new ApiException(UNAVAILABLE, "too many fetch large answers at once, or do not read them; ask again");
+      throw new ApiException(UNAVAILABLE, "too many large responses are in progress or stalled; try again");
     }
   }
 

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 /** Lets only so many of the calls that take long use the database at once, in the order in which they came (ADR-0063). */
 public final class Bulkhead {
   private static final ApiException FULL =
-      new ApiException(UNAVAILABLE, "the database is busy with other calls that take long; nothing was done, try again");
+      new ApiException(UNAVAILABLE, "the database is busy with other long-running calls; nothing was done, try again");
 
   private final Semaphore places;
   private final long waitMsMax;

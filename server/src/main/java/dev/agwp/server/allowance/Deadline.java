@@ -145,7 +145,7 @@ public final class Deadline {
   }
 
   static ApiException tooLate() {
-    return new ApiException(UNAVAILABLE, "the call could not be answered in time and may have been applied; repeat it where that is safe");
+    return new ApiException(UNAVAILABLE, "the call timed out and may have been applied; retry only if it is idempotent");
   }
 
   /** This thread waits for that connection from now on, or for none. */

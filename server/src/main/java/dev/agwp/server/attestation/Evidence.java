@@ -72,17 +72,17 @@ public record Evidence(
       objections.put(OLD_STATEMENT, notWhatItSays("the in-toto Statement must have the _type " + Statement.TYPE));
     }
     if (statement.jobId() != null && !statement.jobId().equals(jobId)) {
-      objections.put(OTHER_JOB, mismatch("names another job than " + jobId + ": attest the job that is completed"));
+      objections.put(OTHER_JOB, mismatch("names a job other than " + jobId + ": attest the job being completed"));
     }
     if (statement.principal() != null && !statement.principal().equals(principal)) {
-      objections.put(OTHER_PRINCIPAL, mismatch("names another principal than the caller, which is " + principal));
+      objections.put(OTHER_PRINCIPAL, mismatch("names a principal other than the caller, which is " + principal));
     }
     return new Evidence(stored, statement, enveloped, keyIds, Set.copyOf(objections.keySet()),
         objections.values().stream().findFirst().orElse(null));
   }
 
   private static ApiException notWhatItSays(String why) {
-    return new ApiException(INVALID_ARGUMENT, FIELD + " is not what its media_type says: " + why).at(FIELD);
+    return new ApiException(INVALID_ARGUMENT, FIELD + " does not match its media_type: " + why).at(FIELD);
   }
 
   /** The refusal of a statement that is about something else. @param what it does, after the field's name */

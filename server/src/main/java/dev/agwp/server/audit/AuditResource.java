@@ -32,7 +32,7 @@ public final class AuditResource implements AuditApi {
   private static void refuseWhoMaySeeSomeQueues() {
     Caller caller = Caller.of(CurrentRequest.get());
     if (!caller.queues().areAll()) {
-      throw new ApiException(PERMISSION_DENIED, "this credential is for " + caller.queues() + " only, and the audit log tells of all queues");
+      throw new ApiException(PERMISSION_DENIED, "this credential is for " + caller.queues() + " only, but the audit log covers all queues");
     }
   }
 }

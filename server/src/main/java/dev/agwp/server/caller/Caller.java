@@ -56,14 +56,14 @@ public record Caller(String principal, Set<Scope> scopes, NamePatterns queues, S
   public void checkScope(String field, Scope needed) {
     if (!scopes.contains(needed)) {
       throw new ApiException(PERMISSION_DENIED,
-          field + " needs the scope " + needed.word() + ", which this credential of " + principal + " is without").at(field);
+          field + " needs the scope " + needed.word() + ", which this credential of " + principal + " lacks").at(field);
     }
   }
 
   /** @throws ApiException {@code permission_denied} when this caller has nothing to do with the queue that the field names */
   public void checkQueue(String field, String queue) {
     if (!queues.allow(queue)) {
-      throw new ApiException(PERMISSION_DENIED, field + " must be a queue of this credential, which is for " + queues + ", got " + Quoted.text(queue))
+      throw new ApiException(PERMISSION_DENIED, field + " is not allowed: this credential is for " + queues + ", got " + Quoted.text(queue))
           .at(field);
     }
   }
@@ -73,7 +73,7 @@ public record Caller(String principal, Set<Scope> scopes, NamePatterns queues, S
     if (queue != null) {
       checkQueue(field, queue);
     } else if (!queues.areAll()) {
-      throw new ApiException(PERMISSION_DENIED, field + " must be given: this credential is for " + queues + " only").at(field);
+      throw new ApiException(PERMISSION_DENIED, field + " is required: this credential is for " + queues + " only").at(field);
     }
   }
 

@@ -83,7 +83,8 @@ public final class EventWaiters implements AutoCloseable {
   /** @throws ApiException {@code resource_exhausted} when no more may wait */
   void checkRoom() {
     if (!hasRoom()) {
-      throw new ApiException(RESOURCE_EXHAUSTED, WAITERS_MAX + " calls wait for events already; try again, or ask for JSON with wait_seconds 0");
+      throw new ApiException(RESOURCE_EXHAUSTED,
+          WAITERS_MAX + " calls are already waiting for events; try again, or ask for JSON with wait_seconds 0");
     }
   }
 

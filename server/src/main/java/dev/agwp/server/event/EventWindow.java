@@ -31,7 +31,7 @@ public record EventWindow(List<AuditEvent> events, long lastSeq) {
     }
     if (after > 0 && rows.get(0).seq() > after + 1) {
       throw new ApiException(NOT_FOUND, "events " + (after + 1) + " to " + (rows.get(0).seq() - 1)
-          + " are no longer kept; go on with after 0, from the oldest there is").because(Reason.REMOVED);
+          + " are no longer kept; set after to 0 to continue from the oldest retained event").because(Reason.REMOVED);
     }
     return new EventWindow(rows.stream().map(EventRow::toMessage).toList(), rows.get(rows.size() - 1).seq());
   }

@@ -31,11 +31,11 @@ import org.glassfish.grizzly.http.server.RequestExecutorProvider;
  */
 final class Admission implements RequestExecutorProvider, Workers {
   static final ApiException TOO_MANY =
-      new ApiException(UNAVAILABLE, "more calls come than this server can answer; nothing was done, send it again");
+      new ApiException(UNAVAILABLE, "this server is overloaded; nothing was done, send it again");
   /** The name of the transport on which nothing but probes are served. */
   static final String PROBE_PORT = "agwp-probes";
 
-  private static final ApiException NO_PROBE = new ApiException(NOT_FOUND, "this port has /healthz and /readyz alone; call the one of --port");
+  private static final ApiException NO_PROBE = new ApiException(NOT_FOUND, "this port serves only /healthz and /readyz; the API is on --port");
   private static final int HEALTH_THREADS = 2;
   /** So many scrapes at once go with holders. More would take the threads that are left to those. */
   private static final int SCRAPES_FIRST_MAX = 4;

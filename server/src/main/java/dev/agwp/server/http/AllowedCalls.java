@@ -51,7 +51,7 @@ final class AllowedCalls implements ValidationInterceptor {
       if (faults.size() > FAULTS_MAX) {
         // Jersey asks no mapper about another exception from here.
         throw new MappableException(new ApiException(INVALID_ARGUMENT, faults.get(0).getField() + " " + faults.get(0).getMessage()
-            + " (and more than errors can hold, which has the first " + FAULTS_MAX + ")", faults.subList(0, FAULTS_MAX)));
+            + " (and more; errors lists only the first " + FAULTS_MAX + ")", faults.subList(0, FAULTS_MAX)));
       }
     }
   }

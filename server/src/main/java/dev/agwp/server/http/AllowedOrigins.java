@@ -91,7 +91,7 @@ public final class AllowedOrigins {
     if (origins.isEmpty() || reads || isListed(request) || !isOfAnotherOrigin(request)) {
       return null;
     }
-    return new ApiException(PERMISSION_DENIED, "pages of this origin may not call this server; its operator can name it with --allow-origin");
+    return new ApiException(PERMISSION_DENIED, "this origin is not allowed (CORS); the operator can allow it with --allow-origin");
   }
 
   private boolean applyTo(Request request) {

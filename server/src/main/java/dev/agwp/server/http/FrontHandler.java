@@ -191,7 +191,7 @@ final class FrontHandler extends HttpHandler {
     }
     // Grizzly answers so what comes on a connection that is still open while it stops.
     return status == UNAVAILABLE.status()
-        ? new ApiException(UNAVAILABLE, "this server is stopping and has not looked at the request; send it again")
+        ? new ApiException(UNAVAILABLE, "this server is stopping and did not process the request; send it again")
         : new ApiException(INTERNAL, "the server failed");
   }
 
@@ -231,7 +231,7 @@ final class FrontHandler extends HttpHandler {
     }
     String coding = request.getHeader(Header.ContentEncoding);
     if (coding != null && !coding.equalsIgnoreCase("identity")) {
-      return new ApiException(UNSUPPORTED_MEDIA_TYPE, "Content-Encoding must be absent: bodies are read as they come");
+      return new ApiException(UNSUPPORTED_MEDIA_TYPE, "Content-Encoding must be absent: compressed request bodies are not supported");
     }
     return null;
   }

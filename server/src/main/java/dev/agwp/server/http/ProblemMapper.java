@@ -90,7 +90,8 @@ public final class ProblemMapper implements ExceptionMapper<Throwable> {
   }
 
   static ApiException noSuchPath() {
-    return new ApiException(NOT_FOUND, "no operation has this path; give a client the URL of the server without /v1, and see /docs for what it has");
+    return new ApiException(NOT_FOUND,
+        "no operation has this path; configure clients with the server URL without /v1, and see /docs for the operations");
   }
 
   private ApiException internal(Throwable thrown) {

@@ -41,7 +41,7 @@ final class RepeatedParameters implements ContainerRequestFilter {
     for (String name : names) {
       int times = query.getOrDefault(name, List.of()).size();
       if (times > 1) {
-        errors.add(new FieldError().field(name).message("must come once, came " + times + " times"));
+        errors.add(new FieldError().field(name).message("must appear only once, but appeared " + times + " times"));
       }
     }
     if (!errors.isEmpty()) {

@@ -102,7 +102,7 @@ public final class EnqueueJob {
   public NewJob newJob(Caller caller, EnqueueJobRequest request, String within) {
     Integer delayMax = request.getRetryDelayMaxSeconds();
     if (delayMax != null && (request.getRetryDelaySeconds() == null || request.getRetryDelaySeconds() > delayMax)) {
-      throw new ApiException(INVALID_ARGUMENT, within + "retry_delay_max_seconds needs a retry_delay_seconds that is not greater")
+      throw new ApiException(INVALID_ARGUMENT, within + "retry_delay_max_seconds requires retry_delay_seconds and must not be less than it")
           .at(within + "retry_delay_max_seconds");
     }
     Map<String, Object> payload = request.getPayload() == null ? JsonObject.read("{}") : request.getPayload();
@@ -183,7 +183,8 @@ public final class EnqueueJob {
         return new Found(stored.get(0), true);
       }
     }
-    throw new ApiException(UNAVAILABLE, "jobs with the unique key " + Quoted.text(job.uniqueKey()) + " come and go too fast; try again");
+    throw new ApiException(UNAVAILABLE,
+        "jobs with the unique key " + Quoted.text(job.uniqueKey()) + " are being created and finished concurrently; try again");
   }
 
   private void announce(List<Found> jobs) {

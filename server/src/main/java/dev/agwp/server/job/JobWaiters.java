@@ -35,7 +35,7 @@ public final class JobWaiters implements AutoCloseable {
   /** Answered when the job has ended, or after so many seconds. */
   CompletionStage<Boolean> untilEnded(String jobId, int waitSeconds, BooleanSupplier callerGone) {
     if (waiters.waiting() >= WAITERS_MAX) {
-      throw new ApiException(RESOURCE_EXHAUSTED, WAITERS_MAX + " calls wait for jobs already; try again or with wait_seconds 0");
+      throw new ApiException(RESOURCE_EXHAUSTED, WAITERS_MAX + " calls are already waiting for jobs; retry, or set wait_seconds to 0");
     }
     Waiter<Boolean> waiter = new Waiter<>(List.of(jobId), callerGone);
     waiters.add(waiter);

@@ -37,7 +37,7 @@ final class ManyCalls {
       Integer before = places.put(calls.get(i).call().jobId(), i);
       if (before != null) {
         throw new ApiException(INVALID_ARGUMENT,
-            place + ".job_id is that of " + list + "[" + before + "] too; send one call for each job").at(place + ".job_id");
+            place + ".job_id duplicates " + list + "[" + before + "]; send one entry per job").at(place + ".job_id");
       }
     }
     return calls;

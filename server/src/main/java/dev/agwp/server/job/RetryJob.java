@@ -40,7 +40,7 @@ public final class RetryJob {
         return retry(tx, caller, jobId);
       });
     } catch (UniqueViolation keyTaken) {
-      throw new ApiException(ALREADY_EXISTS, "another job with the unique key of job " + jobId + " is alive on its queue");
+      throw new ApiException(ALREADY_EXISTS, "another job with the unique key of job " + jobId + " is still queued or claimed");
     }
     signals.mayBeClaimable(retried.queue());
     return retried.toMessage();

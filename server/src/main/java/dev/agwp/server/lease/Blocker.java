@@ -15,7 +15,7 @@ import dev.agwp.server.problem.Reason;
  */
 public record Blocker(int place, String path, String holder, Long expiresAt) {
   ApiException refusal(Acquiring asked) {
-    String how = expiresAt == null ? "which " + holder + " waits for since before this call"
+    String how = expiresAt == null ? "which " + holder + " is already waiting for"
         : "which " + holder + " holds until " + Timestamps.text(expiresAt);
     return new ApiException(FAILED_PRECONDITION,
         RepoPath.field(place) + " " + asked.paths().get(place) + " overlaps " + path + ", " + how + "; nothing was leased")

@@ -105,7 +105,7 @@ public final class LeaseWaiters implements AutoCloseable {
     int more = asked.bytes();
     if (bytes.addAndGet(more) > BYTES_MAX) {
       bytes.addAndGet(-more);
-      throw new ApiException(RESOURCE_EXHAUSTED, "too many paths are waited for already; try again or with wait_seconds 0");
+      throw new ApiException(RESOURCE_EXHAUSTED, "calls are already waiting for too many paths; retry, or set wait_seconds to 0");
     }
   }
 
@@ -227,7 +227,7 @@ public final class LeaseWaiters implements AutoCloseable {
   private void stop(List<LeaseWaiter> some) {
     dropOfUnanswered(some);
     some.forEach(waiter -> waiter.refuse(
-        new ApiException(UNAVAILABLE, "this server is stopping and lets nobody wait; nothing was leased, send the request again")));
+        new ApiException(UNAVAILABLE, "this server is stopping and cannot wait for the lease; nothing was leased, send the request again")));
   }
 
   private void dropOfUnanswered(List<LeaseWaiter> some) {

@@ -21,21 +21,21 @@ final class LostLease {
   static ApiException explain(Transaction tx, LeaseCall call, LeaseRow lease) {
     if (lease == null) {
       return Removed.LEASE.isAsOld(tx, call.leaseId())
-          ? new ApiException(NOT_FOUND, "lease " + call.leaseId() + " is no longer kept: leases as old as it are removed some time after they end")
+          ? new ApiException(NOT_FOUND, "lease " + call.leaseId() + " is no longer kept: retention deletes finished leases of this age")
               .because(REMOVED)
           : new ApiException(NOT_FOUND, "no lease has the id " + call.leaseId()).because(UNKNOWN_LEASE);
     }
     if (!lease.holder().equals(call.holder())) {
-      return lost(call, NOT_HOLDER, "somebody else does");
+      return lost(call, NOT_HOLDER, "it has another holder");
     }
     if (lease.fencingToken() != call.fencingToken()) {
       // Never the right number: whoever has lost its lease must not be able to go on with another's.
-      return lost(call, STALE_FENCING_TOKEN, "its fencing_token is of another lease");
+      return lost(call, STALE_FENCING_TOKEN, "the fencing_token does not match the lease");
     }
     if (lease.isReleased()) {
       return lost(call, LEASE_RELEASED, "it was released");
     }
-    return lost(call, STALE_FENCING_TOKEN, "it expired, and an overlapping lease was given since");
+    return lost(call, STALE_FENCING_TOKEN, "it expired, and an overlapping lease has since been granted");
   }
 
   private static ApiException lost(LeaseCall call, Reason reason, String why) {

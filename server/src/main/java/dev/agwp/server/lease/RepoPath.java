@@ -29,11 +29,11 @@ public final class RepoPath {
       String fault = fault(paths.get(i));
       Integer before = places.putIfAbsent(paths.get(i), i);
       if (fault == null && before != null) {
-        fault = "must name another path than paths[" + before + "]";
+        fault = "must not duplicate paths[" + before + "]";
       }
       if (fault == null) {
         bytes += PathRange.overlapping(i, paths.get(i)).stream().mapToInt(PathRange::bytes).sum();
-        fault = bytes > REQUEST_BYTES_MAX ? "is too much with the paths before it and the folders of all: more than 4 MiB; send fewer" : null;
+        fault = bytes > REQUEST_BYTES_MAX ? "exceeds the 4 MiB limit on all paths and their parent directories; send fewer paths" : null;
       }
       if (fault != null) {
         throw new ApiException(INVALID_ARGUMENT, field(i) + " " + Quoted.text(paths.get(i)) + " " + fault).at(field(i));

@@ -72,7 +72,7 @@ public record SetUp(boolean readOnly, String encoding, boolean commitsWait, bool
     }
     if (notGranted != null) {
       warnings.add("this role lacks rights to " + notGranted + ", so calls of a server that has it fail. "
-          + "See \"Your PostgreSQL\" in operating.md for the grants.");
+          + "See \"Privileges\" in postgresql.md for the grants.");
     }
     if (withRowSecurity != null) {
       warnings.add("row level security is on for " + withRowSecurity + ". What it hides counts as not there: jobs, tokens, evidence for the archive. "

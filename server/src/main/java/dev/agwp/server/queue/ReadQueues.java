@@ -51,7 +51,7 @@ public final class ReadQueues {
   }
 
   static ApiException unknown(String name) {
-    return new ApiException(NOT_FOUND, "no job was ever put on a queue named " + name + "; check the name, or enqueue a job there first");
+    return new ApiException(NOT_FOUND, "there is no queue named " + name + "; check the name, or enqueue a job there first");
   }
 
   /** One page of the queues with such names, in the order of the names. */

@@ -91,7 +91,7 @@ public final class UpdateQueue {
       return;
     }
     if (other.equals(name)) {
-      throw new ApiException(INVALID_ARGUMENT, "dead_letter_queue must be another queue than " + name).at("dead_letter_queue");
+      throw new ApiException(INVALID_ARGUMENT, "dead_letter_queue must be a queue other than " + name).at("dead_letter_queue");
     }
     caller.checkScope("dead_letter_queue", Scope.ENQUEUE);
     caller.checkQueue("dead_letter_queue", other);

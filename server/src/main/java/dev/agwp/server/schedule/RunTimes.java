@@ -51,12 +51,13 @@ final class RunTimes {
   /** @throws ApiException {@code invalid_argument} when the expression is none, or the zone unknown */
   static RunTimes of(String cron, String timeZone) {
     if (!knows(timeZone)) {
-      throw new ApiException(INVALID_ARGUMENT, "the Java of this server does not know the time zone " + timeZone
-          + "; send another time_zone, or have it updated").at("time_zone");
+      throw new ApiException(INVALID_ARGUMENT, "this server's Java runtime does not know the time zone " + timeZone
+          + "; send another time_zone, or update the runtime").at("time_zone");
     }
     if (cron.contains("|")) {
       // The library's own way to join expressions, of which it then cannot tell the hours.
-      throw new ApiException(INVALID_ARGUMENT, "cron must be one expression, with a schedule for each, got " + Quoted.text(cron)).at("cron");
+      throw new ApiException(INVALID_ARGUMENT,
+          "cron must be one expression (create a separate schedule for each), got " + Quoted.text(cron)).at("cron");
     }
     try {
       // To the library SUN is 7, with which no range can begin. And by a Turkish locale it would not make FRI of fri.

@@ -136,7 +136,7 @@ public final class ScheduledRuns implements AutoCloseable {
   private Optional<EnqueueJobRequest> nextJob(ScheduleRow schedule) {
     if (!RunTimes.knows(schedule.timeZone())) {
       if (unknownZones.add(schedule.timeZone())) {
-        LOG.warn("the Java of this server does not know the time zone {}, so it leaves schedules such as {} to other servers; update it",
+        LOG.warn("this server's Java runtime does not know the time zone {}, so it leaves schedules such as {} to other servers; update it",
             schedule.timeZone(), schedule.name());
       }
       return Optional.empty();

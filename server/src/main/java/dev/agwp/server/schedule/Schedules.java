@@ -76,7 +76,7 @@ final class Schedules {
 
   Schedule update(Caller caller, String name, UpdateScheduleRequest request) {
     if (request.getTimeZone() != null && !RunTimes.knows(request.getTimeZone())) {
-      throw new ApiException(INVALID_ARGUMENT, "time_zone must be a name that the Java of this server knows, such as Europe/Berlin or UTC, got "
+      throw new ApiException(INVALID_ARGUMENT, "time_zone must be an IANA time zone known to this server, such as Europe/Berlin or UTC, got "
           + Quoted.text(request.getTimeZone())).at("time_zone");
     }
     String job = request.getJob() == null ? null : checked(caller, request.getJob());
@@ -114,7 +114,7 @@ final class Schedules {
     boolean keepsNext = sameTimes && (paused || !before.paused());
     Long next = keepsNext ? before.nextAt() : RunTimes.of(cron, timeZone).after(now);
     if (next == null && !keepsNext) {
-      throw new ApiException(INVALID_ARGUMENT, "cron must name a day that there is, got " + cron).at("cron");
+      throw new ApiException(INVALID_ARGUMENT, "cron must match a date that exists, got " + cron).at("cron");
     }
     boolean isDue = before != null && before.nextAt() != null && before.nextAt() <= now;
     if (isDue && (sameTimes || isSameJob(job, before) || RunTimes.of(cron, timeZone).has(before.nextAt()))) {
@@ -138,10 +138,10 @@ final class Schedules {
   private String checked(Caller caller, EnqueueJobRequest job) {
     caller.checkQueue("job.queue", job.getQueue());
     if (job.getRunAt() != null) {
-      throw new ApiException(INVALID_ARGUMENT, "job.run_at must be left out: cron says when").at("job.run_at");
+      throw new ApiException(INVALID_ARGUMENT, "job.run_at must be omitted: cron sets the run time").at("job.run_at");
     }
     if (JobGraph.isAmong(List.of(enqueue.newJob(caller, job, "job.")))) {
-      throw new ApiException(INVALID_ARGUMENT, "job must be without name and after: let its worker enqueue the graph").at("job");
+      throw new ApiException(INVALID_ARGUMENT, "job must not set name or after: have its worker enqueue the dependent jobs").at("job");
     }
     database.checkRoom();
     String text = text(job);

@@ -193,7 +193,7 @@ public final class Database implements AutoCloseable {
    */
   public void checkRoom() {
     if (reserve != null && reserve.isUsedUp()) {
-      throw new ApiException(UNAVAILABLE, "the disk of the database is almost full, and what is left is kept for jobs to end and be removed; "
+      throw new ApiException(UNAVAILABLE, "the disk of the database is almost full, and the rest is reserved for finishing and deleting jobs; "
           + "its operator must free space");
     }
   }
@@ -361,7 +361,8 @@ public final class Database implements AutoCloseable {
         throw failed;
       }
       warn(cause);
-      throw new ApiException(UNAVAILABLE, "the database broke off at the end of the call, which may have been applied; repeat it where that is safe");
+      throw new ApiException(UNAVAILABLE,
+          "the database connection failed during commit, so the call may have been applied; retry only if it is idempotent");
     }
   }
 

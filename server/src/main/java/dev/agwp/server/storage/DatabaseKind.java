@@ -264,7 +264,7 @@ public enum DatabaseKind {
   /** As callers are told it, where {@link #isUnavailable}. */
   static String whyUnavailable(SQLException cause) {
     if (isReadOnly(cause)) {
-      return "the database is read-only, as a standby or a file of another user is; try again, or tell its operator";
+      return "the database is read-only (for example, a standby or another user's file); try again, or contact the operator";
     }
     return isDiskFull(cause) ? "the disk of the database is full; its operator must free space"
         : "the database cannot be reached or is too busy; try again";

@@ -34,8 +34,8 @@ public record Destinations(NamePatterns hosts, List<Network> networks) {
     URI uri = parsed(url);
     if (uri == null || uri.getHost() == null || uri.getUserInfo() != null || uri.getPort() == 0 || uri.getPort() > PORT_MAX
         || !"https".equals(uri.getScheme()) && !"http".equals(uri.getScheme())) {
-      throw new ApiException(INVALID_ARGUMENT, "url must be an address such as https://ci.example/agwp, without a user, and with a host of "
-          + "ASCII and no _, got " + Quoted.text(url)).at("url");
+      throw new ApiException(INVALID_ARGUMENT, "url must be a URL such as https://ci.example/agwp, without user information, and with an "
+          + "ASCII host name without underscores, got " + Quoted.text(url)).at("url");
     }
     if (!hosts.allow(uri.getHost().toLowerCase(Locale.ROOT))) {
       throw new ApiException(PERMISSION_DENIED, "url must be on a host that this server may send to; its operator can start it with --webhook-host "
@@ -63,7 +63,7 @@ public record Destinations(NamePatterns hosts, List<Network> networks) {
         .filter(address -> secure && Network.isPublic(address) || networks.stream().anyMatch(network -> network.contains(address))).toList();
     if (allowed.isEmpty()) {
       throw new IOException(uri.getHost() + (secure ? " has no public address" : " would be called without TLS")
-          + ", and is in no --webhook-network of this server");
+          + ", and is outside this server's --webhook-network ranges");
     }
     return allowed;
   }

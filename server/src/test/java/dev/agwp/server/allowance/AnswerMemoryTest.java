@@ -148,7 +148,7 @@ final class AnswerMemoryTest {
       share.isWritten();
     }
 
-    assertThatThrownBy(() -> waiting(memory).needToRead(MEGABYTE / 5)).hasMessageContaining("do not read them");
+    assertThatThrownBy(() -> waiting(memory).needToRead(MEGABYTE / 5)).hasMessageContaining("large responses are in progress or stalled");
     waiting(memory).needToRead(MEGABYTE / 10);
   }
 

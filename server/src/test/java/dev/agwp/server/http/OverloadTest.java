@@ -208,7 +208,7 @@ final class OverloadTest {
       IntStream.range(0, MANY).forEach(i -> heartbeatUntil(enough, api, jobId));
       try {
         await().pollInterval(ofMillis(10)).atMost(ofSeconds(20)).until(() -> api.getLater("/v1/jobs/" + jobId).get(3_500, TimeUnit.MILLISECONDS)
-            .text().contains("more calls come"));
+            .text().contains("this server is overloaded"));
       } finally {
         enough.complete(null);
       }

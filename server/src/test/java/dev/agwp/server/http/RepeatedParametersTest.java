@@ -66,9 +66,9 @@ final class RepeatedParametersTest {
       answer.refused(400, "invalid_argument");
       assertThat(answer.json().get("errors")).as(twice).hasSize(1);
       assertThat(answer.json().at("/errors/0/field").asText()).isEqualTo(name);
-      assertThat(answer.json().get("detail").asText()).isEqualTo(name + " must come once, came 2 times");
+      assertThat(answer.json().get("detail").asText()).isEqualTo(name + " must appear only once, but appeared 2 times");
     }
-    assertThat(api.get(once).status() == 400 ? api.get(once).json().get("detail").asText() : "").doesNotContain("must come once");
+    assertThat(api.get(once).status() == 400 ? api.get(once).json().get("detail").asText() : "").doesNotContain("must appear only once");
     assertThat(DATABASE.everything()).isEqualTo(before);
   }
 

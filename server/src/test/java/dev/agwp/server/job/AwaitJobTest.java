@@ -88,7 +88,7 @@ final class AwaitJobTest {
       AtomicBoolean isGone = new AtomicBoolean();
       try (waiters) {
         IntStream.range(0, 10_000).forEach(i -> waiters.untilEnded("j", 60, () -> i > 0 && isGone.get()));
-        assertThatThrownBy(() -> waiters.untilEnded("j", 60, () -> false)).hasMessageContaining("10000 calls wait for jobs already");
+        assertThatThrownBy(() -> waiters.untilEnded("j", 60, () -> false)).hasMessageContaining("10000 calls are already waiting for jobs");
 
         isGone.set(true);
         await().until(() -> waiters.waiting() == 1);

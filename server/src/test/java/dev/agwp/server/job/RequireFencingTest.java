@@ -56,7 +56,7 @@ final class RequireFencingTest {
             : api.call(operation, jobId, "w1", none);
         answer.refused(409, "failed_precondition");
         assertThat(answer.json().get("reason").asText()).isEqualTo("fencing_token_required");
-        assertThat(answer.json().get("detail").asText()).startsWith(who + " requires a fencing_token: send the attempts");
+        assertThat(answer.json().get("detail").asText()).startsWith(who + " requires a fencing_token: send the job's attempts");
         assertThat(database.everything()).isEqualTo(before);
       }
     }

@@ -73,7 +73,7 @@ final class LeaseWaitTest {
     Api.Answer refused = leases.acquire("carol", List.of("b/c"));
     refused.refused(409, "failed_precondition");
     assertThat(refused.json().get("reason").asText()).isEqualTo("lease_held");
-    assertThat(refused.json().get("detail").asText()).contains("local|bob").contains("waits");
+    assertThat(refused.json().get("detail").asText()).contains("local|bob").contains("is already waiting");
     assertThat(database.everything()).isEqualTo(before);
     CompletableFuture<Api.Answer> dave = leases.acquireLater("dave", List.of("b/c"), WAIT);
     awaitTickets(database, 2);
@@ -301,7 +301,7 @@ final class LeaseWaitTest {
     Function<List<String>, String> refusal = paths -> leases.acquire("alice", paths).json().get("detail").asText();
 
     assertThat(refusal.apply(List.of("free", "src/", "lock"))).startsWith("paths[1] src/ overlaps src/c, which local|carol holds until");
-    assertThat(refusal.apply(List.of("src/a", "docs/x/y", "lock"))).startsWith("paths[1] docs/x/y overlaps docs/, which local|bob waits for");
+    assertThat(refusal.apply(List.of("src/a", "docs/x/y", "lock"))).startsWith("paths[1] docs/x/y overlaps docs/, which local|bob is already waiting for");
     assertThat(refusal.apply(List.of("lock", "src/"))).startsWith("paths[0] lock overlaps lock, which local|erin holds until");
   }
 
@@ -314,7 +314,7 @@ final class LeaseWaitTest {
     awaitTickets(database, 1);
 
     leases.release(first).ok();
-    assertThat(leases.acquire("dave", List.of("a")).json().get("detail").asText()).contains("local|carol waits");
+    assertThat(leases.acquire("dave", List.of("a")).json().get("detail").asText()).contains("local|carol is already waiting");
     leases.release(second).ok();
 
     assertThat(granted(both).get("fencing_token").asLong()).isEqualTo(3);

@@ -52,7 +52,7 @@ final class PathRulesTest {
   void a_path_stands_once_in_a_request_and_there_are_1_to_1000(TestDatabase database) {
     Leases leases = Leases.of(database.serve());
 
-    refusedAt(leases.acquire("alice", List.of("a", "b", "a")), 2, "another path than paths[0]");
+    refusedAt(leases.acquire("alice", List.of("a", "b", "a")), 2, "must not duplicate paths[0]");
     leases.acquire("alice", List.of()).refused(400, "invalid_argument");
     leases.acquire("alice", IntStream.range(0, 1001).mapToObj(i -> "f" + i).toList()).refused(400, "invalid_argument");
     assertThat(database.everything()).isEmpty();
@@ -72,8 +72,8 @@ final class PathRulesTest {
 
     leases.acquire("alice", usual).ok();
     leases.acquire("alice", deep.subList(0, 59)).ok();
-    refusedAt(leases.acquire("bob", deep), 59, "too much");
-    refusedAt(leases.integrate("alice", List.of(2L), deep), 59, "too much");
+    refusedAt(leases.acquire("bob", deep), 59, "exceeds the 4 MiB limit");
+    refusedAt(leases.integrate("alice", List.of(2L), deep), 59, "exceeds the 4 MiB limit");
   }
 
   @EveryDatabase

@@ -74,7 +74,7 @@ final class OperationsTest {
       assertThat(probes.get("/healthz").status()).isEqualTo(200);
       RawHttp raw = new RawHttp(probes.base());
       for (String path : List.of("/v1/jobs", "/metrics", "/healthz/../v1/jobs", "/healthz;/../v1/jobs")) {
-        assertThat(raw.send("GET " + path + " HTTP/1.1", "", new byte[0])).startsWith("HTTP/1.1 404").contains("/healthz and /readyz alone");
+        assertThat(raw.send("GET " + path + " HTTP/1.1", "", new byte[0])).startsWith("HTTP/1.1 404").contains("only /healthz and /readyz");
       }
       assertThatThrownBy(() -> database.serve().server().serveProbes(probes.base().getPort())).hasMessageContaining("is that port taken?");
 

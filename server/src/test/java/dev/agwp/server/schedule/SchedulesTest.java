@@ -164,14 +164,14 @@ final class SchedulesTest {
     Api api = database.serve();
     assertThat(set(api, "s", YEARLY).json().get("detail").asText()).isEqualTo("job is required: there is no schedule named s yet");
     assertThat(set(api, "s", JOB).json().get("detail").asText()).isEqualTo("cron is required: there is no schedule named s yet");
-    assertThat(set(api, "s", "\"cron\": \"0 0 30 2 *\"", JOB).json().get("detail").asText()).contains("must name a day that there is");
+    assertThat(set(api, "s", "\"cron\": \"0 0 30 2 *\"", JOB).json().get("detail").asText()).contains("must match a date that exists");
     assertThat(set(api, "s", "\"cron\": \"61 * * * *\"", JOB).json().get("detail").asText()).contains("61 not in range");
     assertThat(set(api, "s", "\"cron\": \"0 0 * * 1-5/\"", JOB).json().get("detail").asText()).contains("a number is missing");
     set(api, "s", "\"cron\": \"0 0 * * *||1 1 * * *\"", JOB).refused(400, "invalid_argument");
     assertThat(set(api, "s", "\"cron\": \"tomorrow\"", JOB).json().at("/errors/0/field").asText()).isEqualTo("cron");
     assertThat(set(api, "s", YEARLY, JOB, "\"time_zone\": \"Berlin\"").json().at("/errors/0/field").asText()).isEqualTo("time_zone");
     assertThat(set(api, "s", YEARLY, "\"job\": {\"queue\": \"q\", \"run_at\": \"2026-12-01T00:00:00Z\"}").json().get("detail").asText())
-        .contains("job.run_at must be left out");
+        .contains("job.run_at must be omitted");
     set(api, "s", "\"cron\": \"0 0 30 2 *\", \"paused\": true", JOB).refused(400, "invalid_argument");
     set(api, "s", YEARLY, JOB, "\"time_zone\": \"GMT+5\"").refused(400, "invalid_argument");
     assertThat(set(api, "s", YEARLY, "\"job\": {}").json().at("/errors/0/field").asText()).isEqualTo("job.queue");

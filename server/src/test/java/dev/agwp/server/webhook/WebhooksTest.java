@@ -328,7 +328,7 @@ final class WebhooksTest {
       for (String scheme : List.of("http", "https")) {
         make(api, url(scheme, "localhost")).ok();
         api.aQueuedJob();
-        await().until(() -> api.get(PATH).ok().path("last_error").asText().contains("in no --webhook-network"));
+        await().until(() -> api.get(PATH).ok().path("last_error").asText().contains("outside this server's --webhook-network"));
       }
       assertThat(received).isEmpty();
     }

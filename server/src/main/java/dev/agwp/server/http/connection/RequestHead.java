@@ -44,7 +44,7 @@ final class RequestHead {
       byte b = bytes.get(from + looked);
       boolean afterReturn = looked > 0 && bytes.get(from + looked - 1) == '\r';
       if (afterReturn != (b == '\n')) {
-        return faulty("each line of its head must end with CR and LF, and hold neither of them");
+        return faulty("its first line and headers must end with CRLF and contain no other CR or LF");
       }
       if (isControl(b) && b != '\r' && b != '\n') {
         return faulty("its first line and headers must hold no control characters");
@@ -68,7 +68,7 @@ final class RequestHead {
     }
     begin = lineStart;
     emptyLines++;
-    return emptyLines > Limits.EMPTY_LINES_MAX ? faulty("at most " + Limits.EMPTY_LINES_MAX + " empty lines may stand before it")
+    return emptyLines > Limits.EMPTY_LINES_MAX ? faulty("at most " + Limits.EMPTY_LINES_MAX + " empty lines may precede it")
         : Found.UNFINISHED;
   }
 

@@ -16,7 +16,7 @@ public final class BodyLimit {
 
   public static ApiException tooSlow(Duration limit) {
     return new ApiException(INVALID_ARGUMENT,
-        "the request body did not come whole within " + limit.toMillis() / 1000.0 + " seconds; send it again").because(Reason.SLOW_BODY);
+        "the request body was not fully received within " + limit.toMillis() / 1000.0 + " seconds; send it again").because(Reason.SLOW_BODY);
   }
 
   public static ApiException tooLarge() {
@@ -24,10 +24,10 @@ public final class BodyLimit {
   }
 
   public static ApiException tooManyUnfinished() {
-    return new ApiException(UNAVAILABLE, "too many request bodies are on their way at once; nothing was done, send it again");
+    return new ApiException(UNAVAILABLE, "too many request bodies are being received concurrently; nothing was done, send it again");
   }
 
   static ApiException tooMuchAtOnce() {
-    return new ApiException(UNAVAILABLE, "too many large requests are worked on at once; nothing was done, send it again");
+    return new ApiException(UNAVAILABLE, "too many large requests are in progress; nothing was done, send it again");
   }
 }

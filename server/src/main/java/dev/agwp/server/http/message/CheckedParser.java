@@ -92,7 +92,7 @@ final class CheckedParser extends JsonParserDelegate {
 
   private static ApiException unsafe(String path) {
     String place = path.isEmpty() ? "a key" : path;
-    return new ApiException(INVALID_ARGUMENT, place + " must not hold U+0000 or half a surrogate pair").at(place);
+    return new ApiException(INVALID_ARGUMENT, place + " must not contain U+0000 or an unpaired surrogate").at(place);
   }
 
   /** As the contract names a field. */

@@ -59,7 +59,7 @@ public final class JsonObject extends AbstractMap<String, Object> implements Jso
     }
     if (json.text.getBytes(StandardCharsets.UTF_8).length > BYTES_MAX) {
       throw new ApiException(PAYLOAD_TOO_LARGE,
-          field + " must be at most " + BYTES_MAX + " bytes of JSON; keep what is larger elsewhere, and send its address")
+          field + " must be at most " + BYTES_MAX + " bytes of JSON; store larger data elsewhere and send its URL")
           .at(field);
     }
     return json.text;

@@ -59,7 +59,7 @@ public final class MessageBodies implements MessageBodyReader<Object>, MessageBo
     String schema = type.getSimpleName();
     int fields = Format.PROTOBUF.is(mediaType) ? transcoder.fields(schema, bytes) : 0;
     if (fields > FIELDS_MAX) {
-      throw new ApiException(INVALID_ARGUMENT, "the body has more than " + FIELDS_MAX + " fields and items; no request of the contract has so many");
+      throw new ApiException(INVALID_ARGUMENT, "the body has more than " + FIELDS_MAX + " fields and items; no valid request has that many");
     }
     memory.take(bytes, fields);
     try {

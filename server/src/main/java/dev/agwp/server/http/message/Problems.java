@@ -24,7 +24,7 @@ public final class Problems {
 
   /** Says that the path is there, and the method is not. */
   public static ApiException methodNotAllowed() {
-    return new ApiException(ErrorCode.METHOD_NOT_ALLOWED, "no operation of this path has this method; see Allow");
+    return new ApiException(ErrorCode.METHOD_NOT_ALLOWED, "this path does not support the method; see the Allow header");
   }
 
   public static boolean mayBeRetried(ErrorCode code) {

@@ -56,6 +56,6 @@ public final class PageToken {
   }
 
   private static ApiException refused() {
-    return new ApiException(INVALID_ARGUMENT, "page_token must be the next_page_token of the page before").at("page_token");
+    return new ApiException(INVALID_ARGUMENT, "page_token must be the next_page_token of the previous page").at("page_token");
   }
 }

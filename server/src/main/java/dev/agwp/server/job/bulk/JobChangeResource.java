@@ -51,11 +51,12 @@ public final class JobChangeResource implements JobChangesApi {
     boolean labels = request.getLabels() != null && !request.getLabels().isEmpty();
     if (!labels && Stream.of(request.getQueue(), request.getWorker(), request.getErrorReason(), request.getText(), request.getCreatedAfter(),
         request.getCreatedBefore(), request.getState()).allMatch(Objects::isNull)) {
-      throw new ApiException(INVALID_ARGUMENT, "queue must be given, or something else that says which jobs").at("queue");
+      throw new ApiException(INVALID_ARGUMENT,
+          "at least one filter is required: queue, state, labels, worker, error_reason, text, created_after or created_before").at("queue");
     }
     boolean moves = request.getPriority() != null || request.getRunAt() != null;
     if (moves != (request.getChange() == JobChangeKind.MOVE)) {
-      throw new ApiException(INVALID_ARGUMENT, "priority and run_at go together with the change move, which needs one of them").at("change");
+      throw new ApiException(INVALID_ARGUMENT, "the change move requires priority or run_at, and other changes accept neither").at("change");
     }
     SearchJobs.checkKnown("state", JobChanges.states(request.getChange()), request.getState());
     caller.checkQueueOrAll("queue", request.getQueue());
@@ -69,7 +70,7 @@ public final class JobChangeResource implements JobChangesApi {
     if (JobChangeMapper.of(tx).add(row) == 0) {
       JobChangeRow before = JobChangeMapper.of(tx).findByRequest(caller.principal(), request.getRequestId());
       if (!before.request().equals(row.request())) {
-        throw new ApiException(ALREADY_EXISTS, "request_id was used for another request; send a new one, also after a dry run").at("request_id");
+        throw new ApiException(ALREADY_EXISTS, "request_id was used for another request; send a new one, even after a dry run").at("request_id");
       }
       return before;
     }
@@ -107,7 +108,7 @@ public final class JobChangeResource implements JobChangesApi {
   private static JobChangeRow known(Transaction tx, Caller caller, String jobChangeId) {
     JobChangeRow row = JobChangeMapper.of(tx).find(jobChangeId);
     if (row == null || !caller.queues().areAll() && !caller.queues().allow(Objects.toString(row.asked().getQueue(), ""))) {
-      throw new ApiException(NOT_FOUND, "no change of jobs has the id " + jobChangeId);
+      throw new ApiException(NOT_FOUND, "no bulk operation has the id " + jobChangeId);
     }
     return row;
   }

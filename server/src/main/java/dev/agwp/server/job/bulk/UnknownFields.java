@@ -36,7 +36,7 @@ public final class UnknownFields implements ReaderInterceptor {
       fields.nextToken();
       for (String name = fields.nextFieldName(); name != null; name = fields.nextFieldName()) {
         if (!known.contains(name)) {
-          throw new ApiException(INVALID_ARGUMENT, "the request has no field " + Quoted.text(name) + ", but " + String.join(", ", known));
+          throw new ApiException(INVALID_ARGUMENT, "the request has no field " + Quoted.text(name) + "; valid fields: " + String.join(", ", known));
         }
         fields.nextToken();
         fields.skipChildren();

@@ -66,7 +66,7 @@ public final class ClaimWaiters implements AutoCloseable {
   public CompletionStage<List<JobRow>> claimOrWait(Claiming wanted, int waitSeconds, BooleanSupplier callerGone, Claims claims) {
     // Refused before it is registered: from then on another thread may take a job for it.
     if (waiters.waiting() >= WAITERS_MAX) {
-      throw new ApiException(RESOURCE_EXHAUSTED, WAITERS_MAX + " claims wait already; try again or with wait_seconds 0");
+      throw new ApiException(RESOURCE_EXHAUSTED, WAITERS_MAX + " claims are already waiting; retry, or set wait_seconds to 0");
     }
     ClaimWaiter waiter = new ClaimWaiter(wanted, callerGone, claims);
     // Registered before the first try, so that a job which comes in between is not missed.

@@ -42,13 +42,13 @@ public final class JobGraph {
     this.jobs = jobs;
     this.within = within;
     if (jobs.stream().mapToInt(job -> job.after().size()).sum() > EDGES_MAX) {
-      throw new ApiException(INVALID_ARGUMENT, "jobs must have at most " + EDGES_MAX + " entries of after together; send the rest by ids in "
-          + "another call").at("jobs");
+      throw new ApiException(INVALID_ARGUMENT, "jobs must have at most " + EDGES_MAX + " entries in after in total; send the remaining jobs, "
+          + "with dependencies by id, in another call").at("jobs");
     }
     for (int place = 0; place < jobs.size(); place++) {
       String name = jobs.get(place).name();
       if (name != null && placeByName.put(name, place) != null) {
-        throw refusal(place, "name", "must be that of no other job of the call, got " + Quoted.text(name));
+        throw refusal(place, "name", "must be unique within the batch, got " + Quoted.text(name));
       }
     }
     for (int place = 0; place < jobs.size(); place++) {
@@ -145,7 +145,7 @@ public final class JobGraph {
   private void checkKept(int place, List<String> afterIds, Set<String> linked) {
     for (String id : afterIds) {
       if (!linked.contains(id)) {
-        throw refusal(place, "after", "must have names of jobs of this call, or ids of jobs that are kept, got " + Quoted.text(id));
+        throw refusal(place, "after", "must contain names of jobs in this batch or ids of stored jobs, got " + Quoted.text(id));
       }
     }
   }

@@ -56,11 +56,11 @@ public final class LostClaim {
       return lost(call, code, ended(job.state()), "it has ended as " + job.state());
     }
     if (!call.holder().name().equals(job.claimedBy())) {
-      return lost(call, code, NOT_HOLDER, "somebody else does");
+      return lost(call, code, NOT_HOLDER, "it has another holder");
     }
     if (call.token().isGiven() && !call.token().isOf(job)) {
       // Never the current number: whoever has lost its claim must not be able to go on with another's.
-      return lost(call, code, STALE_FENCING_TOKEN, "its fencing_token is of another claim of the job than the current one");
+      return lost(call, code, STALE_FENCING_TOKEN, "the fencing_token does not match the current claim");
     }
     return null;
   }
@@ -76,14 +76,14 @@ public final class LostClaim {
   }
 
   private static ApiException tokenRequired(String who) {
-    return new ApiException(FAILED_PRECONDITION, who + " requires a fencing_token: send the attempts that claimJob answered with the job, "
-        + "1..4294967295; a worker of release 1.1.0 or later does").because(FENCING_TOKEN_REQUIRED);
+    return new ApiException(FAILED_PRECONDITION, who + " requires a fencing_token: send the job's attempts value from the claimJob response, "
+        + "1..4294967295; workers send it since release 1.1.0").because(FENCING_TOKEN_REQUIRED);
   }
 
   /** Of a job that there is none of, or that is hidden from the caller. */
   public static ApiException unknown(Transaction tx, String jobId) {
     return Removed.JOB.isAsOld(tx, jobId)
-        ? new ApiException(NOT_FOUND, "job " + jobId + " is no longer kept: jobs as old as it are removed some time after they end").because(REMOVED)
+        ? new ApiException(NOT_FOUND, "job " + jobId + " is no longer kept: retention deletes finished jobs of this age").because(REMOVED)
         : new ApiException(NOT_FOUND, "no job has the id " + jobId).because(UNKNOWN_JOB);
   }
 

@@ -66,7 +66,7 @@ public final class RefusedAttestation {
     }
     if (evidence.isOfOther(job.attempts())) {
       return Evidence.mismatch("names attempt " + evidence.statement().fencingToken()
-          + ", which is not the claim that is completed: attest the attempts that claimJob answered with the job");
+          + ", which is not the claim being completed: attest the job's attempts value from the claimJob response");
     }
     return null;
   }
@@ -85,7 +85,7 @@ public final class RefusedAttestation {
     }
     if (evidence.keyIds().stream().allMatch(keyId -> KeyMapper.of(tx).find(keyId).revokedAt() != null)) {
       return refused(job, ATTESTATION_INVALID, "requires an attestation that is signed by a key of the principal "
-          + completion.call().holder().principal() + ": none of its keys that is not revoked made a signature of this one");
+          + completion.call().holder().principal() + ": no signature verifies with an unrevoked key of that principal");
     }
     return null;
   }

@@ -65,7 +65,7 @@ public final class SearchJobs {
   /** PostgreSQL has no such texts. */
   private static void checkText(String parameter, String value) {
     if (value != null && value.indexOf(0) >= 0) {
-      throw new ApiException(INVALID_ARGUMENT, parameter + " must be without the character U+0000, got " + Quoted.text(value)).at(parameter);
+      throw new ApiException(INVALID_ARGUMENT, parameter + " must not contain the character U+0000, got " + Quoted.text(value)).at(parameter);
     }
   }
 

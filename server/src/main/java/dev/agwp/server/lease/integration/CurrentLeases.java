@@ -45,7 +45,7 @@ final class CurrentLeases {
     Integer outdated = IntegrationMapper.of(tx).firstOutdated(repo.repo(), CoveredPath.ranges(covered));
     if (outdated != null) {
       throw refused(request, outdated, STALE_FENCING_TOKEN,
-          "a lease that overlaps it was given since, or has integrated; its fencing_token is not the highest");
+          "an overlapping lease with a higher fencing_token has been granted or used to integrate");
     }
     if (request.getBase() != null) {
       requireBase(tx, request);
@@ -67,7 +67,7 @@ final class CurrentLeases {
         throw refused(request, i, NOT_HOLDER, cover.holder() + " holds the lease that covers it");
       }
       if (!tokens.contains(cover.fencingToken())) {
-        throw refused(request, i, STALE_FENCING_TOKEN, "none of fencing_tokens is that of the lease that covers it now");
+        throw refused(request, i, STALE_FENCING_TOKEN, "fencing_tokens lacks the token of the lease that now covers it");
       }
       if (!cover.unexpired()) {
         throw refused(request, i, LEASE_EXPIRED, "the lease that covers it has expired; renew it first");

@@ -33,7 +33,7 @@ final class ReadIntegrations {
       }
       throw Removed.INTEGRATION.isAsOld(tx, integrationId)
           ? new ApiException(NOT_FOUND,
-              "integration " + integrationId + " is no longer kept: those as old as it are removed some time after they end")
+              "integration " + integrationId + " is no longer kept: retention deletes finished integrations of this age")
               .because(Reason.REMOVED)
           : new ApiException(NOT_FOUND, "no integration has the id " + integrationId).because(Reason.UNKNOWN_INTEGRATION);
     });

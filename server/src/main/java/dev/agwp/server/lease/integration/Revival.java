@@ -28,13 +28,13 @@ public final class Revival {
       IntegrationRow base = rejected.base() == null ? null : IntegrationMapper.of(tx).find(rejected.base());
       if (rejected.base() != null && base == null) {
         throw new ApiException(FAILED_PRECONDITION, "job " + jobId + " validates integration " + rejected.integrationId()
-            + ", which was rejected, and its base is no longer kept; integrate the change anew").because(STALE_BASE);
+            + ", which was rejected, and its base is no longer kept; integrate the change again").because(STALE_BASE);
       }
       Changed changed = changed(tx, rejected, base, ranges);
       if (changed != null) {
         throw new ApiException(FAILED_PRECONDITION, "job " + jobId + " validates integration " + rejected.integrationId()
             + ", which was rejected, and integration " + changed.integrationId() + " has changed " + paths.get(changed.place())
-            + " without it since; integrate the change anew").because(STALE_BASE);
+            + " without building on it; integrate the change again").because(STALE_BASE);
       }
     }
   }

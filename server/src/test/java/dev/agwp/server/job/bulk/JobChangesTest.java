@@ -187,10 +187,10 @@ final class JobChangesTest {
   @EveryDatabase
   void what_would_change_everything_or_nothing_is_refused(TestDatabase database) {
     Api api = database.serve();
-    assertThat(begin(api, "cancel").json().get("detail").asText()).contains("something else that says which jobs");
+    assertThat(begin(api, "cancel").json().get("detail").asText()).contains("at least one filter is required");
     assertThat(begin(api, "cancel", "\"queue\": \"q\"", "\"priority\": 1").json().get("detail").asText())
-        .contains("go together with the change move");
-    assertThat(begin(api, "move", "\"queue\": \"q\"").json().get("detail").asText()).contains("needs one of them");
+        .contains("other changes accept neither");
+    assertThat(begin(api, "move", "\"queue\": \"q\"").json().get("detail").asText()).contains("move requires priority or run_at");
     assertThat(begin(api, "retry", "\"state\": \"queued\"").json().get("detail").asText()).startsWith("state must be one of dead, cancelled");
     assertThat(begin(api, "cancel", "\"queue\": \"q\"", "\"label\": \"x\"").json().get("detail").asText()).contains("has no field \"label\"");
     begin(api, "explode", "\"queue\": \"q\"").refused(400, "invalid_argument");

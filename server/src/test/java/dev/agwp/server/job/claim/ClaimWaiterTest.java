@@ -136,7 +136,7 @@ final class ClaimWaiterTest {
         ClaimWaiters waiters = new ClaimWaiters(database, request -> {})) {
       IntStream.range(0, 10_000).forEach(i -> waiters.claimOrWait(wanted(1, "q"), 60, () -> false, claims));
 
-      assertThatThrownBy(() -> waiters.claimOrWait(wanted(1, "q"), 60, () -> false, claims)).hasMessageContaining("10000 claims wait already");
+      assertThatThrownBy(() -> waiters.claimOrWait(wanted(1, "q"), 60, () -> false, claims)).hasMessageContaining("10000 claims are already waiting");
       assertThat(waiters.waiting()).isEqualTo(10_000);
 
       triedTogether.clear();

@@ -201,9 +201,9 @@ final class DependenciesTest {
     List<String> before = database.everything();
 
     assertThat(refusal(some, job("x", "a"), job("a", "b"), job("b", "a"))).isEqualTo("jobs[1].after must not make a cycle, got a after b after a");
-    assertThat(refusal(some, job("a"), job("b", "a", "typo"))).startsWith("jobs[1].after must have names of jobs of this call").contains("typo");
-    assertThat(refusal(some, job("a"), job("a"))).startsWith("jobs[1].name must be that of no other job");
-    assertThat(refusal(some, job("a", ofOthers))).startsWith("jobs[0].after must have names of jobs of this call");
+    assertThat(refusal(some, job("a"), job("b", "a", "typo"))).startsWith("jobs[1].after must contain names of jobs in this batch").contains("typo");
+    assertThat(refusal(some, job("a"), job("a"))).startsWith("jobs[1].name must be unique within the batch");
+    assertThat(refusal(some, job("a", ofOthers))).startsWith("jobs[0].after must contain names of jobs in this batch");
     String dense = job("b", Collections.nCopies(100, "a").toArray(String[]::new));
     assertThat(refusal(some, Collections.nCopies(100, dense).toArray(String[]::new))).as("not too many").startsWith("jobs[1].name must");
     assertThat(refusal(some, Collections.nCopies(101, dense).toArray(String[]::new))).startsWith("jobs must have at most 10000 entries");

@@ -92,7 +92,7 @@ final class DueJobsTest {
   void nor_does_a_look_whose_connection_breaks_at_once(String whose) {
     fail(AT_COMMIT, BREAK_OFF);
 
-    assertThatThrownBy(() -> look(whose)).hasMessageContaining("broke off");
+    assertThatThrownBy(() -> look(whose)).hasMessageContaining("connection failed during commit");
 
     assertThat(portions.ofClaim()).isEqualTo(usual);
   }
@@ -102,7 +102,7 @@ final class DueJobsTest {
   void one_whose_connection_breaks_after_a_second_does() {
     fail(AT_COMMIT, "perform pg_sleep(1); " + BREAK_OFF);
 
-    assertThatThrownBy(() -> look("claim")).hasMessageContaining("broke off");
+    assertThatThrownBy(() -> look("claim")).hasMessageContaining("connection failed during commit");
 
     assertThat(portions.ofClaim()).isOne();
   }

@@ -177,7 +177,7 @@ final class DashboardSurprisesTest {
       String token = closed.aToken("olga", new NamePatterns(List.of("hers")), Scope.READ);
       browser.open(closed.serve().base().resolve("/ui#/jobs"));
       browser.enter("token", token);
-      assertThat(browser.text()).contains("queue must be given");
+      assertThat(browser.text()).contains("queue is required");
 
       browser.enter("queue", "hers");
 
