@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
     name = "agwp-server",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    description = "Job claims with leases over HTTP, on SQLite or PostgreSQL.")
+    description = "Runs and administers an AGWP job server on SQLite or PostgreSQL.")
 public final class Main implements Runnable {
   private static final List<Class<?>> COMMANDS = List.of(ServeCommand.class, TokenCommand.class, KeyCommand.class, AttestationCommand.class,
       AuditCommand.class, RestoredCommand.class, ArchiveCommand.class, IndexCommand.class, JobsCommand.class, QueuesCommand.class,
@@ -76,7 +76,7 @@ public final class Main implements Runnable {
 
   @Override
   public void run() {
-    throw new CommandLine.ParameterException(command.commandLine(), "Say what to do, for example: agwp-server serve");
+    throw new CommandLine.ParameterException(command.commandLine(), "Specify a command, for example: agwp-server serve");
   }
 
   /** Makes commands and options, and hands those that need it what they work on. */

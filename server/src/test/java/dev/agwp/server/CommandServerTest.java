@@ -126,8 +126,8 @@ final class CommandServerTest {
       unasked.environment().put("AGWP_DB", database.url());
       unasked.environment().put("AGWP_SERVER", NOBODY);
 
-      assertThat(Command.run(unasked).output()).startsWith("No answer from " + NOBODY);
-      assertThat(on(database, "jobs", "enqueue", "q", "--server", NOBODY).err()).startsWith("Give either --server or --db");
+      assertThat(Command.run(unasked).output()).startsWith("No response from " + NOBODY);
+      assertThat(on(database, "jobs", "enqueue", "q", "--server", NOBODY).err()).startsWith("Specify either --server or --db");
       assertThat(database.rows("select job_id from job")).isEmpty();
 
       Files.writeString(folder.resolve("db"), "--db " + database.url());

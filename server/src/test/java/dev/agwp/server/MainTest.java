@@ -108,7 +108,7 @@ final class MainTest {
     assertThat(refused.status()).isEqualTo(1);
     assertThat(refused.output()).contains("the folder " + archive + " of the archive cannot be made").doesNotContain("\tat ");
     assertThat(folder.resolve("agwp.db")).doesNotExist();
-    assertThat(here("serve", "--archive", "").err()).contains("--archive must name a folder");
+    assertThat(here("serve", "--archive", "").err()).contains("--archive must name a directory");
     assertThat(here("serve", "--archive", archive, "--no-archive").err()).contains("--archive and --no-archive contradict each other");
   }
 

@@ -29,21 +29,20 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     usageHelpAutoWidth = true,
     description = {
-        "Leases paths of a repo exclusively, runs COMMAND while it holds the lease, and gives the lease back.",
+        "Acquires an exclusive lease on paths in a repo, runs COMMAND, and releases the lease.",
         "",
-        "COMMAND gets AGWP_LEASE_ID and AGWP_FENCING_TOKENS in its environment; integrate takes the token.",
-        "When the lease is lost, COMMAND is told to end (SIGTERM) and killed two seconds later. One that cannot be renewed is given up five "
-            + "seconds before it expires, or a quarter of --ttl if that is less. Whatever COMMAND left running is ended the "
-            + "same way when it ends, and on SIGTERM, SIGINT or SIGHUP; it is found by its session and its environment. COMMAND has a session of its "
-            + "own, without a terminal.",
-        "While ag-lease itself is stopped (SIGSTOP, Ctrl-Z), or once another signal ends it (SIGKILL), nobody ends COMMAND: what must not be written "
-            + "without the lease has to check its token, as integrate does.",
+        "COMMAND receives AGWP_LEASE_ID and AGWP_FENCING_TOKENS in its environment. Pass the token to the integrate operation.",
+        "If the lease is lost, COMMAND receives SIGTERM and is killed two seconds later. A lease that cannot be renewed counts as lost five seconds "
+            + "before it expires, or a quarter of --ttl if that is shorter. Child processes, identified by session and environment, are terminated "
+            + "in the same way when COMMAND exits and on SIGTERM, SIGINT or SIGHUP. COMMAND runs in its own session, without a terminal.",
+        "If ag-lease itself is suspended (SIGSTOP, Ctrl-Z) or killed (SIGKILL), COMMAND keeps running. A resource that must not be written without "
+            + "the lease has to check the fencing token, as integrate does.",
         ""},
     footer = {
         "",
-        "Exit status: that of COMMAND, 128 and the number of the signal that killed it. 2 wrong usage, 69 the server cannot be reached or "
-            + "refused the call, 70 a fault of ag-lease, 75 (-E) the paths are leased by others, 76 the lease was lost while COMMAND ran, "
-            + "126 COMMAND is no program, 127 it was not found."})
+        "Exit status: that of COMMAND, or 128 plus the signal that killed it; 2 usage error, 69 server unreachable or request rejected, 70 internal "
+            + "error, 75 (see -E) paths leased by another holder, 76 lease lost while COMMAND ran, 126 COMMAND not executable, 127 COMMAND not "
+            + "found."})
 final class AgLease implements Callable<Integer> {
   private static final int UNAVAILABLE = 69;
   private static final int LOST = 76;
@@ -61,31 +60,31 @@ final class AgLease implements Callable<Integer> {
   @Mixin
   private ServerOptions server;
 
-  @Option(names = "--repo", required = true, paramLabel = "REPO", description = "The repo the paths are in.")
+  @Option(names = "--repo", required = true, paramLabel = "REPO", description = "Repo that contains the paths.")
   private String repo;
 
   @Option(names = "--path", required = true, paramLabel = "PATH",
-      description = "A file to lease, or a folder, which ends in a slash; give it again for more, up to 1000.")
+      description = "File to lease, or a directory with a trailing slash. Repeatable, up to 1000 paths.")
   private List<String> paths;
 
   @Option(names = "--holder", paramLabel = "LABEL",
-      description = "Names the holder; two that run at once need different ones. Default: host name and process id.")
+      description = "Holder label, which must be unique among concurrent holders. Default: host name and process ID.")
   private String holder;
 
   @Option(names = "--ttl", paramLabel = "SECONDS", defaultValue = "60",
-      description = "How long the lease is held without a renewal, 1..86400 (default: ${DEFAULT-VALUE}).")
+      description = "Time until the lease expires without a renewal, 1..86400 (default: ${DEFAULT-VALUE}).")
   private int ttlSeconds;
 
   @Option(names = {"-w", "--wait"}, paramLabel = "SECONDS",
-      description = "Wait at most so long for the paths, also while the server restarts once it has said who holds them (default: for ever). "
-          + "A server that takes the call and does not answer is waited for 10 seconds longer.")
+      description = "Maximum time to wait for the paths (default: no limit). Once the server has reported a conflict, the wait survives a server "
+          + "restart. An unresponsive server can add 10 seconds.")
   private Integer waitSeconds;
 
   @Option(names = {"-n", "--nonblock"}, description = "Do not wait for the paths.")
   private boolean nonblock;
 
   @Option(names = {"-E", "--conflict-exit-code"}, paramLabel = "N", defaultValue = "75",
-      description = "Exit status when the paths are leased by others, 0..255 (default: ${DEFAULT-VALUE}).")
+      description = "Exit status if another holder has leased the paths, 0..255 (default: ${DEFAULT-VALUE}).")
   private int conflict;
 
   @Parameters(arity = "1..*", paramLabel = "COMMAND", description = "The program to run and its arguments, after --.")
@@ -127,7 +126,7 @@ final class AgLease implements Callable<Integer> {
       return run(lease);
     } catch (AccessRefusedException stranger) {
       err.add("The server refused this caller (" + stranger.code() + "): " + stranger.getMessage()
-          + ". Give it a token that may work, with --token-file or " + ServerOptions.TOKEN_VARIABLE + ".");
+          + ". Specify a token with the work scope, using --token-file or " + ServerOptions.TOKEN_VARIABLE + ".");
       return UNAVAILABLE;
     } catch (AgwpException refused) {
       if (!isStopping()) {

@@ -35,23 +35,22 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     usageHelpAutoWidth = true,
     description = {
-        "Claims jobs and runs COMMAND for each.",
+        "Claims jobs and runs COMMAND for each job.",
         "",
         "COMMAND gets the payload as JSON on standard input, and in its environment AGWP_JOB_ID, AGWP_QUEUE, AGWP_ATTEMPTS, "
             + "AGWP_SUBJECT_DIGEST and TRACEPARENT (when the job has them). AGWP_PAYLOAD is the payload, and AGWP_PAYLOAD_<KEY> is each "
             + "top-level string, number or boolean: commit-sha becomes AGWP_PAYLOAD_COMMIT_SHA. A variable holds up to 128 KiB. "
             + "AGWP_OMITTED_FIELDS is set if a field has no variable, and lists those keys as a JSON array.",
-        "It says what it found by its exit status: 0 passed, 1 failed, anything else or a signal: no verdict, try again. The last 4,096 "
-            + "characters of its output become the summary.",
+        "The exit status of COMMAND sets the outcome: 0 is passed and 1 is failed. After any other status or a signal, the job has no outcome and is "
+            + "retried. The last 4,096 characters of output become the summary.",
         "A job with a subject_digest is completed with an in-toto Statement about that digest, which --key signs.",
-        "Whatever COMMAND left running is killed when it ends, when the claim is lost, and on SIGTERM or SIGINT, when the claim is "
-            + "handed back. Once ag-worker itself is killed, and while it is stopped, COMMAND goes on, and another worker may get its job.",
+        "COMMAND and its child processes are killed when COMMAND exits, when the claim is lost, and on SIGTERM or SIGINT, which also release the "
+            + "claim. If ag-worker itself is killed or suspended, COMMAND keeps running, and another worker may claim the job.",
         ""},
     footer = {
         "",
-        "Exit status: 0 stopped by a signal; with --once, signal or not: 0 passed, 1 failed, 3 no verdict reported. 2 wrong usage, 4 the "
-            + "server refused the claims or the token, or does not check the fencing tokens that --require-fencing asks for, "
-            + "70 a fault of ag-worker."})
+        "Exit status: 0 stopped by a signal, 2 usage error, 4 claims or token rejected, or --require-fencing not supported by the server, 70 "
+            + "internal error. With --once, even after a signal: 0 passed, 1 failed, 3 no outcome reported."})
 final class AgWorker implements Callable<Integer> {
   /** How long a worker that was stopped by a signal waits for its output to be read. Kubernetes kills after 30 s. */
   private static final Duration LAST_LINES_WITHIN = Duration.ofSeconds(20);
@@ -67,35 +66,35 @@ final class AgWorker implements Callable<Integer> {
   @Mixin
   private ServerOptions server;
 
-  @Option(names = "--queue", required = true, paramLabel = "NAME", description = "A queue to claim from; give it again for more, up to 32.")
+  @Option(names = "--queue", required = true, paramLabel = "NAME", description = "Queue to claim from. Repeatable, up to 32 queues.")
   private List<String> queues;
 
   @Option(names = "--label", paramLabel = "LABEL",
-      description = "Names this worker; two that run at once need different ones. Default: host name and process id.")
+      description = "Worker label, which must be unique among concurrent workers. Default: host name and process ID.")
   private String label;
 
   @Option(names = "--lease", paramLabel = "SECONDS", defaultValue = "60",
-      description = "How long a claim is held without a heartbeat, 1..86400 (default: ${DEFAULT-VALUE}).")
+      description = "Time until a claim expires without a heartbeat, 1..86400 (default: ${DEFAULT-VALUE}).")
   private int leaseSeconds;
 
   @Option(names = "--concurrency", paramLabel = "N", defaultValue = "1",
-      description = "How many jobs run at once, 1..1000 (default: ${DEFAULT-VALUE}).")
+      description = "Number of jobs to run concurrently, 1..1000 (default: ${DEFAULT-VALUE}).")
   private int concurrency;
 
   @Option(names = "--require-fencing",
-      description = "Work only on a server that says it checks fencing tokens, which servers do from release 1.2.0 on; hand back what another "
-          + "gives and exit with 4 (default: the tokens are sent, whether the server checks them or not).")
+      description = "Release claimed jobs and exit with 4 unless the server checks fencing tokens, as releases from 1.2.0 on do (default: send the "
+          + "tokens whether or not the server checks them).")
   private boolean requireFencing;
 
   @Option(names = "--key", paramLabel = "FILE",
-      description = "Sign what is attested with this private key: a PEM file, BEGIN PRIVATE KEY, with an Ed25519 or an ECDSA P-256 key, whose "
-          + "public half the server was told by agwp-server key add (default: the statement is not signed).")
+      description = "Sign attestations with this Ed25519 or ECDSA P-256 private key, a PEM file (BEGIN PRIVATE KEY). Register the public key with "
+          + "agwp-server key add (default: unsigned).")
   private Path keyFile;
 
   @Option(names = "--once", description = "Wait for one job, run it and exit.")
   private boolean once;
 
-  @Option(names = "--json", description = "Report progress as one JSON object a line instead of text.")
+  @Option(names = "--json", description = "Report progress as one JSON object per line instead of text.")
   private boolean json;
 
   @Parameters(arity = "1..*", paramLabel = "COMMAND", description = "The program to run and its arguments, after --.")
@@ -173,10 +172,10 @@ final class AgWorker implements Callable<Integer> {
       return PASSED;
     } catch (AccessRefusedException stranger) {
       command.commandLine().getErr().println("The server refused this worker (" + stranger.code() + "): " + stranger.getMessage()
-          + ". Give it a token that may work, with --token-file or AGWP_TOKEN.");
+          + ". Specify a token with the work scope, using --token-file or AGWP_TOKEN.");
       return REFUSED;
     } catch (AgwpException refused) {
-      command.commandLine().getErr().println("The server refused to give jobs: " + refused.getMessage());
+      command.commandLine().getErr().println("The server rejected the claim request: " + refused.getMessage());
       return REFUSED;
     } catch (UnfencedServerException unfenced) {
       command.commandLine().getErr().println("Cannot work with --require-fencing: " + unfenced.getMessage());

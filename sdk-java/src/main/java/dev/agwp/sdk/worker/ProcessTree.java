@@ -76,7 +76,7 @@ final class ProcessTree implements AutoCloseable {
     } catch (OutOfMemoryError noThread) {
       // Java starts the thread that waits for a process after that process, which would run on unseen.
       ProcessHandle.allProcesses().filter(each -> environment(each).orElse("").contains(mark)).forEach(ProcessHandle::destroyForcibly);
-      throw new IOException("the system gives no thread to wait for it; raise the limit of processes", noThread);
+      throw new IOException("cannot create a thread to wait for it; raise the process limit", noThread);
     }
   }
 
@@ -232,7 +232,7 @@ final class ProcessTree implements AutoCloseable {
     boolean found = program.contains(File.separator) ? isProgram(new File(program)) : onPath(program) != null;
     if (!found) {
       if (program.contains(File.separator) && new File(program).exists()) {
-        throw new IOException("it is no program that may be executed");
+        throw new IOException("it is not an executable file");
       }
       throw new NoSuchFileException(program, null, "there is no such program");
     }

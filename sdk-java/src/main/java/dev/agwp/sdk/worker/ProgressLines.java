@@ -81,12 +81,12 @@ final class ProgressLines implements WorkerListener {
   @Override
   public void unknown(Job job, Outcome outcome) {
     say(event("unknown", job).put("outcome", outcome.verdictWord()),
-        job.getJobId() + ": no answer to its outcome, so whether the server has it is not known");
+        job.getJobId() + ": no response to the reported outcome; the server may or may not have stored it");
   }
 
   @Override
   public void unavailable(AgwpException problem) {
-    say(event("unavailable").put("detail", problem.getMessage()), "the server gives no jobs now, trying again: " + problem.getMessage());
+    say(event("unavailable").put("detail", problem.getMessage()), "cannot claim jobs, trying again: " + problem.getMessage());
     // A pause would not end the tries of this claim, each with its line. This thread has no job to hold up.
     out.awaitWritten();
   }

@@ -15,20 +15,21 @@ final class ServerOptions {
   static final String TOKEN_VARIABLE = "AGWP_TOKEN";
 
   @Option(names = "--server", paramLabel = "URL",
-      description = "The server, for example http://127.0.0.1:8080. Required unless the environment variable AGWP_SERVER is set.")
+      description = "Server URL, for example http://127.0.0.1:8080. Required unless the environment variable AGWP_SERVER is set.")
   private URI server;
 
   @Option(names = "--token-file", paramLabel = "FILE",
-      description = "The file with the token that says who calls. It is read for every request, so that a changed token is used at once. "
-          + "Default: the environment variable " + TOKEN_VARIABLE + ", else none; COMMAND does not inherit it.")
+      description = "File that contains the bearer token. It is read for every request, so a new token takes effect immediately. Default: the token "
+          + "in the environment variable " + TOKEN_VARIABLE + ", if set; COMMAND does not inherit that variable.")
   private Path tokenFile;
 
   @Option(names = "--allow-insecure-token",
-      description = "Send the token over plain http to another machine too, where whoever stands between can read it (default: refuse to).")
+      description = "Allow sending the token over plain http to another machine, although it can be intercepted (default: off).")
   private boolean allowInsecureToken;
 
   @Option(names = "--ca-file", paramLabel = "FILE",
-      description = "PEM certificates of the CAs to trust for https. Default: the environment variable AGWP_CA_FILE, else the CAs that Java trusts.")
+      description = "PEM certificates of the CAs to trust for https. Default: the environment variable AGWP_CA_FILE, or else the CAs that Java "
+          + "trusts.")
   private Path caFile;
 
   @Spec(Spec.Target.MIXEE)

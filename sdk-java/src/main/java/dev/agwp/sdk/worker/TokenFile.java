@@ -15,7 +15,7 @@ final class TokenFile implements Supplier<String> {
     this.file = file;
     // A pipe is no regular file, and may well bring a token.
     if (Files.isDirectory(file) || !Files.isReadable(file)) {
-      throw new IllegalArgumentException("--token-file: " + file + " is no file that can be read");
+      throw new IllegalArgumentException("--token-file: " + file + " is not a readable file");
     }
     last = read();
     if (last.isEmpty()) {

@@ -274,7 +274,7 @@ final class AgWorkerTest {
 
         answer.set(RecordingServer.refusal(400, "invalid_argument"));
         Finished refused = Command.run(command(line.toArray(String[]::new)));
-        assertThat(refused.output()).contains("The server refused to give jobs");
+        assertThat(refused.output()).contains("The server rejected the claim request");
         assertThat(refused.status()).isEqualTo(4);
       }
     }
@@ -340,7 +340,7 @@ final class AgWorkerTest {
     Path token = Files.writeString(folder.resolve("token"), "very-secret\n");
     Finished missing = once("--token-file", folder.resolve("none").toString(), "--", "true");
     assertThat(missing.status()).isEqualTo(2);
-    assertThat(missing.output()).contains("is no file that can be read");
+    assertThat(missing.output()).contains("is not a readable file");
     Path empty = Files.writeString(folder.resolve("empty"), "\n");
     assertThat(once("--token-file", empty.toString(), "--", "true").output()).contains("there is no token in");
     Finished readable = Command.run(command("--server", "http://agwp.example", "--queue", queue, "--token-file", token.toString(), "--", "true"));

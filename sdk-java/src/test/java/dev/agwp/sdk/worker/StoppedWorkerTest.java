@@ -96,7 +96,7 @@ final class StoppedWorkerTest {
       worker.destroy();
 
       assertEndsWith(3);
-      assertThat(folder.resolve("said")).content().contains(jobId + ": no answer to its outcome");
+      assertThat(folder.resolve("said")).content().contains(jobId + ": no response to the reported outcome");
     }
   }
 

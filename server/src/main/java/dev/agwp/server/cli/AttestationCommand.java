@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code agwp-server attestation}: what anybody can check of an attestation with no server at hand. */
-@Command(name = "attestation", mixinStandardHelpOptions = true, description = "Attestations that were fetched by getAttestation.")
+@Command(name = "attestation", mixinStandardHelpOptions = true, description = "Verifies downloaded or archived attestations.")
 public final class AttestationCommand implements Runnable {
   private static final int VERIFIED = 0;
   private static final int NOT_VERIFIED = 1;
@@ -31,25 +31,26 @@ public final class AttestationCommand implements Runnable {
 
   @Override
   public void run() {
-    throw new ParameterException(command.commandLine(), "Say what to do: agwp-server attestation verify");
+    throw new ParameterException(command.commandLine(), "Specify a command: agwp-server attestation verify");
   }
 
   @Command(name = "verify", mixinStandardHelpOptions = true, sortOptions = false,
-      description = "Verifies a DSSE envelope around an in-toto Statement and prints what it says. Needs neither server nor database.",
+      description = "Verifies an in-toto Statement in a DSSE envelope and prints its contents. Needs no server or database.",
       footer = {
           "",
-          "A key is believed because you give it: nothing says here whose it is, or whether it was revoked.",
-          "Exit status: 0 verified, 1 not, 2 wrong usage or a file that cannot be read."})
+          "The keys you specify are trusted. This command does not check who owns them or whether they were revoked.",
+          "Exit status: 0 verified, 1 not verified, 2 usage error or unreadable file."})
   int verify(
       @Parameters(paramLabel = "FILE",
-          description = "The bytes that getAttestation answered; or a file of jobs of an archive, with --job.") Path file,
+          description = "The response body of getAttestation or, with --job, a jobs file from an archive.") Path file,
       @Option(names = "--key", required = true, paramLabel = "PEM",
-          description = "A PEM file, BEGIN PUBLIC KEY. Give it again for more; one valid signature by one of them is enough.") List<Path> keyFiles,
-      @Option(names = "--subject", paramLabel = "sha256:HEX", description = "The digest it must be about.") String subject,
+          description = "Public key as a PEM file (BEGIN PUBLIC KEY). Repeatable; one valid signature from any of the keys is "
+              + "enough.") List<Path> keyFiles,
+      @Option(names = "--subject", paramLabel = "sha256:HEX", description = "Require this subject digest.") String subject,
       @Option(names = "--job", paramLabel = "ID",
-          description = "The job it must be about. In an archive, whose lines are not signed, one that names no job passes: "
-              + "give --subject too.") String jobId,
-      @Option(names = "--passed", description = "Its result must be PASSED. Without this one of FAILED is verified too.") boolean passed) {
+          description = "Require this job ID. In an archive, a statement without a job ID passes this check; archive lines are unsigned, so also "
+              + "specify --subject.") String jobId,
+      @Option(names = "--passed", description = "Require the result PASSED (default: accept any result).") boolean passed) {
     List<VerificationKey> signers = new ArrayList<>();
     Statement statement;
     String result;
@@ -67,7 +68,7 @@ public final class AttestationCommand implements Runnable {
       return not(malformed.getMessage());
     }
     if (signers.isEmpty()) {
-      return not("no signature is valid by a key that was given");
+      return not("no valid signature from any of the specified keys");
     }
     if (subject != null && !statement.subjectDigests().contains(subject)) {
       return not("it is about " + statement.subjectDigests() + ", not about " + subject);
@@ -93,7 +94,7 @@ public final class AttestationCommand implements Runnable {
 
   private byte[] archived(Path file, String jobId) {
     if (jobId == null) {
-      throw new ParameterException(command.commandLine(), "--job must say which of the jobs in " + file);
+      throw new ParameterException(command.commandLine(), "--job is required to select a job in " + file);
     }
     try (ArchiveLines jobs = new ArchiveLines(file)) {
       for (JsonNode job = jobs.next(); job != null; job = jobs.next()) {

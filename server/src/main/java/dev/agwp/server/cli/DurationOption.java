@@ -26,6 +26,6 @@ public final class DurationOption implements ITypeConverter<Duration> {
         return duration;
       }
     }
-    throw new TypeConversionException("must be a whole number from 1 on and s, m, h or d, such as 90d, and at most 3650d; got " + text);
+    throw new TypeConversionException("must be a positive integer followed by s, m, h or d, such as 90d, and at most 3650d; got " + text);
   }
 }

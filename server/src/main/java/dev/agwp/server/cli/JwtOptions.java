@@ -13,41 +13,42 @@ import picocli.CommandLine.ParameterException;
 /** The options that describe one issuer of JWTs; {@code serve} takes them again for each further one. */
 final class JwtOptions {
   @Option(names = "--jwt-issuer", paramLabel = "URL", required = true,
-      description = "Take JWTs of this issuer (iss) for credentials, signed with RS256, ES256 or EdDSA. Give it again, with what "
-          + "follows, for each further issuer.")
+      description = "Accept JWTs from this issuer (iss), signed with RS256, ES256 or EdDSA. Requires --jwt-audience and --jwt-jwks. Repeat the --jwt "
+          + "options for each additional issuer.")
   private String issuer;
 
   @Option(names = "--jwt-audience", paramLabel = "NAME", required = true,
-      description = "The audience (aud) that the issuer's tokens must be for.")
+      description = "Audience (aud) that the issuer's tokens must have.")
   private String audience;
 
   @Option(names = "--jwt-jwks", paramLabel = "FILE|URL", required = true,
-      description = "The issuer's public keys, a JWK set: a file, read again when it changes, or an https URL, read every 5 minutes and for "
-          + "a key that is not known at most every 30 seconds.")
+      description = "The issuer's public keys as a JWK set. A file is reloaded when it changes. An https URL is fetched every 5 minutes, and at most "
+          + "twice in 30 seconds when tokens name an unknown key.")
   private String jwks;
 
   @Option(names = "--jwt-principals", paramLabel = "PATTERN", split = ",",
-      description = "The principals that the issuer may name, as patterns in which * stands for any run of characters (default: *, all). "
-          + "Say them where anybody can get a token of the issuer, and where there are several issuers.")
+      description = "Principals to accept from the issuer, as patterns in which * matches any characters (default: *). Set this if anyone can get a "
+          + "token from the issuer, or if there are several issuers.")
   private List<String> principals;
 
-  @Option(names = "--jwt-principal-claim", paramLabel = "CLAIM", description = "The claim that names the principal (default: sub).")
+  @Option(names = "--jwt-principal-claim", paramLabel = "CLAIM", description = "Claim that contains the principal (default: sub).")
   private String principalClaim = "sub";
 
   @Option(names = "--jwt-scopes", paramLabel = "SCOPE", split = ",", converter = ScopeOption.class,
-      description = "What every principal of the issuer may do, of enqueue, work, read, operate (default: what the token says).")
+      description = "Scopes granted to every principal of the issuer: enqueue, work, read, operate (default: only the scopes in the token).")
   private List<Scope> scopes;
 
   @Option(names = "--jwt-scope-claim", paramLabel = "CLAIM",
-      description = "The claim that names further scopes, each with or without agwp: before it; a.b is also the member b of a (default: scope).")
+      description = "Claim that lists additional scopes, each with an optional agwp: prefix. The name a.b also matches member b of claim a (default: "
+          + "scope).")
   private String scopeClaim = "scope";
 
   @Option(names = "--jwt-queues-claim", paramLabel = "CLAIM",
-      description = "The claim that names the queues the token is for, as patterns (default: none is asked for, and all are allowed).")
+      description = "Claim that lists the queue patterns the token may access (default: none, so all queues are allowed).")
   private String queuesClaim;
 
   @Option(names = "--jwt-lifetime-max", paramLabel = "DURATION", converter = DurationOption.class,
-      description = "How far ahead the token's end (exp) may be (default: 24h).")
+      description = "Maximum time until a token's expiry (exp) (default: 24h).")
   private Duration lifetimeMax = Duration.ofHours(24);
 
   static void check(CommandLine command, List<JwtOptions> issuers) {

@@ -22,8 +22,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "key",
     mixinStandardHelpOptions = true,
-    description = "Keys that sign attestations, each bound to a principal.",
-    footer = {"", "Exit status: 0 done, 1 not done, 2 wrong usage."})
+    description = "Manages the public keys that verify attestations. Each key belongs to a principal.",
+    footer = {"", "Exit status: 0 success, 1 failure, 2 usage error."})
 public final class KeyCommand implements Runnable {
   private static final int DONE = 0;
   private static final int NOT_DONE = 1;
@@ -33,18 +33,19 @@ public final class KeyCommand implements Runnable {
 
   @Override
   public void run() {
-    throw new ParameterException(command.commandLine(), "Say what to do: agwp-server key add, key list, key show or key revoke");
+    throw new ParameterException(command.commandLine(), "Specify a command: agwp-server key add, key list, key show or key revoke");
   }
 
   @Command(name = "add", mixinStandardHelpOptions = true, sortOptions = false,
-      description = "Binds a public key to a principal and prints its id. Its signatures count a second later, on every server.",
-      footer = {"", "A key pair is made by: openssl genpkey -algorithm ed25519 -out key.pem && openssl pkey -in key.pem -pubout -out key.pub"})
+      description = "Registers a public key for a principal and prints the key ID. Every server accepts its signatures one second later.",
+      footer = {"", "To create a key pair: openssl genpkey -algorithm ed25519 -out key.pem && openssl pkey -in key.pem -pubout -out key.pub"})
   int add(
       @Mixin DatabaseOption db,
       @Option(names = "--principal", required = true, paramLabel = "NAME",
-          description = "Whose key it is: the principal of the worker's credential, local where the server asks for none.") String principal,
+          description = "Owner of the key: the principal of the worker's credential, or 'local' if the server requires no "
+              + "credentials.") String principal,
       @Option(names = "--public-key", required = true, paramLabel = "FILE",
-          description = "A PEM file, BEGIN PUBLIC KEY, with an Ed25519 or an ECDSA P-256 key.") Path file) {
+          description = "Ed25519 or ECDSA P-256 public key as a PEM file (BEGIN PUBLIC KEY).") Path file) {
     VerificationKey key = TextFile.read(command, "--public-key", file, pem -> VerificationKey.ofPem(pem).requireSound());
     return on(db, keys -> {
       keys.add(principal, key);
@@ -53,7 +54,7 @@ public final class KeyCommand implements Runnable {
   }
 
   @Command(name = "list", mixinStandardHelpOptions = true, sortOptions = false,
-      description = "Prints a line for each key: its id, its kind, its principal, since when it counts and when it was revoked.")
+      description = "Lists keys with their ID, type, principal, registration time and revocation time.")
   int list(@Mixin DatabaseOption db) {
     return on(db, keys -> {
       for (KeyRow key : keys.list()) {
@@ -65,15 +66,15 @@ public final class KeyCommand implements Runnable {
   }
 
   @Command(name = "show", mixinStandardHelpOptions = true, sortOptions = false,
-      description = "Prints a key as PEM, revoked or not, for agwp-server attestation verify --key and other tools. Trust it as far as you trust "
-          + "the database it comes from.")
-  int show(@Mixin DatabaseOption db, @Parameters(paramLabel = "ID", description = "As key add and key list print it.") String id) {
+      description = "Prints a public key as PEM, even if it is revoked. Use it with attestation verify --key or other tools. The key is only as "
+          + "trustworthy as the database.")
+  int show(@Mixin DatabaseOption db, @Parameters(paramLabel = "ID", description = "Key ID, as printed by key add and key list.") String id) {
     return on(db, keys -> command.commandLine().getOut().print(keys.get(id).pem()));
   }
 
   @Command(name = "revoke", mixinStandardHelpOptions = true, sortOptions = false,
-      description = "Ends a key at once, on every server and for ever. What was completed before stays as it was attested.")
-  int revoke(@Mixin DatabaseOption db, @Parameters(paramLabel = "ID", description = "As key add and key list print it.") String id) {
+      description = "Revokes a key immediately and permanently on every server. Jobs that are already completed are not affected.")
+  int revoke(@Mixin DatabaseOption db, @Parameters(paramLabel = "ID", description = "Key ID, as printed by key add and key list.") String id) {
     return on(db, keys -> {
       keys.revoke(id);
       say("The key " + id + " is revoked: it signs nothing more.");

@@ -15,22 +15,23 @@ final class LoadOptions {
   private static final Duration CALL_TIMEOUT_MAX = Duration.ofMinutes(5);
 
   @Option(names = "--connections-max", paramLabel = "N", defaultValue = "" + Limits.CONNECTIONS_MAX_DEFAULT,
-      description = "How many connections may be open at once, 1..1000000; 256 more get one answer each, a refusal but for probes and holders "
-          + "(default: ${DEFAULT-VALUE}).")
+      description = "Maximum number of open connections, 1..1000000 (default: ${DEFAULT-VALUE}). Another 256 connections get one response each: 503, "
+          + "except for health checks and calls on a held claim or lease.")
   private int connectionsMax;
 
   @Option(names = "--connections-per-address-max", paramLabel = "N",
-      description = "How many of them may be from one address; one more is closed as it comes (default: as many as in all).")
+      description = "Maximum number of open connections from one address. Further connections are closed immediately (default: same as "
+          + "--connections-max).")
   private Integer connectionsPerAddressMax;
 
   @Option(names = "--call-timeout", paramLabel = "DURATION", converter = DurationOption.class, defaultValue = "10s",
-      description = "Refuse a call with unavailable that could not be answered in so long, 1s..5m, apart from what it asks to wait with "
-          + "wait_seconds (default: ${DEFAULT-VALUE}).")
+      description = "Return 503 unavailable for a request that takes longer than this, not counting its wait_seconds, 1s..5m (default: "
+          + "${DEFAULT-VALUE}).")
   private Duration callTimeout;
 
   @Option(names = "--shed-early",
-      description = "Refuse calls with unavailable as soon as one has waited half a second for its turn, but for those of holders: for callers "
-          + "that would rather try another replica than wait (default: when that has gone on for 5 s, so that a burst is served).")
+      description = "Shed load with 503 unavailable as soon as a request has queued for 500 ms, so that clients can try another replica. Calls on a "
+          + "held claim or lease are exempt (default: shed only after 5 s of such delays, so that bursts are served).")
   private boolean shedEarly;
 
   @Spec(Spec.Target.MIXEE)

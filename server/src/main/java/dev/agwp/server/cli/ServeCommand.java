@@ -46,11 +46,14 @@ import picocli.CommandLine.Spec;
     name = "serve",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Serves the API until SIGTERM or SIGINT, then answers what is in flight and exits with 0.",
+    modelTransformer = ServeHelp.class,
+    customSynopsis = "agwp-server serve [OPTIONS]",
+    description = "Serves the API until SIGTERM or SIGINT, then finishes in-flight requests and exits.",
     footer = {
         "",
-        "Beside the API it serves /healthz, /readyz, /metrics, /openapi.yaml and /docs.",
-        "Exit status: 0 stopped by a signal, 1 could not start, 2 wrong usage."})
+        "The server also serves /healthz, /readyz, /metrics, /openapi.yaml, /docs and /ui. A DURATION is a positive integer followed by s, m, h or "
+            + "d, at most 3650d.",
+        "Exit status: 0 stopped by a signal, 1 could not start, 2 usage error."})
 public final class ServeCommand implements Callable<Integer> {
   private static final int PORT_MAX = 65_535;
   private static final int RATE_MAX = 100_000;
@@ -59,156 +62,155 @@ public final class ServeCommand implements Callable<Integer> {
   private static final Duration LOG_AWAITED_AT_THE_END = Duration.ofSeconds(3);
 
   @Option(names = "--host", paramLabel = "ADDRESS", defaultValue = "127.0.0.1",
-      description = "Address to listen on (default: ${DEFAULT-VALUE}). Other than a loopback address only with --tls-cert or "
-          + "--insecure-behind-proxy, and when callers need a credential.")
+      description = "Address to listen on (default: ${DEFAULT-VALUE}). A non-loopback address requires authentication, and either --tls-cert or "
+          + "--insecure-behind-proxy.")
   private String host;
 
   @Option(names = "--port", paramLabel = "PORT", defaultValue = "8080",
-      description = "Port to listen on, 0..65535; 0 takes a free one, named in the first line of output "
-          + "(default: ${DEFAULT-VALUE}).")
+      description = "Port to listen on, 0..65535 (default: ${DEFAULT-VALUE}). 0 selects a free port, shown in the first line of output.")
   private int port;
 
   @Option(names = "--health-port", paramLabel = "PORT",
-      description = "Answer /healthz and /readyz on this port too, in plain HTTP, where a probe does not wait behind the connections of callers, "
-          + "0..65535; 0 takes a free one, named in the second line of output (default: none).")
+      description = "Also serve /healthz and /readyz over plain HTTP on this port, so that probes do not queue behind clients, 0..65535 (default: "
+          + "none). 0 selects a free port, shown in the second line of output.")
   private Integer healthPort;
 
   @Mixin
   private DatabaseOption db;
 
   @Option(names = "--require-fencing",
-      description = "Refuse heartbeat, complete, fail and release without a fencing token, for every queue (default: only for queues "
-          + "whose require_fencing is true). /metrics and getQueue tell who sends none; workers of release 1.1.0 and later do.")
+      description = "Reject heartbeat, complete, fail and release without a fencing token on every queue (default: only on queues with "
+          + "require_fencing). Workers from release 1.1.0 on send the token; /metrics and getQueue report those that do not.")
   private boolean requireFencing;
 
   @Option(names = "--tls-cert", paramLabel = "FILE",
-      description = "Serve HTTPS, TLS 1.2 or later, with this certificate and those of its authorities after it, as PEM; needs --tls-key. "
-          + "A changed file is used within seconds, without a restart (default: plain HTTP).")
+      description = "Serve HTTPS (TLS 1.2 or later) with this PEM certificate chain, server certificate first. Requires --tls-key. A changed file is "
+          + "reloaded within seconds (default: plain HTTP).")
   private Path tlsCert;
 
   @Option(names = "--tls-key", paramLabel = "FILE",
-      description = "The key of --tls-cert, RSA or EC, as PKCS#8 PEM without a password.")
+      description = "RSA or EC private key for --tls-cert, as unencrypted PKCS#8 PEM.")
   private Path tlsKey;
 
   @Option(names = "--tls-client-ca", paramLabel = "FILE",
-      description = "Take certificates of these authorities, PEM, as credentials beside tokens. The first URI of one, else its DNS name, else "
-          + "its common name is the principal (default: no client certificate is asked for).")
+      description = "Accept client certificates (mTLS) from the CAs in this PEM file, in addition to tokens. The principal is the certificate's "
+          + "first URI, DNS name or common name, in that order of preference (default: no client certificate is requested).")
   private Path tlsClientCa;
 
   @Option(names = "--tls-client-scopes", paramLabel = "SCOPE", split = ",", converter = ScopeOption.class, defaultValue = "enqueue,work,read",
-      description = "What a caller with a certificate of --tls-client-ca may do: enqueue, work, read, operate (default: ${DEFAULT-VALUE}).")
+      description = "Scopes granted to clients with a certificate: enqueue, work, read, operate (default: ${DEFAULT-VALUE}).")
   private Set<Scope> tlsClientScopes;
 
   @Mixin
   private LoadOptions load;
 
   @Option(names = "--allow-anonymous",
-      description = "Serve callers without a credential as the principal 'local', as before there were tokens, while they are given some "
-          + "(default: refuse them once a token or an issuer exists). /metrics counts their calls. On a loopback address only.")
+      description = "Serve requests without credentials as the principal 'local' while you roll out tokens (default: reject them once a token or an "
+          + "issuer exists). /metrics counts these requests. Requires a loopback address.")
   private boolean allowAnonymous;
 
   @ArgGroup(exclusive = false, multiplicity = "0..*")
   private List<JwtOptions> issuers = new ArrayList<>();
 
   @Option(names = "--insecure-behind-proxy",
-      description = "Others reach this server through a proxy that speaks TLS with them: lets --host be any address and asks for a "
-          + "credential with the scope read at /metrics. What passes between the proxy and this server can be read on the way.")
+      description = "Run behind a proxy that terminates TLS. Allows any --host and requires the read scope for /metrics. Traffic between the proxy "
+          + "and the server is not encrypted.")
   private boolean behindProxy;
 
   @Option(names = "--allow-origin", paramLabel = "ORIGIN", split = ",", defaultValue = "${env:AGWP_ALLOW_ORIGIN:-}",
-      description = "Pages of these origins, such as https://app.example, may call the API from a browser (CORS), with a credential as anybody; "
-          + "those of others can change nothing. Default: the environment variable AGWP_ALLOW_ORIGIN, else none.")
+      description = "Allow browser requests (CORS) from these origins, such as https://app.example. Authentication still applies, and pages from "
+          + "other origins cannot change anything. Default: the environment variable AGWP_ALLOW_ORIGIN, or else none.")
   private List<String> allowedOrigins = List.of();
 
   @Option(names = "--rate-limit", paramLabel = "NUMBER", defaultValue = "0",
-      description = "Requests a second that each principal may make of this server, 1..100000, and as many at once after a second of rest; 0 "
-          + "for no limit (default: ${DEFAULT-VALUE}).")
+      description = "Maximum requests per second, and burst size, for each principal on this server, 1..100000, or 0 for no limit (default: "
+          + "${DEFAULT-VALUE}).")
   private int rateLimit;
 
   @Option(names = "--bad-credentials-max", paramLabel = "NUMBER", defaultValue = "" + AccessOptions.BAD_CREDENTIALS_PER_MINUTE_DEFAULT,
-      description = "Bad credentials a minute that one address may send, 1..100000; from then on only those that were good in the last ten "
-          + "minutes are looked at; 0 for no limit (default: ${DEFAULT-VALUE}).")
+      description = "Maximum invalid credentials per minute from one address, 1..100000, or 0 for no limit (default: ${DEFAULT-VALUE}). Above the "
+          + "limit, only credentials that were valid in the last ten minutes are checked.")
   private int badCredentialsMax;
 
   @Option(names = "--audit-key", paramLabel = "PRIVATE.pem",
-      description = "Signs checkpoints of the audit log with this Ed25519 key (PKCS#8, as openssl genpkey -algorithm ed25519 writes it). "
-          + "Default: getAuditHead answers no checkpoint.")
+      description = "Sign audit log checkpoints with this Ed25519 key (PKCS#8, from openssl genpkey -algorithm ed25519). Without a key, getAuditHead "
+          + "returns no checkpoint.")
   private Path auditKey;
 
   @Option(names = "--audit-other-key", paramLabel = "PUBLIC.pem",
-      description = "While --audit-key is being replaced: --retain-audit also goes on from a cut that this key has signed; more can be given.")
+      description = "While you rotate --audit-key, let --retain-audit continue from a truncation that this key signed. Repeatable.")
   private List<Path> auditOtherKeys = List.of();
 
-  @Option(names = "--audit-checkpoints", paramLabel = "FOLDER",
-      description = "Writes a signed checkpoint into this folder every 10000 events, and each minute in which there were some. Copy them to where "
-          + "the owner of the database cannot change them. Needs --audit-key. Default: none are written.")
+  @Option(names = "--audit-checkpoints", paramLabel = "DIRECTORY",
+      description = "Write a signed checkpoint to this directory every 10000 events, and every minute with new events (default: none). Requires "
+          + "--audit-key. Copy the checkpoints to storage that the database owner cannot modify.")
   private Path auditCheckpoints;
 
   @Option(names = "--retain-succeeded", paramLabel = "DURATION", converter = DurationOption.class,
-      description = "Remove jobs, and their attestations, so long after they succeeded, such as 30d (default: never). A queue can say otherwise "
-          + "with updateQueue.")
+      description = "Delete succeeded jobs and their attestations after this period, such as 30d (default: never). A queue can override this with "
+          + "updateQueue.")
   private Duration retainSucceeded;
 
   @Option(names = "--retain-dead", paramLabel = "DURATION", converter = DurationOption.class,
-      description = "The same for jobs that ended dead.")
+      description = "Like --retain-succeeded, for dead jobs (default: never).")
   private Duration retainDead;
 
   @Option(names = "--retain-cancelled", paramLabel = "DURATION", converter = DurationOption.class,
-      description = "The same for jobs that were cancelled.")
+      description = "Like --retain-succeeded, for cancelled jobs (default: never).")
   private Duration retainCancelled;
 
   @Option(names = "--retain-attestations", paramLabel = "DURATION", converter = DurationOption.class,
-      description = "Remove attestations so long after their jobs ended, before the jobs or after (default: with them). A queue can say otherwise "
-          + "with updateQueue.")
+      description = "Delete attestations this long after their job finished, which may be before or after the job is deleted (default: with the "
+          + "job). A queue can override this with updateQueue.")
   private Duration retainAttestations;
 
   @Option(names = "--retain-leases", paramLabel = "DURATION", converter = DurationOption.class,
-      description = "Remove file leases so long after they were released or ran out (default: never).")
+      description = "Delete file leases this long after they were released or expired (default: never).")
   private Duration retainLeases;
 
   @Option(names = "--retain-integrations", paramLabel = "DURATION", converter = DurationOption.class,
-      description = "Remove integrations so long after they came, or their validation ended, the oldest of a repo first; from then on none can "
-          + "build on them (default: never).")
+      description = "Delete integrations this long after they were recorded or their validation finished, oldest first in each repo (default: "
+          + "never). A new integration cannot build on a deleted one.")
   private Duration retainIntegrations;
 
   @Option(names = "--retain-audit", paramLabel = "DURATION", converter = DurationOption.class,
-      description = "Take events from the audit log so long after they were, such as 365d; a checkpoint signed with --audit-key stands for them "
-          + "from then on, and audit verify goes on from there (default: never).")
+      description = "Delete audit events older than this, such as 365d (default: never). Requires --audit-key: a signed checkpoint replaces the "
+          + "events, and audit verify starts from it.")
   private Duration retainAudit;
 
-  @Option(names = "--archive", paramLabel = "FOLDER",
-      description = "Before anything is removed for one of the options above or for what a queue says, it is written to this folder, as compressed "
-          + "JSON lines. What cannot be written stays (default: nothing is written).")
+  @Option(names = "--archive", paramLabel = "DIRECTORY",
+      description = "Write records to this directory as compressed JSON Lines before retention deletes them (default: no archive). Records that "
+          + "cannot be written are not deleted.")
   private Path archive;
 
   @Option(names = "--no-archive",
-      description = "Remove without an archive, though a server of this database has had --archive. Without either option a server of such a "
-          + "database removes nothing, and warns.")
+      description = "Delete without archiving, although a server on this database has used --archive. With neither option, a server on such a "
+          + "database deletes nothing and logs a warning.")
   private boolean noArchive;
 
   @Option(names = "--compress",
-      description = "Store attestations and the audit log compressed from now on. Servers before 1.7.0 cannot read that: give it once none runs "
-          + "on this database, and none will again (default: store them as they are).")
+      description = "Compress new attestations and audit events (default: off). Servers before 1.7.0 cannot read them, so enable this only when no "
+          + "such server will use the database again.")
   private boolean compress;
 
   @Option(names = "--webhook-host", paramLabel = "HOST", split = ",",
-      description = "Webhooks may be sent to these hosts, such as ci.example or *.ci.example, over https and to public addresses "
-          + "(default: none are sent).")
+      description = "Allow webhooks to these hosts, such as ci.example or *.ci.example, over https and at public addresses (default: none, so no "
+          + "webhooks are sent).")
   private List<String> webhookHosts = List.of();
 
   @Option(names = "--webhook-network", paramLabel = "CIDR", split = ",",
-      description = "Hosts of --webhook-host are called in these networks too, private ones such as 10.1.0.0/16, and there over http as well "
+      description = "Also allow the hosts of --webhook-host at addresses in these networks, such as the private 10.1.0.0/16, over http or https "
           + "(default: none).")
   private List<String> webhookNetworks = List.of();
 
   @Option(names = "--drain", paramLabel = "DURATION", converter = DurationOption.class,
-      description = "After SIGTERM go on answering for so long while /readyz says 503, so that a load balancer sends calls elsewhere before "
-          + "connections are closed, such as 10s (default: stop at once).")
+      description = "After SIGTERM, keep serving for this period, such as 10s, while /readyz returns 503, so that a load balancer can redirect "
+          + "traffic (default: no drain period).")
   private Duration drain;
 
   @Option(names = "--stop-with-pid", paramLabel = "PID", defaultValue = "${env:AGWP_STOP_WITH_PID}",
-      description = "Stop as at SIGTERM, some seconds after that process is gone, such as the tests that started this server "
-          + "(default: AGWP_STOP_WITH_PID, else none).")
+      description = "Shut down as on SIGTERM a few seconds after this process exits, for example a test runner. Default: the environment variable "
+          + "AGWP_STOP_WITH_PID, or else none.")
   private Integer stopWithPid;
 
   @Mixin
@@ -298,13 +300,13 @@ public final class ServeCommand implements Callable<Integer> {
       throw new ParameterException(command.commandLine(), "--stop-with-pid must be the id of a process, 1 or more, got " + stopWithPid);
     }
     if (auditCheckpoints != null && auditKey == null) {
-      throw new ParameterException(command.commandLine(), "--audit-checkpoints needs --audit-key: a checkpoint is worth its signature");
+      throw new ParameterException(command.commandLine(), "--audit-checkpoints needs --audit-key to sign the checkpoints");
     }
     if (retainAudit != null && auditKey == null) {
-      throw new ParameterException(command.commandLine(), "--retain-audit needs --audit-key, which signs for what is taken from the log");
+      throw new ParameterException(command.commandLine(), "--retain-audit needs --audit-key to sign the checkpoint that replaces deleted events");
     }
     if (archive != null && archive.toString().isEmpty()) {
-      throw new ParameterException(command.commandLine(), "--archive must name a folder, got nothing");
+      throw new ParameterException(command.commandLine(), "--archive must name a directory, got an empty value");
     }
     if (archive != null && noArchive) {
       throw new ParameterException(command.commandLine(), "--archive and --no-archive contradict each other: give one of them");
@@ -317,14 +319,13 @@ public final class ServeCommand implements Callable<Integer> {
     checkRate("--bad-credentials-max", badCredentialsMax);
     if (!isLoopback() && !behindProxy && tlsCert == null) {
       throw new ParameterException(command.commandLine(),
-          "--host " + host + " is not a loopback address, and without TLS everybody on the way could read and use the credentials of "
-              + "callers. Give --tls-cert and --tls-key; or let a proxy that speaks TLS stand before this server, and say "
-              + "--insecure-behind-proxy when the way from the proxy to here is your own. "
-              + "Make tokens for callers with `agwp-server token create`.");
+          "--host " + host + " is not a loopback address, and without TLS credentials could be intercepted. Specify --tls-cert and --tls-key, or use "
+              + "--insecure-behind-proxy behind a proxy that terminates TLS on a trusted network. Create tokens for clients with `agwp-server token "
+              + "create`.");
     }
     if (allowAnonymous && isExposed()) {
       throw new ParameterException(command.commandLine(),
-          "--allow-anonymous is for a loopback address: from elsewhere it would let in everybody");
+          "--allow-anonymous requires a loopback address and no proxy: otherwise anyone could use the server");
     }
     JwtOptions.check(command.commandLine(), issuers);
   }

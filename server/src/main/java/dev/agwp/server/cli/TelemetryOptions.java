@@ -29,17 +29,18 @@ final class TelemetryOptions {
   enum LogFormat { text, json }
 
   @Option(names = "--log-level", paramLabel = "LEVEL", defaultValue = "info",
-      description = "error, warn, info, or debug, which logs a line for each request and each step of a job to standard error "
-          + "(default: ${DEFAULT-VALUE}).")
+      description = "Log level: error, warn, info or debug (default: ${DEFAULT-VALUE}). Debug logs every request and job transition. The log goes to "
+          + "standard error.")
   private LogLevel logLevel;
 
   @Option(names = "--log-format", paramLabel = "FORMAT", defaultValue = "text",
-      description = "text, or json: an object a line, with request_id, job_id and trace_id as members (default: ${DEFAULT-VALUE}).")
+      description = "Log format: text or json (default: ${DEFAULT-VALUE}). JSON has one object per line, with request_id, job_id and trace_id "
+          + "fields.")
   private LogFormat logFormat;
 
   @Option(names = "--otlp-endpoint", paramLabel = "URL",
-      description = "Send traces and metrics to this collector of OpenTelemetry, by OTLP over HTTP, such as http://collector:4318. The variables "
-          + "OTEL_* say the rest, as headers and sampling (default: nothing is sent).")
+      description = "Export traces and metrics over OTLP/HTTP to this OpenTelemetry collector, such as http://collector:4318 (default: none). The "
+          + "OTEL_* variables configure headers, sampling and other settings.")
   private String otlpEndpoint;
 
   /** Null for none. */

@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "token",
     mixinStandardHelpOptions = true,
-    description = "Makes, lists and revokes the tokens that callers show. Running servers notice within three seconds.",
+    description = "Creates, lists and revokes API tokens. Running servers apply changes within three seconds.",
     subcommands = {TokenCommand.Create.class, TokenCommand.Show.class, TokenCommand.Revoke.class})
 public final class TokenCommand implements Runnable {
   @Spec
@@ -36,7 +36,7 @@ public final class TokenCommand implements Runnable {
 
   @Override
   public void run() {
-    throw new ParameterException(command.commandLine(), "Say what to do: agwp-server token create, list or revoke");
+    throw new ParameterException(command.commandLine(), "Specify a command: agwp-server token create, list or revoke");
   }
 
   /** What the three have in common: a database, and an end with 1 when it cannot be opened. */
@@ -78,25 +78,25 @@ public final class TokenCommand implements Runnable {
       mixinStandardHelpOptions = true,
       sortOptions = false,
       description = {
-          "Makes a token and prints it, alone on one line of standard output. It is shown this once: only its hash is stored.",
-          "From the first token on, servers of this database ask every caller for a credential."})
+          "Creates a token and prints it on standard output. The token is shown only once, because only its hash is stored.",
+          "Once a token exists, every server on this database requires credentials."})
   static final class Create extends OnDatabase {
     private static final int PATTERNS_MAX = 32;
 
     @Option(names = "--principal", paramLabel = "NAME", required = true,
-        description = "Whose the token is, " + Names.PRINCIPAL_RULE + ". Who has another token of the same principal can act for its claims.")
+        description = "Owner of the token: " + Names.PRINCIPAL_RULE + ". Tokens with the same principal can act on each other's claims.")
     private String principal;
 
     @Option(names = "--scope", paramLabel = "SCOPE", required = true, split = ",", converter = ScopeOption.class,
-        description = "What its holder may do, one or more of enqueue, work, read, operate, parted by commas.")
+        description = "Comma-separated scopes to grant: enqueue, work, read, operate.")
     private List<Scope> scopes;
 
     @Option(names = "--queue", paramLabel = "PATTERN", split = ",", defaultValue = "*",
-        description = "The queues it is for, once for each pattern: " + Names.QUEUE_PATTERN_RULE + " (default: ${DEFAULT-VALUE}, all).")
+        description = "Queues that the token may access. Repeatable. A pattern is " + Names.QUEUE_PATTERN_RULE + " (default: ${DEFAULT-VALUE}, all).")
     private List<String> queues;
 
     @Option(names = "--expires", paramLabel = "DURATION", converter = DurationOption.class,
-        description = "When it ends, such as 90d, 12h, 30m or 45s from now, at most 3650d (default: never).")
+        description = "Lifetime of the token, such as 90d, 12h, 30m or 45s, at most 3650d (default: never expires).")
     private Duration lifetime;
 
     @Override
@@ -114,8 +114,8 @@ public final class TokenCommand implements Runnable {
         String token = tokens.create(principal, scopes, new NamePatterns(queues), lifetime);
         print(token);
         if (System.out.checkError()) {
-          return failed("The token could not be written, as to a full disk or a pipe that nobody reads, so it is revoked: "
-              + tokens.revoke(Tokens.idOf(token)).id() + ". Make another: servers ask for a credential all the same.");
+          return failed("The token could not be written (full disk or closed pipe?), so it is revoked: "
+              + tokens.revoke(Tokens.idOf(token)).id() + ". Create another token: servers now require credentials.");
         }
         return 0;
       });
@@ -125,7 +125,7 @@ public final class TokenCommand implements Runnable {
   @Command(
       name = "list",
       mixinStandardHelpOptions = true,
-      description = "Lists all tokens ever made, oldest first, without their secrets. The last use is behind by up to a minute.")
+      description = "Lists all tokens, oldest first, without their secrets. The time of last use can lag by a minute.")
   static final class Show extends OnDatabase {
     @Override
     public Integer call() {
@@ -147,12 +147,12 @@ public final class TokenCommand implements Runnable {
       name = "revoke",
       mixinStandardHelpOptions = true,
       description = {
-          "Ends a token. Servers refuse it within three seconds; its claims stay until their leases run out.",
-          "Revoking the last token does not open the server again."})
+          "Revokes a token. Servers reject it within three seconds; its claims remain until their leases expire.",
+          "Revoking the last token does not turn authentication off."})
   static final class Revoke extends OnDatabase {
     private static final int TRIES_MAX = 12;
 
-    @Parameters(paramLabel = "ID", description = "The token's id, as `token list` shows it: what stands between the two _ of the token.")
+    @Parameters(paramLabel = "ID", description = "Token ID, as shown by token list: the part of the token between the two underscores.")
     private String id;
 
     @Override

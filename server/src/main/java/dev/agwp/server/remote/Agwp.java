@@ -17,10 +17,10 @@ import picocli.CommandLine.ParameterException;
     name = "agwp",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    description = "Shows what an AGWP server does, and steers it.",
+    description = "Inspects and manages an AGWP server over HTTP.",
     subcommands = {JobsCommand.class, QueuesCommand.class, SchedulesCommand.class, WebhooksCommand.class, LeasesCommand.class, WorkersCommand.class,
         Agwp.Audit.class, DoctorCommand.class, CompletionCommand.class},
-    footer = {"", "What needs the database is in agwp-server: --db, token, key, audit verify."})
+    footer = {"", "For direct database access (--db, token, key, audit verify), use agwp-server."})
 public final class Agwp {
   /** How a URL begins that may hold a password. */
   private static final Pattern WITH_PASSWORD = Pattern.compile("postgres(ql)?:|jdbc:(?!sqlite)\\w+:|://(?=[^/]*@)");

@@ -11,14 +11,14 @@ import picocli.CommandLine.Parameters;
 
 /** {@code agwp audit list}. */
 @Command(name = "list", description = {
-    "Shows the latest events of the audit log, the newest last.",
-    "It looks at the last " + AuditLog.LOOKED_AT_MAX + "; the credential must be for all queues."})
+    "Lists recent audit events, newest last.",
+    "Searches the last " + AuditLog.LOOKED_AT_MAX + " events. Requires a credential for all queues."})
 public final class AuditList extends Listing {
   @Parameters(arity = "0..1", paramLabel = "TEXT", defaultValue = "",
-      description = "Only events with this in their line: a job, a queue, a worker, or what happened (default: all).")
+      description = "Only events whose line contains this text, such as a job ID, queue, worker or event kind (default: all).")
   private String text;
 
-  @Option(names = "--limit", paramLabel = "N", defaultValue = "20", description = "How many at most (default: ${DEFAULT-VALUE}).")
+  @Option(names = "--limit", paramLabel = "N", defaultValue = "20", description = "Maximum number of results (default: ${DEFAULT-VALUE}).")
   private int limit;
 
   @Override

@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
     name = CompletionCommand.NAME,
     mixinStandardHelpOptions = true,
     usageHelpAutoWidth = true,
-    description = "Prints a script by which a shell completes the commands and options of ${ROOT-COMMAND-NAME}.",
+    description = "Prints a shell completion script for ${ROOT-COMMAND-NAME}.",
     footer = {
         "",
         "bash: in ~/.bashrc    source <(${ROOT-COMMAND-NAME} completion bash)",

@@ -10,11 +10,11 @@ import picocli.CommandLine.Command;
 /** {@code agwp doctor}. */
 @Command(
     name = "doctor",
-    description = {DoctorCommand.LOOKS, "It changes nothing. agwp-server doctor --db URL looks at the database too."},
-    footer = {"", "Exit status: 0 no fault, though there may be warnings, 1 a fault, 2 wrong usage."})
+    description = {DoctorCommand.LOOKS, "Changes nothing. To check the database too, run agwp-server doctor --db URL."},
+    footer = {"", "Exit status: 0 no faults (warnings are possible), 1 at least one fault, 2 usage error."})
 public class DoctorCommand extends Listing {
-  public static final String LOOKS = "Looks for what is wrong with a server, and says what to do: queues that nobody works on, workers that send "
-      + "no fencing token or doubtful evidence, clock, certificate, audit log, and what is kept for ever or for too long.";
+  public static final String LOOKS = "Diagnoses a server and suggests fixes. Checks for backlogs, paused queues, missing fencing tokens and invalid "
+      + "attestations, and checks the clock, certificate, audit log and retention.";
 
   @Override
   protected List<JsonNode> items(Server server) {

@@ -13,35 +13,35 @@ import picocli.CommandLine.Option;
 
 /** Which jobs a command is about. */
 final class JobFilter {
-  @Option(names = "--queue", paramLabel = "NAME", description = "Only jobs of this queue.")
+  @Option(names = "--queue", paramLabel = "NAME", description = "Only jobs in this queue.")
   private String queue;
 
   @Option(names = "--state", paramLabel = "STATE", description = "Only jobs in this state: queued, claimed, succeeded, dead or cancelled.")
   private String state;
 
-  @Option(names = "--label", paramLabel = "LABEL", description = "Only jobs with this label, for example commit=9f86d08; may be given again.")
+  @Option(names = "--label", paramLabel = "LABEL", description = "Only jobs with this label, for example commit=9f86d08. Repeatable.")
   private List<String> labels = List.of();
 
   @Option(names = "--worker", paramLabel = "LABEL",
-      description = "Only jobs that this worker holds, completed or left dead: what follows the bar in their holder.")
+      description = "Only jobs that this worker holds, completed or left dead. The label is the part of the holder after the vertical bar.")
   private String worker;
 
   @Option(names = "--outcome", paramLabel = "OUTCOME",
-      description = "Only jobs that were completed so: passed or failed. None of them can be changed.")
+      description = "Only completed jobs with this outcome: passed or failed. Completed jobs cannot be changed.")
   private String outcome;
 
-  @Option(names = "--error", paramLabel = "REASON", description = "Only jobs whose last error has this very reason.")
+  @Option(names = "--error", paramLabel = "REASON", description = "Only jobs whose last error has exactly this reason.")
   private String error;
 
-  @Option(names = "--text", paramLabel = "TEXT", description = "Only jobs whose summary or last error contains this.")
+  @Option(names = "--text", paramLabel = "TEXT", description = "Only jobs whose summary or last error contains this text.")
   private String text;
 
   @Option(names = "--older", paramLabel = "DURATION", converter = DurationOption.class,
-      description = "Only jobs that were enqueued longer ago than this, for example 30m.")
+      description = "Only jobs enqueued more than this long ago, for example 30m.")
   private Duration older;
 
   @Option(names = "--newer", paramLabel = "DURATION", converter = DurationOption.class,
-      description = "Only jobs that were enqueued no longer ago than this, for example 2h.")
+      description = "Only jobs enqueued within this period, for example 2h.")
   private Duration newer;
 
   boolean isGiven() {

@@ -21,7 +21,7 @@ abstract class JobsChange extends RemoteCommand {
   @Mixin
   private JobFilter filter;
 
-  @Option(names = "--yes", description = "Do it to all jobs that the options find (default: only say how many).")
+  @Option(names = "--yes", description = "Apply the change to all matching jobs (default: a dry run that only counts them).")
   private boolean yes;
 
   @Mixin
@@ -42,14 +42,14 @@ abstract class JobsChange extends RemoteCommand {
   @Override
   protected int run(Server server) {
     if (!filter.isGiven()) {
-      throw wrong("Say which jobs: " + OPTIONS);
+      throw wrong("Specify at least one filter: " + OPTIONS);
     }
     if (filter.hasBlankText()) {
-      throw wrong("--text is blank, and would find nearly every summary and error; give a word of it");
+      throw wrong("--text is blank and would match nearly every summary and error; specify a search term");
     }
     ObjectNode request = request(filter.fields(server).put("change", command().name()));
     if (request.has("outcome")) {
-      throw wrong("A job with an --outcome was completed, and stays as it is: enqueue a new one. For jobs that died say --state dead");
+      throw wrong("A job with an --outcome is completed and cannot be changed: enqueue a new one. To select dead jobs, use --state dead");
     }
     if (states.size() == 1 && !request.has("state")) {
       request.put("state", states.get(0));
@@ -91,7 +91,7 @@ abstract class JobsChange extends RemoteCommand {
 
   /** What can be done to jobs by their ids too. */
   private abstract static class OrByIds extends JobsChange {
-    @Parameters(paramLabel = "JOB", arity = "0..*", description = "The ids of jobs, as jobs list shows them. Without one the options say which.")
+    @Parameters(paramLabel = "JOB", arity = "0..*", description = "Job IDs, as shown by jobs list. Omit them to select jobs with filters.")
     private List<String> ids = List.of();
 
     OrByIds(String... states) {
@@ -101,7 +101,7 @@ abstract class JobsChange extends RemoteCommand {
     @Override
     protected final int run(Server server) {
       if (ids.isEmpty() != super.filter.isGiven()) {
-        throw wrong("Give either ids of jobs, or options that say which: " + OPTIONS);
+        throw wrong("Specify either job IDs or filters: " + OPTIONS);
       }
       return ids.isEmpty() ? super.run(server) : each(server, ids);
     }
@@ -128,33 +128,33 @@ abstract class JobsChange extends RemoteCommand {
     }
   }
 
-  @Command(name = "cancel", description = "Ends queued and claimed jobs. The worker that holds one is told at its next heartbeat.")
+  @Command(name = "cancel", description = "Cancels queued and claimed jobs. A worker that holds one is notified at its next heartbeat.")
   static final class Cancel extends OrByIds {
     Cancel() {
       super("queued", "claimed");
     }
   }
 
-  @Command(name = "retry", description = "Puts dead or cancelled jobs back on their queues. Without --state the options find dead ones.")
+  @Command(name = "retry", description = "Requeues dead or cancelled jobs. Without --state, filters match dead jobs.")
   static final class Retry extends OrByIds {
     Retry() {
       super("dead");
     }
   }
 
-  @Command(name = "release", description = "Takes claimed jobs from their workers and puts them back, the attempt not counted.")
+  @Command(name = "release", description = "Releases claimed jobs back to their queues without counting the attempt.")
   static final class Release extends JobsChange {
     Release() {
       super("claimed");
     }
   }
 
-  @Command(name = "move", description = "Gives queued jobs another priority, or another time from which they may be claimed.")
+  @Command(name = "move", description = "Changes the priority or the earliest run time of queued jobs.")
   static final class Move extends JobsChange {
-    @Option(names = "--priority", paramLabel = "N", description = "Higher ones are claimed first (default: as it is).")
+    @Option(names = "--priority", paramLabel = "N", description = "New priority; higher priorities are claimed first (default: unchanged).")
     private Integer priority;
 
-    @Option(names = "--run-at", paramLabel = "TIME", description = "Such as 2027-01-31T06:00:00Z (default: as it is).")
+    @Option(names = "--run-at", paramLabel = "TIME", description = "New earliest run time, such as 2027-01-31T06:00:00Z (default: unchanged).")
     private String runAt;
 
     Move() {
@@ -164,15 +164,15 @@ abstract class JobsChange extends RemoteCommand {
     @Override
     ObjectNode request(ObjectNode which) {
       if (priority == null && runAt == null) {
-        throw wrong("Say where to: --priority, --run-at");
+        throw wrong("Specify --priority, --run-at or both");
       }
       return which.put("priority", priority).put("run_at", runAt);
     }
   }
 
-  @Command(name = "stop", description = "Ends a cancel, retry, release or move of many jobs. Those that were changed stay so.")
+  @Command(name = "stop", description = "Stops a bulk cancel, retry, release or move. Changes already made are kept.")
   static final class Stop extends RemoteCommand {
-    @Parameters(paramLabel = "CHANGE", description = "The id that it printed; ${ROOT-COMMAND-NAME} audit list jobs_changed has it too.")
+    @Parameters(paramLabel = "CHANGE", description = "ID printed by the bulk operation, also shown by ${ROOT-COMMAND-NAME} audit list jobs_changed.")
     private String id;
 
     @Override

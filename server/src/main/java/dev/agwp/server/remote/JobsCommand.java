@@ -34,7 +34,7 @@ public final class JobsCommand implements Runnable {
 
   @Override
   public void run() {
-    throw new ParameterException(command.commandLine(), "Say what to do: " + command.qualifiedName() + " list, show, cancel, retry or another");
+    throw new ParameterException(command.commandLine(), "Specify a command, such as " + command.qualifiedName() + " list, show, cancel or retry");
   }
 
   @Command(name = "list", description = "Lists jobs, newest first.")
@@ -42,7 +42,7 @@ public final class JobsCommand implements Runnable {
     @Mixin
     private JobFilter filter;
 
-    @Option(names = "--limit", paramLabel = "N", defaultValue = "100", description = "How many at most (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--limit", paramLabel = "N", defaultValue = "100", description = "Maximum number of results (default: ${DEFAULT-VALUE}).")
     private int limit;
 
     @Override
@@ -84,9 +84,9 @@ public final class JobsCommand implements Runnable {
     }
   }
 
-  @Command(name = "show", description = "Shows all that is known of a job. What happened to it: ${ROOT-COMMAND-NAME} audit list JOB.")
+  @Command(name = "show", description = "Shows all fields of a job. For its history, run ${ROOT-COMMAND-NAME} audit list JOB.")
   static final class One extends Listing {
-    @Parameters(paramLabel = "JOB", description = "Its id, as jobs list shows it.")
+    @Parameters(paramLabel = "JOB", description = "Job ID, as shown by jobs list.")
     private String id;
 
     @Override
@@ -100,10 +100,10 @@ public final class JobsCommand implements Runnable {
     }
   }
 
-  @Command(name = "count", description = "Counts jobs by what they have in common, the most first.")
+  @Command(name = "count", description = "Counts jobs by group, largest group first.")
   static final class Count extends Listing {
     @Option(names = "--by", paramLabel = "WHAT", defaultValue = "state",
-        description = "state, queue, outcome, error_reason, worker or label (default: ${DEFAULT-VALUE}).")
+        description = "Group by state, queue, outcome, error_reason, worker or label (default: ${DEFAULT-VALUE}).")
     private String by;
 
     @Mixin
@@ -126,9 +126,9 @@ public final class JobsCommand implements Runnable {
     }
   }
 
-  @Command(name = "wait", description = "Waits until a job has ended and prints how. The exit status is 0 only where it passed.")
+  @Command(name = "wait", description = "Waits for a job to finish and prints the result. Exits with 0 only if the outcome is passed.")
   static final class Wait extends RemoteCommand {
-    @Parameters(paramLabel = "JOB", description = "Its id, as jobs enqueue prints it.")
+    @Parameters(paramLabel = "JOB", description = "Job ID, as printed by jobs enqueue.")
     private String id;
 
     @Mixin
@@ -147,13 +147,13 @@ public final class JobsCommand implements Runnable {
     }
   }
 
-  @Command(name = "enqueue", description = "Puts a job on a queue and prints its id.")
+  @Command(name = "enqueue", description = "Enqueues a job and prints its ID.")
   static final class Enqueue extends RemoteCommand {
-    @Parameters(index = "0", paramLabel = "QUEUE", description = "The queue; it is made by its first job.")
+    @Parameters(index = "0", paramLabel = "QUEUE", description = "Queue name. The first job creates the queue.")
     private String queue;
 
     @Parameters(index = "1", paramLabel = "REQUEST", defaultValue = "{}",
-        description = "More fields of EnqueueJobRequest, as {\"payload\": {\"path\": \"a.txt\"}, \"priority\": 5} (default: none).")
+        description = "Other fields of EnqueueJobRequest as JSON, such as {\"payload\": {\"path\": \"a.txt\"}, \"priority\": 5} (default: none).")
     private String request;
 
     @Override

@@ -12,14 +12,14 @@ import picocli.CommandLine.Parameters;
 
 /** {@code agwp jobs tail}. */
 @Command(name = "tail", description = {
-    "Follows what happens to jobs from now on, a line for each change, until Ctrl-C.",
-    "It is a second or two behind, and tells of the queues of the credential."})
+    "Prints new job events, one per line, until Ctrl-C.",
+    "The output lags by a second or two, and covers the queues that the credential may access."})
 final class JobsTail extends RemoteCommand {
   @Parameters(arity = "0..1", paramLabel = "TEXT", defaultValue = "",
-      description = "Only changes with this in their line: a job, a queue, a worker, or what happened (default: all).")
+      description = "Only events whose line contains this text, such as a job ID, queue, worker or event kind (default: all).")
   private String text;
 
-  @Option(names = "--json", description = "Print a JSON object a line for each, with all that the server says of it.")
+  @Option(names = "--json", description = "Print one JSON object per line, with all fields.")
   private boolean json;
 
   @Mixin

@@ -11,9 +11,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code agwp leases}. */
-@Command(name = "leases", description = "Lists the file leases of a repo that are held, newest first.")
+@Command(name = "leases", description = "Lists the active file leases of a repo, newest first.")
 public final class LeasesCommand extends Listing {
-  @Parameters(paramLabel = "REPO", description = "The repo, as its holders name it.")
+  @Parameters(paramLabel = "REPO", description = "Repo name, as used by the lease holders.")
   private String repo;
 
   @Override

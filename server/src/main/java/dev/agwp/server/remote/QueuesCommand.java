@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 /** {@code agwp queues}. */
 @Command(
     name = "queues",
-    description = "Lists queues by name, with how many jobs are in each state and how long the oldest has waited.",
+    description = "Lists queues with their job counts by state and the wait of the oldest claimable job.",
     subcommands = {QueuesCommand.One.class, QueuesCommand.SetOne.class, QueuesCommand.Pause.class, QueuesCommand.Resume.class})
 public final class QueuesCommand extends Listing {
   static Stream<JsonNode> all(Server server) {
@@ -44,9 +44,9 @@ public final class QueuesCommand extends Listing {
     return table;
   }
 
-  @Command(name = "show", description = "Shows all that is known of a queue: its limits, how it retries, what it keeps.")
+  @Command(name = "show", description = "Shows all fields of a queue, including its limits, retry policy and retention.")
   static final class One extends Listing {
-    @Parameters(paramLabel = "QUEUE", description = "The name of a queue.")
+    @Parameters(paramLabel = "QUEUE", description = "Queue name.")
     private String name;
 
     @Override
@@ -60,12 +60,12 @@ public final class QueuesCommand extends Listing {
     }
   }
 
-  @Command(name = "set", description = "Sets the limits of a queue, how it retries and what it keeps, and shows it.")
+  @Command(name = "set", description = "Updates the limits, retry policy or retention of a queue, and shows the result.")
   static final class SetOne extends RemoteCommand {
-    @Parameters(index = "0", paramLabel = "QUEUE", description = "The name of a queue; it need have no job yet.")
+    @Parameters(index = "0", paramLabel = "QUEUE", description = "Queue name. The queue does not have to exist yet.")
     private String name;
 
-    @Parameters(index = "1", paramLabel = "REQUEST", description = "Fields of UpdateQueueRequest, as {\"concurrency_limit\": 10}.")
+    @Parameters(index = "1", paramLabel = "REQUEST", description = "Fields of UpdateQueueRequest as JSON, such as {\"concurrency_limit\": 10}.")
     private String request;
 
     @Override
@@ -78,7 +78,7 @@ public final class QueuesCommand extends Listing {
 
   /** Pause and resume. */
   private abstract static class Switch extends RemoteCommand {
-    @Parameters(paramLabel = "QUEUE", description = "The name of a queue.")
+    @Parameters(paramLabel = "QUEUE", description = "Queue name.")
     private String name;
 
     private final boolean paused;
@@ -98,14 +98,14 @@ public final class QueuesCommand extends Listing {
     }
   }
 
-  @Command(name = "pause", description = "Gives no more jobs of a queue to workers. It takes new ones, and what is claimed goes on.")
+  @Command(name = "pause", description = "Pauses claims from a queue. The queue still accepts jobs, and claimed jobs keep running.")
   static final class Pause extends Switch {
     Pause() {
       super(true);
     }
   }
 
-  @Command(name = "resume", description = "Gives jobs of a paused queue to workers again.")
+  @Command(name = "resume", description = "Resumes claims from a paused queue.")
   static final class Resume extends Switch {
     Resume() {
       super(false);

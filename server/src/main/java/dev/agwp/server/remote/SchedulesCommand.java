@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 /** {@code agwp schedules}. */
 @Command(
     name = "schedules",
-    description = "Lists schedules by name, with when they enqueue jobs, and which was the last.",
+    description = "Lists cron schedules with their next run, last run and last job.",
     subcommands = {SchedulesCommand.SetOne.class, SchedulesCommand.Pause.class, SchedulesCommand.Resume.class, SchedulesCommand.Remove.class})
 public final class SchedulesCommand extends Listing {
   @Override
@@ -36,7 +36,7 @@ public final class SchedulesCommand extends Listing {
 
   /** What is done to one schedule. */
   private abstract static class Change extends RemoteCommand {
-    @Parameters(index = "0", paramLabel = "SCHEDULE", description = "The name of a schedule.")
+    @Parameters(index = "0", paramLabel = "SCHEDULE", description = "Schedule name.")
     private String name;
 
     final String path() {
@@ -49,21 +49,22 @@ public final class SchedulesCommand extends Listing {
     }
   }
 
-  @Command(name = "set", description = "Makes a schedule, or changes it, and prints its next time.")
+  @Command(name = "set", description = "Creates or updates a schedule and prints its next run time.")
   static final class SetOne extends Change {
-    @Parameters(index = "1", paramLabel = "CRON", description = "Minute, hour, day of the month, month and day of the week: \"30 2 * * 1-5\".")
+    @Parameters(index = "1", paramLabel = "CRON", description = "Cron expression (minute, hour, day of month, month, day of week), such as \"30 2 * "
+        + "* 1-5\".")
     private String cron;
 
     @Parameters(index = "2", paramLabel = "JOB",
-        description = "Fields of EnqueueJobRequest, as {\"queue\": \"validate\", \"payload\": {\"path\": \"a.txt\"}}.")
+        description = "Fields of EnqueueJobRequest as JSON, such as {\"queue\": \"validate\", \"payload\": {\"path\": \"a.txt\"}}.")
     private String job;
 
     @Option(names = "--time-zone", paramLabel = "NAME",
-        description = "In which CRON is meant, such as Europe/Berlin (default: UTC for a new schedule).")
+        description = "Time zone of CRON, such as Europe/Berlin (default: UTC for a new schedule).")
     private String timeZone;
 
     @Option(names = "--missed-runs", paramLabel = "WHICH",
-        description = "What is made up for of times at which no server ran: skip, one or all (default: one for a new schedule).")
+        description = "How to catch up on runs missed while no server was running: skip, one or all (default: one for a new schedule).")
     private String missedRuns;
 
     @Override
@@ -73,7 +74,7 @@ public final class SchedulesCommand extends Listing {
     }
   }
 
-  @Command(name = "pause", description = "Enqueues no jobs by a schedule until it is resumed.")
+  @Command(name = "pause", description = "Pauses a schedule, so that it enqueues no jobs.")
   static final class Pause extends Change {
     @Override
     protected int run(Server server) {
@@ -82,7 +83,7 @@ public final class SchedulesCommand extends Listing {
     }
   }
 
-  @Command(name = "resume", description = "Goes on with the next time that comes.")
+  @Command(name = "resume", description = "Resumes a schedule at its next run time.")
   static final class Resume extends Change {
     @Override
     protected int run(Server server) {
@@ -91,7 +92,7 @@ public final class SchedulesCommand extends Listing {
     }
   }
 
-  @Command(name = "remove", description = "Removes a schedule. The jobs that it has enqueued stay.")
+  @Command(name = "remove", description = "Removes a schedule. Jobs that it has enqueued are kept.")
   static final class Remove extends Change {
     @Override
     protected int run(Server server) {

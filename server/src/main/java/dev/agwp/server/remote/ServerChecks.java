@@ -38,7 +38,7 @@ final class ServerChecks {
   List<JsonNode> run() {
     try {
       List<JsonNode> queues = QueuesCommand.all(server).toList();
-      findings.add(Finding.ok("server", server.base() + " answers, and tells of " + queues.size() + " queues"));
+      findings.add(Finding.ok("server", server.base() + " is reachable and reports " + queues.size() + " queues"));
       clock();
       certificate();
       queues(queues);
@@ -52,12 +52,12 @@ final class ServerChecks {
   }
 
   private void stalledWork() {
-    String inTheLog = " The server's log says why.";
-    warnAbove(0, "agwp_retention_failing", "old records", "could not be removed last time, or the audit log not cut." + inTheLog);
-    warnAbove(0, "agwp_audit_checkpoints_failing", "checkpoints", "cannot be written to the folder of --audit-checkpoints." + inTheLog);
-    warnAbove(0, "agwp_webhooks_failing", "webhooks", "some do not get their events. " + server.program() + " webhooks says which, and why.");
+    String inTheLog = " See the server log for the cause.";
+    warnAbove(0, "agwp_retention_failing", "old records", "the last attempt to delete old records or truncate the audit log failed." + inTheLog);
+    warnAbove(0, "agwp_audit_checkpoints_failing", "checkpoints", "cannot write to the --audit-checkpoints directory." + inTheLog);
+    warnAbove(0, "agwp_webhooks_failing", "webhooks", "some deliveries are failing. Run " + server.program() + " webhooks for details.");
     warnAbove(WAITING_SECONDS_MAX, "agwp_schedules_overdue_seconds", "schedules",
-        "a run is long overdue. The server's log says why, or agwp-server doctor --db URL.");
+        "a run is over 5 minutes late. See the server log, or run agwp-server doctor --db URL.");
   }
 
   private void warnAbove(long most, String metric, String what, String warning) {
@@ -68,35 +68,37 @@ final class ServerChecks {
 
   private void clock() {
     Duration ahead = Duration.between(server.now(), Instant.now());
-    findings.add(ahead.abs().compareTo(CLOCK_MAX) < 0 ? Finding.ok("clock", "is that of this machine")
+    findings.add(ahead.abs().compareTo(CLOCK_MAX) < 0 ? Finding.ok("clock", "the server's clock matches this machine's")
         : Finding.warning("clock",
-            "differs from that of this machine by " + Table.length(ahead.abs()) + ". Leases go by the database's, but tokens and "
-                + "certificates end by the server's: set the clocks by NTP."));
+            "the server's clock differs from this machine's "
+                + "by " + Table.length(ahead.abs()) + ". Leases use the database's clock, but tokens and certificates "
+                + "expire by the server's. Synchronize the clocks with NTP."));
   }
 
   private void certificate() {
     Instant ends = server.certificateEnds();
     if (ends != null) {
-      findings.add(ends.isAfter(server.now().plus(CERTIFICATE_MIN)) ? Finding.ok("certificate", "is valid until " + ends)
-          : Finding.warning("certificate", "ends on " + ends + ". Replace the files of --tls-cert and --tls-key; no restart is needed."));
+      findings.add(ends.isAfter(server.now().plus(CERTIFICATE_MIN)) ? Finding.ok("certificate", "valid until " + ends)
+          : Finding.warning("certificate", "expires on " + ends + ". Replace the files of --tls-cert and --tls-key; no restart is needed."));
     }
   }
 
   private void queues(List<JsonNode> queues) {
     Predicate<JsonNode> isPaused = queue -> queue.path("paused").asBoolean();
-    check("paused", names(queues, isPaused), "no queue is", "nobody gets jobs of ", server.program() + " queues resume QUEUE ends that.");
+    check("paused", names(queues, isPaused), "no queue is paused", "paused queues: ", server.program() + " queues resume QUEUE resumes a queue.");
     check("waiting", names(queues, isPaused.negate().and(queue -> queue.path("oldest_claimable_age_seconds").asLong() > WAITING_SECONDS_MAX)),
-        "no job does for long", "for more than 5 minutes jobs of ",
-        "Start workers for them, unless a limit holds them back, as their waiting_for says; " + server.program() + " workers shows who works.");
+        "no unpaused queue has a job claimable for over 5 minutes", "jobs have been claimable for over 5 minutes in ",
+        "Start workers, unless the jobs' waiting_for field shows a limit; " + server.program() + " workers lists the active workers.");
     List<JsonNode> asked = mayHaveCallers(queues).map(name -> QueuesCommand.one(server, name)).toList();
-    check("fencing", callers(asked, "unfenced_calls"), "every worker sends its token", "calls without a token in the last 30 days by ",
-        "Raise their SDKs to 1.1.0 or later.");
-    check("evidence", callers(asked, "attestation_faults"), "none was doubtful", "a queue that requires attestations would refuse that of ",
-        "attestation_faults of getQueue says why.");
+    check("fencing", callers(asked, "unfenced_calls"), "no calls without a fencing token in the last 30 "
+        + "days", "calls without a fencing token in the last 30 days by ",
+        "Upgrade their SDKs to 1.1.0 or later.");
+    check("evidence", callers(asked, "attestation_faults"), "no invalid attestations", "a queue that requires attestations would reject those from ",
+        "See attestation_faults in getQueue for the reasons.");
     long kept = queues.stream().map(queue -> queue.path("depth"))
         .mapToLong(depth -> depth.path("succeeded").asLong() + depth.path("dead").asLong() + depth.path("cancelled").asLong()).sum();
-    findings.add(kept < KEPT_MAX ? Finding.ok("retention", kept + " ended jobs are kept")
-        : Finding.warning("retention", kept + " ended jobs are kept. serve --retain-succeeded 30d removes old ones."));
+    findings.add(kept < KEPT_MAX ? Finding.ok("retention", kept + " finished jobs are stored")
+        : Finding.warning("retention", kept + " finished jobs are stored. To delete old jobs, use for example serve --retain-succeeded 30d."));
   }
 
   /** To ask one for its callers takes a call, and there may be a queue for each run or customer: of many, the metrics say which to ask. */
@@ -123,19 +125,19 @@ final class ServerChecks {
   }
 
   private void removal(Duration overdue) {
-    findings.add(overdue.compareTo(OVERDUE_MAX) <= 0 ? Finding.ok("removal", "is not behind")
+    findings.add(overdue.compareTo(OVERDUE_MAX) <= 0 ? Finding.ok("removal", "retention is deleting jobs on time")
         : Finding.warning("removal",
-            "a job should have gone " + Table.length(overdue) + " ago. Where that does not get less, the servers' logs say why."));
+            "a job should have been deleted " + Table.length(overdue) + " ago. If the delay does not shrink, see the server logs."));
   }
 
   private void auditLog() {
     try {
       long unsealedSeconds = server.get("/v1/audit/head").path("unsealed_age_seconds").asLong();
-      findings.add(unsealedSeconds <= UNSEALED_SECONDS_MAX ? Finding.ok("audit log", "is sealed")
+      findings.add(unsealedSeconds <= UNSEALED_SECONDS_MAX ? Finding.ok("audit log", "sealing is up to date")
           : Finding.fault("audit log",
-              "nobody has sealed it for " + Table.length(Duration.ofSeconds(unsealedSeconds)) + ". The servers' logs say why."));
+              "events have been unsealed for " + Table.length(Duration.ofSeconds(unsealedSeconds)) + ". See the server logs for the cause."));
     } catch (CallFailed refused) {
-      findings.add(Finding.warning("audit log", "was not looked at: " + refused.getMessage()));
+      findings.add(Finding.warning("audit log", "not checked: " + refused.getMessage()));
     }
   }
 }

@@ -34,16 +34,16 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "train",
     mixinStandardHelpOptions = true,
-    description = "Serves some jobs to itself, on a free port and a temporary SQLite file, and exits. A JVM that records this starts faster "
-        + "with what it has recorded. No database of yours is opened.",
+    description = "Runs a short workload from which the JVM can record a class archive for faster start-up. Uses a free port and a temporary SQLite "
+        + "file, never your database.",
     footer = {
         "",
         "The launcher bin/agwp-server records and uses the archive. With the jar alone:",
         "  java -Xlog:disable -XX:ArchiveClassesAtExit=agwp.jsa -jar agwp-server.jar train",
         "  java -XX:SharedArchiveFile=agwp.jsa -jar agwp-server.jar serve",
         "",
-        "From JDK 25 on, -XX:AOTCacheOutput=agwp.jsa records more.",
-        "Exit status: 0 done, 1 not, 2 wrong usage."})
+        "On JDK 25 and later, -XX:AOTCacheOutput=agwp.jsa records more.",
+        "Exit status: 0 success, 1 failure, 2 usage error."})
 public final class TrainCommand implements Callable<Integer> {
   private static final int JOBS = 20;
   private static final String STATEMENT = """
@@ -76,7 +76,7 @@ public final class TrainCommand implements Callable<Integer> {
       command.commandLine().getOut().println("Trained with " + JOBS + " jobs");
       return CommandLine.ExitCode.OK;
     } catch (CannotOpenDatabase | IOException failed) {
-      command.commandLine().getErr().println("Could not train, which takes a port of 127.0.0.1 and a writable java.io.tmpdir: " + failed);
+      command.commandLine().getErr().println("Could not train (requires a free port on 127.0.0.1 and a writable java.io.tmpdir): " + failed);
       return CommandLine.ExitCode.SOFTWARE;
     }
   }

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 /** {@code agwp webhooks}. */
 @Command(
     name = "webhooks",
-    description = "Lists webhooks by name, with how far each has come and why it fails.",
+    description = "Lists webhooks with their delivery position and last error.",
     subcommands = {WebhooksCommand.SetOne.class, WebhooksCommand.Pause.class, WebhooksCommand.Resume.class, WebhooksCommand.Remove.class})
 public final class WebhooksCommand extends Listing {
   private static Stream<JsonNode> all(Server server) {
@@ -41,7 +41,7 @@ public final class WebhooksCommand extends Listing {
 
   /** What is done to one webhook. */
   private abstract static class Change extends RemoteCommand {
-    @Parameters(index = "0", paramLabel = "WEBHOOK", description = "The name of a webhook.")
+    @Parameters(index = "0", paramLabel = "WEBHOOK", description = "Webhook name.")
     String name;
 
     final String path() {
@@ -55,21 +55,24 @@ public final class WebhooksCommand extends Listing {
     }
   }
 
-  @Command(name = "set", description = "Makes a webhook and prints its secret, this once; or changes one.")
+  @Command(name = "set", description = "Creates or updates a webhook. The secret of a new webhook is printed only once.")
   static final class SetOne extends Change {
     private static final int SECRET_BYTES = 32;
 
-    @Parameters(index = "1", paramLabel = "URL", description = "Where events are sent, on a --webhook-host of the server.")
+    @Parameters(index = "1", paramLabel = "URL", description = "Destination URL. The server must allow its host with --webhook-host.")
     private String url;
 
-    @Option(names = "--queue", paramLabel = "NAME", description = "Only events of this queue; empty for all (default: all, for a new webhook).")
+    @Option(names = "--queue", paramLabel = "NAME", description = "Send only events of this queue; empty means all queues (default for a new "
+        + "webhook: all).")
     private String queue;
 
     @Option(names = "--kinds", paramLabel = "KINDS",
-        description = "Only such events, as job_completed,job_failed; empty for all but heartbeats (default: those, for a new webhook).")
+        description = "Send only these event kinds, such as job_completed,job_failed; empty means all except heartbeats (the default for a new "
+            + "webhook).")
     private String kinds;
 
-    @Option(names = "--new-secret", description = "Make and print another secret; the one before signs too for 24 hours.")
+    @Option(names = "--new-secret", description = "Rotate the secret and print the new one. Deliveries are also signed with the old secret for 24 "
+        + "hours.")
     private boolean newSecret;
 
     @Override
@@ -87,7 +90,7 @@ public final class WebhooksCommand extends Listing {
         patch(server, change.put("secret", "whsec_" + Base64.getEncoder().encodeToString(random)));
       } catch (CallFailed failed) {
         if (failed.mayPass()) {
-          err().println("The webhook may have a secret now that nobody knows: run it again with --new-secret.");
+          err().println("The server may have stored a secret that was not printed: run the command again with --new-secret.");
         }
         throw failed;
       }
@@ -96,7 +99,7 @@ public final class WebhooksCommand extends Listing {
     }
   }
 
-  @Command(name = "pause", description = "Lets events wait until the webhook is resumed.")
+  @Command(name = "pause", description = "Pauses delivery. Events wait until the webhook is resumed.")
   static final class Pause extends Change {
     @Override
     protected int run(Server server) {
@@ -105,9 +108,10 @@ public final class WebhooksCommand extends Listing {
     }
   }
 
-  @Command(name = "resume", description = "Sends at once, whether it was paused or failed.")
+  @Command(name = "resume", description = "Resumes delivery immediately for a paused or failing webhook.")
   static final class Resume extends Change {
-    @Option(names = "--after", paramLabel = "SEQ", description = "Go on behind this event, to replay or to skip some (default: where it is).")
+    @Option(names = "--after", paramLabel = "SEQ", description = "Continue after this event, to replay or skip events (default: the current "
+        + "position).")
     private Long after;
 
     @Override

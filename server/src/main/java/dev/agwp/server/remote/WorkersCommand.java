@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import picocli.CommandLine.Command;
 
 /** {@code agwp workers}. */
-@Command(name = "workers", description = "Lists who holds jobs now, and who called without a fencing token in the last 30 days.")
+@Command(name = "workers", description = "Lists workers that hold jobs, or that called without a fencing token in the last 30 days.")
 public final class WorkersCommand extends Listing {
   @Override
   protected List<JsonNode> items(Server server) {

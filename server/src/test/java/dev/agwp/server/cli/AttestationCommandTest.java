@@ -55,7 +55,7 @@ final class AttestationCommandTest {
     assertThat(verified.status()).as(verified.err()).isZero();
     assertThat(verified.out().lines()).startsWith("verified").contains("statement  v0.1, which no queue that requires attestations takes",
         "attempt    2");
-    not(verify(file("other.json", Signer.ed25519().signed(old)), "--key", key(signer)), "no signature is valid by a key that was given");
+    not(verify(file("other.json", Signer.ed25519().signed(old)), "--key", key(signer)), "no valid signature from any of the specified keys");
   }
 
   @Test
@@ -63,7 +63,7 @@ final class AttestationCommandTest {
     String statement = Signer.statement(HEX, "j1", 2);
     String envelope = file("envelope.json", signer.signed(statement));
 
-    not(verify(envelope, "--key", key(other)), "no signature is valid by a key that was given");
+    not(verify(envelope, "--key", key(other)), "no valid signature from any of the specified keys");
     not(verify(envelope, "--key", key(signer), "--subject", "sha256:" + "cd".repeat(32)), "it is about [sha256:" + HEX + "], not about sha256:cd");
     not(verify(envelope, "--key", key(signer), "--job", "j2"), "it is about the job j1, not about j2");
     not(verify(file("bare.json", statement), "--key", key(signer)), "the DSSE envelope has no text payloadType");
@@ -114,7 +114,7 @@ final class AttestationCommandTest {
     String file = Archive.toRead(folder).files("jobs").get(0).toString();
 
     assertThat(verify(file, "--key", key(signer), "--job", "j1").out()).startsWith("verified").contains("job        j1");
-    assertThat(verify(file, "--key", key(signer)).err()).contains("--job must say which");
+    assertThat(verify(file, "--key", key(signer)).err()).contains("--job is required to select a job");
     assertThat(verify(file, "--key", key(signer), "--job", "j0").err()).contains("there is no attestation of the job j0");
     assertThat(verify(file, "--key", key(signer), "--job", "j2").err()).contains("there is no attestation of the job j2");
     String damaged = file("damaged.jsonl.gz", "nonsense");

@@ -70,7 +70,7 @@ final class AuditCommandsTest {
       String[] verify = {"audit", "verify", "--db", database.url().replace("user=postgres", "user=" + role)};
 
       assertThat(here(verify)).isEqualTo(new Ran(0, "intact: 2 events, against its head alone\n",
-          "Not vouched for: where servers take the log to begin; grant select on audit_cut\n"));
+          "Not verified: the start of the log as servers see it; grant select on audit_cut\n"));
       AuditRows.unlock(database);
       database.change("delete from audit_event where seq = 1");
       assertThat(here(verify).status()).isEqualTo(2);
@@ -129,7 +129,7 @@ final class AuditCommandsTest {
     Path text = save("text", "hello\n");
 
     assertThat(here("audit").err()).contains("agwp-server audit verify");
-    assertThat(here("audit", "verify", "--key", publicKey.toString()).err()).contains("give one with --since");
+    assertThat(here("audit", "verify", "--key", publicKey.toString()).err()).contains("specify one with --since");
     assertThat(here("audit", "verify", "--since", folder.resolve("none").toString()).err()).contains("cannot be read");
     assertThat(here("audit", "verify", "--since", text.toString()).err()).contains("a checkpoint is agwp.dev/audit/<log>");
     assertThat(here("audit", "checkpoint", "--audit-key", publicKey.toString()).err()).contains("PRIVATE KEY");

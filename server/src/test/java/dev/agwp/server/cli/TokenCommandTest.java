@@ -142,7 +142,7 @@ final class TokenCommandTest {
     assertThat(noToken.output()).contains("Could not start", "token create").doesNotContain("\tat ");
     Ran everybody = here("serve", "--host", "0.0.0.0", "--port", "0", "--insecure-behind-proxy", "--allow-anonymous");
     assertThat(everybody.status()).isEqualTo(2);
-    assertThat(everybody.output()).contains("it would let in everybody");
+    assertThat(everybody.output()).contains("otherwise anyone could use the server");
     String token = here("token", "create", "--db", database(), "--principal", "ci", "--scope", "enqueue").out().strip();
 
     try (Running server = agwp.start("serve", "--host", "0.0.0.0", "--port", "0", "--insecure-behind-proxy")) {

@@ -95,7 +95,7 @@ final class CausesTest {
       shop.createStatement().execute("set application_name = 'shop'; begin; insert into invoice values (1); lock table invoice");
 
       assertThat(AgwpCommand.here("doctor", "--db", database.url().replaceFirst("user=\\w+", "user=" + role)).out())
-          .containsPattern("fault +locks +calls must wait for the session \\d+ \\(prompt\\)\\.");
+          .containsPattern("fault +locks +requests are blocked by session \\d+ \\(prompt\\)\\.");
     }
   }
 
@@ -106,10 +106,10 @@ final class CausesTest {
       shop.createStatement().execute("set application_name = 'shop'; begin; lock table invoice");
 
       beginToWait(database, "customer, invoice");
-      assertThat(doctor(database)).contains("is that of this release").doesNotContain("calls must wait");
+      assertThat(doctor(database)).contains("matches this release").doesNotContain("requests are blocked");
 
       beginToWait(database, "job, customer");
-      assertThat(doctor(database)).containsPattern("fault +locks +calls must wait for the session \\d+ \\(shop\\)\\.");
+      assertThat(doctor(database)).containsPattern("fault +locks +requests are blocked by session \\d+ \\(shop\\)\\.");
     }
   }
 
@@ -119,7 +119,7 @@ final class CausesTest {
     try (TestDatabase database = TestDatabase.postgresql(); Connection prompt = database.connect()) {
       prompt.createStatement().execute("set application_name = 'prompt'; begin; " + lock);
 
-      assertThat(doctor(database)).containsPattern("fault +locks +calls must wait for the session \\d+ \\(prompt\\)\\.");
+      assertThat(doctor(database)).containsPattern("fault +locks +requests are blocked by session \\d+ \\(prompt\\)\\.");
     }
   }
 
@@ -131,7 +131,7 @@ final class CausesTest {
       await().atMost(WITHIN).until(() -> database.number("select count(*) from pg_stat_activity where datname = current_database() "
           + "and wait_event = 'virtualxid' and query_start < now() - interval '1 s'") == 1);
 
-      assertThat(doctor(database)).contains("is that of this release").doesNotContain("calls must wait");
+      assertThat(doctor(database)).contains("matches this release").doesNotContain("requests are blocked");
     }
   }
 
@@ -144,7 +144,7 @@ final class CausesTest {
       await().atMost(WITHIN).untilAsserted(() -> {
         api.postLater("/v1/jobs/batch", """
             {"jobs": [{"queue": "q", "unique_key": "a"}, {"queue": "q", "unique_key": "b"}]}""");
-        assertThat(doctor(database)).containsPattern("fault +locks +calls must wait for the session \\d+ \\(prompt\\)\\.");
+        assertThat(doctor(database)).containsPattern("fault +locks +requests are blocked by session \\d+ \\(prompt\\)\\.");
       });
     }
   }
@@ -167,7 +167,7 @@ final class CausesTest {
 
       await().atMost(WITHIN).untilAsserted(() -> {
         api.postLater("/v1/jobs/" + jobId + "/cancel", "{}");
-        assertThat(doctor(database)).containsPattern("fault +locks +calls must wait for the session " + pid + " \\(prompt\\)\\.");
+        assertThat(doctor(database)).containsPattern("fault +locks +requests are blocked by session " + pid + " \\(prompt\\)\\.");
       });
       typed.execute("rollback");
     }
@@ -212,14 +212,14 @@ final class CausesTest {
   @Test
   void the_doctor_finds_a_page_of_the_file_that_is_overwritten() throws IOException {
     try (TestDatabase database = TestDatabase.sqlite()) {
-      assertThat(doctor(database)).containsPattern("ok +file +is whole");
+      assertThat(doctor(database)).containsPattern("ok +file +no corruption found");
       long place = database.number("select (rootpage - 1) * page_size from sqlite_schema, pragma_page_size where name = 'attestation'");
 
       try (FileChannel file = FileChannel.open(Path.of(database.url().substring("jdbc:sqlite:".length())), StandardOpenOption.WRITE)) {
         file.write(ByteBuffer.allocate(100), place);
       }
 
-      assertThat(doctor(database)).containsPattern("fault +file +is damaged");
+      assertThat(doctor(database)).containsPattern("fault +file +corrupt: ");
     }
   }
 

@@ -37,20 +37,20 @@ final class BadLineTest {
     Ran cancel = call("jobs", "cancel", "--queue", "q", "--yes");
 
     assertThat(cancel.out()).isEqualTo("Done: 1 of 1.\n");
-    assertThat(cancel.err()).contains("The change may have begun");
+    assertThat(cancel.err()).contains("The operation may have started");
     assertThat(changes).hasValue(2);
   }
 
   @Test
   void what_may_have_been_done_is_told_as_such() {
     gateway.answers(call -> !call.startsWith("GET"), Gateway.BREAKS, "");
-    assertThat(call("jobs", "enqueue", "q").err()).contains("It may have been done").doesNotContain("Start the server");
-    assertThat(call("webhooks", "set", "ci", "http://127.0.0.1:1/").err()).contains("run it again with --new-secret");
+    assertThat(call("jobs", "enqueue", "q").err()).contains("may still have been applied").doesNotContain("Start the server");
+    assertThat(call("webhooks", "set", "ci", "http://127.0.0.1:1/").err()).contains("run the command again with --new-secret");
 
     gateway.answers(call -> true, 504, "<p>Too late");
-    assertThat(call("jobs", "enqueue", "q").err()).contains("It may have been done", "a proxy gets no answer from the server");
-    assertThat(call("queues").err()).contains("a proxy gets no answer from the server").doesNotContain("It may have been done");
-    assertThat(call("jobs", "cancel", "--queue", "q").err()).as("which only counts").contains("504").doesNotContain("It may have been done");
+    assertThat(call("jobs", "enqueue", "q").err()).contains("may still have been applied", "If it came from a proxy");
+    assertThat(call("queues").err()).contains("If it came from a proxy").doesNotContain("may still have been applied");
+    assertThat(call("jobs", "cancel", "--queue", "q").err()).as("which only counts").contains("504").doesNotContain("may still have been applied");
   }
 
   @Test
@@ -60,7 +60,7 @@ final class BadLineTest {
     Ran cancel = call("jobs", "cancel", api.aQueuedJob());
 
     assertThat(cancel.status()).isEqualTo(69);
-    assertThat(cancel.err()).contains("answered 302", "wants a login");
+    assertThat(cancel.err()).contains("returned 302", "requires a login");
   }
 
   @Test
@@ -69,7 +69,7 @@ final class BadLineTest {
 
     for (Ran ran : List.of(call("jobs", "enqueue", "q"), call("jobs", "cancel", api.aQueuedJob()), call("queues"))) {
       assertThat(ran.status()).isEqualTo(69);
-      assertThat(ran.err()).contains("answered 200, and not as an AGWP server does");
+      assertThat(ran.err()).contains("returned 200, which is not an AGWP response");
     }
   }
 
@@ -78,7 +78,7 @@ final class BadLineTest {
     AtomicInteger pages = new AtomicInteger();
     gateway.answers(call -> pages.incrementAndGet() <= 2, 200, "{\"queues\": [], \"next_page_token\": \"t\"}");
 
-    assertThat(call("queues").err()).contains("answered the same page again");
+    assertThat(call("queues").err()).contains("returned the same page again");
   }
 
   @Test

@@ -62,12 +62,12 @@ final class FollowingTest {
 
       try (Follower gate = new Follower(api, "jobs", "wait", id); Follower watch = new Follower(api, "jobs", "list", "--watch")) {
         Ran inAHurry = here("jobs", "wait", id, "--retry-for", "1s", "--server", api.base().toString());
-        gate.prints("is unavailable; asking again for 2m.");
+        gate.prints("is unavailable; retrying for 2m.");
         watch.prints("doctor --db URL");
         database.comeBack();
 
         assertThat(inAHurry.status()).isOne();
-        assertThat(inAHurry.err()).contains("asking again for 1s.", "doctor --db URL");
+        assertThat(inAHurry.err()).contains("retrying for 1s.", "doctor --db URL");
         assertThat(gate.status.get(LONG.toSeconds(), TimeUnit.SECONDS)).isZero();
         watch.prints(id);
       }
@@ -85,7 +85,7 @@ final class FollowingTest {
       });
       String before = api.aQueuedJob();
       first.process().destroyForcibly().waitFor();
-      tail.prints("asking again");
+      tail.prints("retrying for");
 
       try (Running second = command.start("serve", "--port", String.valueOf(first.address().getPort()))) {
         String after = Api.at(second.address()).aQueuedJob();
@@ -105,7 +105,7 @@ final class FollowingTest {
 
       assertThat(nobody.status()).isEqualTo(69);
       assertThat(noJob.status()).isOne();
-      assertThat(nobody.err() + noJob.err()).doesNotContain("asking again");
+      assertThat(nobody.err() + noJob.err()).doesNotContain("retrying for");
     }
   }
 }

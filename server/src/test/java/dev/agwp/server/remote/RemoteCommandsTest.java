@@ -62,7 +62,7 @@ final class RemoteCommandsTest {
       Api served = many.serve();
 
       assertThat(here("doctor", "--server", served.base().toString()).out())
-          .contains("tells of 2500 queues", "jobs of q12471, ", ", q12490 and 10 more. ", "30 days by ci|w. ", "refuse that of ci|v. ");
+          .contains("reports 2500 queues", "paused queues: q12471, ", ", q12490 and 10 more. ", "30 days by ci|w. ", "reject those from ci|v. ");
       assertThat(served.get("/metrics").text()).containsPattern("_count\\{.*getQueue.*} 2\n");
     }
   }
@@ -77,9 +77,9 @@ final class RemoteCommandsTest {
     String unwanted = aJob("imports");
     api.post("/v1/leases", "{\"repo\": \"acme/site\", \"paths\": [\"docs/\"], \"holder\": \"alice\"}").ok();
 
-    Iterator<String> tasks = TASK.matcher(Files.readString(Path.of("docs/commands.md"))).results().map(row -> row.group(1)).iterator();
+    Iterator<String> tasks = TASK.matcher(Files.readString(Path.of("docs/cli.md"))).results().map(row -> row.group(1)).iterator();
 
-    assertThat(run(tasks.next())).contains("answers", "calls without a token in the last 30 days by local|w7", "audit log");
+    assertThat(run(tasks.next())).contains("is reachable", "calls without a fencing token in the last 30 days by local|w7", "audit log");
     assertThat(run(tasks.next())).contains(stuck, "local|w7", "heard ").doesNotContain(dead);
     assertThat(run(tasks.next())).contains(dead, "checker_crashed: it fell over").doesNotContain(stuck);
     assertThat(run(tasks.next())).contains("Done: 1 of 1.");
@@ -106,7 +106,7 @@ final class RemoteCommandsTest {
 
     assertThat(run("jobs list --outcome failed")).contains(old).doesNotContain(recent);
     assertThat(run("jobs list --newer 1h")).contains(recent).doesNotContain(old);
-    assertThat(call("jobs", "cancel", "--queue", "verdicts", "--outcome", "failed", "--yes").err()).contains("stays as it is");
+    assertThat(call("jobs", "cancel", "--queue", "verdicts", "--outcome", "failed", "--yes").err()).contains("cannot be changed");
     assertThat(api.job(recent).path("state").asText()).isEqualTo("queued");
   }
 
@@ -148,7 +148,7 @@ final class RemoteCommandsTest {
 
   @Test
   void a_queue_is_limited_and_its_jobs_are_released_moved_counted_and_waited_for() {
-    assertThat(call("queues", "set", "set", "{\"concurrency\": 1}").err()).contains("has no field concurrency, but ", "concurrency_limit");
+    assertThat(call("queues", "set", "set", "{\"concurrency\": 1}").err()).contains("has no field concurrency; valid fields: ", "concurrency_limit");
     call("queues", "set", "set", "{\"concurrency_limit\": 1}");
     assertThat(call("queues", "show", "set").out()).containsPattern("concurrency_limit +1");
     String dead = aJobThatDied("set", "timeout");
@@ -192,8 +192,8 @@ final class RemoteCommandsTest {
 
     assertThat(asked).isEqualTo(new Ran(1, "Would cancel 2 that are queued or claimed. With --yes it does.\n", ""));
     assertThat(List.of(api.job(first), api.job(second))).allMatch(job -> job.path("state").asText().equals("queued"));
-    assertThat(call("jobs", "cancel").err()).contains("Give either ids of jobs, or options");
-    assertThat(call("jobs", "cancel", first, "--queue", "many").err()).contains("Give either ids of jobs, or options");
+    assertThat(call("jobs", "cancel").err()).contains("Specify either job IDs or filters");
+    assertThat(call("jobs", "cancel", first, "--queue", "many").err()).contains("Specify either job IDs or filters");
     assertThat(call("jobs", "cancel", first).out()).isEqualTo("Done: 1 of 1.\n");
     assertThat(call("jobs", "retry", first, "no-job")).satisfies(partly -> {
       assertThat(partly.status()).isEqualTo(1);
@@ -205,19 +205,19 @@ final class RemoteCommandsTest {
   void whatever_is_wrong_is_told_with_what_to_do() throws IOException {
     assertThat(here("queues", "--server", "http://127.0.0.1:1")).satisfies(none -> {
       assertThat(none.status()).isEqualTo(69);
-      assertThat(none.err()).startsWith("No answer from http://127.0.0.1:1").contains("Start the server").hasLineCount(1);
+      assertThat(none.err()).startsWith("No response from http://127.0.0.1:1").contains("Start the server").hasLineCount(1);
     });
-    assertThat(here("doctor", "--server", "http://127.0.0.1:1").out()).containsPattern("fault +server +No answer");
+    assertThat(here("doctor", "--server", "http://127.0.0.1:1").out()).containsPattern("fault +server +No response");
     HttpServer another = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
     another.start();
-    assertThat(here("queues", "--server", "http://127.0.0.1:" + another.getAddress().getPort()).err()).contains("not as an AGWP server does");
+    assertThat(here("queues", "--server", "http://127.0.0.1:" + another.getAddress().getPort()).err()).contains("not an AGWP response");
     another.stop(0);
     assertThat(call("queues", "pause", "typo").err()).contains(
         "typo; check the name, or enqueue a job there first. See agwp-server");
-    assertThat(call("queues", "--server", "http://127.0.0.1:1", "pause", "typo").err()).startsWith("Give --server after pause");
+    assertThat(call("queues", "--server", "http://127.0.0.1:1", "pause", "typo").err()).startsWith("Specify --server after pause");
     assertThat(api.get("/v1/queues/typo").status()).isEqualTo(404);
     Path token = Files.writeString(folder.resolve("token"), "agwp_wrong_one");
-    assertThat(call("queues", "--token-file", token.toString()).err()).contains("Give a valid token with --token-file or AGWP_TOKEN");
+    assertThat(call("queues", "--token-file", token.toString()).err()).contains("Specify a valid token with --token-file or AGWP_TOKEN");
     assertThat(here("queues", "--server", "http://agwp.example", "--token-file", token.toString()).err()).contains("use https");
   }
 
@@ -291,8 +291,8 @@ final class RemoteCommandsTest {
     assertThat(Command.run(new ProcessBuilder("bash", "-c", ". " + script + "; COMP_WORDS=(agwp-server jobs ret); COMP_CWORD=2; "
         + "_complete_agwp-server; echo ${COMPREPLY[@]}")).output()).isEqualTo("retry\n");
     assertThat(here("completion", "fish").out().lines()).contains("complete -c agwp-server -n '__fish_seen_subcommand_from jobs; and "
-        + "__fish_seen_subcommand_from retry; and not __fish_seen_subcommand_from ' -l yes -d 'Do it to all jobs that the options find (default: "
-        + "only say how many).'");
+        + "__fish_seen_subcommand_from retry; and not __fish_seen_subcommand_from ' -l yes -d 'Apply the change to all matching jobs (default: "
+        + "a dry run that only counts them).'");
   }
 
   private static String run(String task) {

@@ -93,10 +93,10 @@ final class CutLogTest {
         .isEqualTo(new Ran(0, "intact: 7 events, against 2 checkpoints\n", ""));
     Ran tooEarly = verify(database, "--since", early.toString());
     assertThat(tooEarly.status()).isEqualTo(2);
-    assertThat(tooEarly.err()).contains("events 1 to 4 were cut off", "Give --archive too, or a later checkpoint");
+    assertThat(tooEarly.err()).contains("events 1 to 4 were deleted", "Add --archive or a later checkpoint");
     Ran both = verify(database, "--since", early.toString(), late.toString());
     assertThat(both.status()).isZero();
-    assertThat(both.err()).startsWith("Not vouched for: " + early + " covers only events that were cut off").hasLineCount(1);
+    assertThat(both.err()).startsWith("Not verified: " + early + " covers only deleted events").hasLineCount(1);
     assertThat(verify(database, "--strict", "--since", early.toString(), late.toString()).status()).isEqualTo(2);
     assertThat(lines("audit-v1-")).extracting(event -> event.get("seq").asInt()).containsExactly(1, 2, 3, 4);
   }
@@ -172,7 +172,7 @@ final class CutLogTest {
     for (TestDatabase each : List.of(database, backup)) {
       Ran verified = verify(each, "--archive", archive.toString());
       assertThat(verified.out()).startsWith("intact: ");
-      assertThat(verified.err()).as("the file of the other").contains("unless a restore has left it").hasLineCount(1);
+      assertThat(verified.err()).as("the file of the other").contains("left over from a restore").hasLineCount(1);
     }
     backup.close();
     other.close();
@@ -333,7 +333,7 @@ final class CutLogTest {
 
     Ran verified = verify(database, "--archive", archive.toString(), "--strict");
     assertThat(verified.status()).isEqualTo(2);
-    assertThat(verified.err()).startsWith("Not vouched for: " + file + " has other events").hasLineCount(1);
+    assertThat(verified.err()).startsWith("Not verified: " + file + " has events that differ").hasLineCount(1);
   }
 
   @EveryDatabase
@@ -346,7 +346,7 @@ final class CutLogTest {
     Path file = Archive.toRead(archive).files("audit-v1-").get(0);
     write(file, ((ObjectNode) lines("audit-v1-").get(0)).put("outcome", "forged").toString());
 
-    assertThat(verify(database, "--archive", archive.toString(), "--strict").err()).startsWith("Not vouched for: " + file);
+    assertThat(verify(database, "--archive", archive.toString(), "--strict").err()).startsWith("Not verified: " + file);
   }
 
   private static void hasItsTurn(TestDatabase database, AuditOptions options) {

@@ -212,7 +212,7 @@ final class EndedJobsTest {
     Api removes = database.serve(SUCCEEDED_FOR_A_DAY);
 
     await().untilAsserted(() -> assertThat(overdueSeconds(removes)).isBetween(86_400.0, 86_500.0));
-    assertThat(here("doctor", "--server", removes.base().toString()).out()).containsPattern("warning +removal +a job should have gone ");
+    assertThat(here("doctor", "--server", removes.base().toString()).out()).containsPattern("warning +removal +a job should have been deleted ");
     database.change("alter table out_of_reach rename to attestation");
     await().until(() -> overdueSeconds(removes) == 0);
     assertThat(here("doctor", "--server", removes.base().toString()).out()).containsPattern("ok +removal ");

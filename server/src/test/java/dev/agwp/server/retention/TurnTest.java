@@ -132,7 +132,8 @@ final class TurnTest {
     Api cuts = database.serve(signed(), new Retention(null, null, null, null, null, null, Duration.ZERO, null));
 
     await().until(() -> isFailing(cuts));
-    assertThat(AgwpCommand.here("doctor", "--server", cuts.base().toString()).out()).containsPattern("warning +old records +could not be removed");
+    assertThat(AgwpCommand.here("doctor", "--server", cuts.base().toString()).out())
+        .containsPattern("warning +old records +the last attempt to delete old records or truncate the audit log failed");
   }
 
   @Test

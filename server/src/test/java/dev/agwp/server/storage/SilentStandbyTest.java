@@ -77,7 +77,7 @@ final class SilentStandbyTest {
     hang("update audit_head set seq = seq");
 
     assertThat(doctor("")).containsPattern("fault +commits +" + FAULT).doesNotContain("pg_terminate_backend");
-    assertThat(doctor("&user=other")).contains("end none of a server");
+    assertThat(doctor("&user=other")).contains("Before you terminate a server's session");
   }
 
   @Test

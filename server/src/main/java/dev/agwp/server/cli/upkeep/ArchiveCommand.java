@@ -21,12 +21,12 @@ import picocli.CommandLine.Spec;
     name = "archive",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Writes every job that has ended, with its attestation, and the audit log to a folder, as servers with --archive do before they "
-        + "remove something. Removes nothing; servers may work meanwhile.",
+    description = "Exports all finished jobs, their attestations and the audit log in the format of serve --archive. Deletes nothing, and servers "
+        + "can keep running.",
     footer = {
         "",
-        "Run again, it writes all of that again, to other files.",
-        "Exit status: 0 all is written, 1 not, 2 wrong usage."})
+        "Each run exports everything again, to new files.",
+        "Exit status: 0 success, 1 incomplete archive, 2 usage error."})
 public final class ArchiveCommand implements Callable<Integer> {
   private static final int WRITTEN = 0;
   private static final int NOT_WRITTEN = 1;
@@ -34,7 +34,7 @@ public final class ArchiveCommand implements Callable<Integer> {
   @Mixin
   private DatabaseOption db;
 
-  @Parameters(paramLabel = "FOLDER", description = "Is made where there is none.")
+  @Parameters(paramLabel = "DIRECTORY", description = "Destination directory, created if necessary.")
   private Path folder;
 
   @Spec
@@ -47,10 +47,10 @@ public final class ArchiveCommand implements Callable<Integer> {
       command.commandLine().getOut().println("Wrote " + archive.writeJobs() + " jobs and " + archive.writeEvents() + " events to " + folder);
       return WRITTEN;
     } catch (CannotOpenDatabase | ApiException | PersistenceException | IllegalStateException unreadable) {
-      command.commandLine().getErr().println("Not all is written: " + DatabaseOption.why(unreadable));
+      command.commandLine().getErr().println("The archive is incomplete: " + DatabaseOption.why(unreadable));
       return NOT_WRITTEN;
     } catch (IOException unwritable) {
-      command.commandLine().getErr().println("Not all is written: " + folder + " cannot be written: " + unwritable);
+      command.commandLine().getErr().println("The archive is incomplete: " + folder + " cannot be written: " + unwritable);
       return NOT_WRITTEN;
     }
   }

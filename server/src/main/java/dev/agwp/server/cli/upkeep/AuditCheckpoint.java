@@ -22,8 +22,8 @@ import picocli.CommandLine.Spec;
     name = "checkpoint",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Prints a checkpoint of the audit log as it stands, to be kept where the owner of the database cannot change it.",
-    footer = {"", "Exit status: 0 printed, 1 the database cannot be read, 2 wrong usage."})
+    description = "Prints a checkpoint of the current audit log. Store it where the database owner cannot modify it.",
+    footer = {"", "Exit status: 0 success, 1 unreadable database, 2 usage error."})
 final class AuditCheckpoint implements Callable<Integer> {
   private static final int PRINTED = 0;
   private static final int UNREADABLE = 1;
@@ -32,8 +32,7 @@ final class AuditCheckpoint implements Callable<Integer> {
   private DatabaseOption db;
 
   @Option(names = "--audit-key", paramLabel = "PRIVATE.pem",
-      description = "Signs it with this Ed25519 key (PKCS#8, as openssl genpkey -algorithm ed25519 writes it). Without it the checkpoint is not "
-          + "signed.")
+      description = "Sign the checkpoint with this Ed25519 key (PKCS#8, from openssl genpkey -algorithm ed25519). Default: unsigned.")
   private Path key;
 
   @Spec

@@ -9,7 +9,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "audit",
     mixinStandardHelpOptions = true,
-    description = "Checks and reads the audit log, and takes checkpoints of it.",
+    description = "Verifies, checkpoints and lists the audit log.",
     subcommands = {AuditVerify.class, AuditCheckpoint.class})
 public final class AuditCommand implements Runnable {
   @Spec
@@ -17,6 +17,6 @@ public final class AuditCommand implements Runnable {
 
   @Override
   public void run() {
-    throw new ParameterException(command.commandLine(), "Say what to do: agwp-server audit verify, audit checkpoint or audit list");
+    throw new ParameterException(command.commandLine(), "Specify a command: agwp-server audit verify, audit checkpoint or audit list");
   }
 }

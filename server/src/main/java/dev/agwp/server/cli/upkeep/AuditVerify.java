@@ -37,12 +37,12 @@ import picocli.CommandLine.Spec;
     name = "verify",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Reads the whole audit log and tells whether it is as it was sealed; servers may write meanwhile.",
+    description = "Checks the whole audit log for tampering. Servers can keep running.",
     footer = {
         "",
-        "Tells apart: edit, an event does not give its hash; deletion, one is missing; fork, the chain is whole but not that of the "
-            + "checkpoint; truncation, the log ends too early.",
-        "Exit status: 0 intact, 1 tampered, 2 wrong usage, or something cannot be read."})
+        "Detects an edit (an event does not match its hash), a deletion (an event is missing), a fork (the chain is valid but does not match the "
+            + "checkpoint) and a truncation (the log ends too early).",
+        "Exit status: 0 intact, 1 tampered, 2 usage error or verification not possible."})
 final class AuditVerify implements Callable<Integer> {
   private static final int INTACT = 0;
   private static final int TAMPERED = 1;
@@ -52,23 +52,23 @@ final class AuditVerify implements Callable<Integer> {
   private DatabaseOption db;
 
   @Option(names = "--since", paramLabel = "CHECKPOINT-FILE", arity = "1..*",
-      description = "A checkpoint that was kept elsewhere; more can be given. The log must still hold all that it covers. Without one, "
-          + "a log that was cut or written anew together with its head passes.")
+      description = "Checkpoints stored outside the database. The log must still contain every event they cover. Without a checkpoint, a log that "
+          + "was truncated or rewritten together with its head passes.")
   private List<Path> since = List.of();
 
   @Option(names = "--key", paramLabel = "PUBLIC.pem",
-      description = "Every checkpoint must be signed with this Ed25519 key; give it again for one that it has replaced. Without it, signatures "
-          + "are not looked at: then the checkpoint is trusted because of where it was kept.")
+      description = "Require every checkpoint to be signed with this Ed25519 key. Repeat the option for rotated keys (default: trust checkpoints "
+          + "without checking signatures).")
   private List<Path> keys = List.of();
 
-  @Option(names = "--archive", paramLabel = "FOLDER",
-      description = "Begins with the events in this folder, to which servers with --archive write what they take from the log; give it again "
-          + "for each server that has its own. Without it the log begins behind that, with the checkpoint that stands for it.")
+  @Option(names = "--archive", paramLabel = "DIRECTORY",
+      description = "Start with the events that serve --archive wrote to this directory. Repeat the option for each server with its own archive "
+          + "(default: start at the checkpoint that replaces deleted events).")
   private Path[] archives;
 
   @Option(names = "--strict",
-      description = "Ends with 2 where an intact log says nothing of a checkpoint that was given, since it lies before the cut, or of a file of the "
-          + "archive, and where it may not read the table audit_cut. Without it these are only named.")
+      description = "Exit with 2 if the log is intact but something could not be verified: a checkpoint that covers only deleted events, an archive "
+          + "file that does not match, or an unreadable audit_cut table (default: only warn).")
   private boolean strict;
 
   @Spec
@@ -77,7 +77,7 @@ final class AuditVerify implements Callable<Integer> {
   @Override
   public Integer call() {
     if (!keys.isEmpty() && since.isEmpty()) {
-      throw new ParameterException(command.commandLine(), "--key says who signed a checkpoint: give one with --since");
+      throw new ParameterException(command.commandLine(), "--key verifies the signature of a checkpoint: specify one with --since");
     }
     List<CheckpointKey> signers = keys.stream().map(key -> TextFile.read(command, "--key", key, CheckpointKey::ofPublic)).toList();
     List<Checkpoint> checkpoints = checkpoints(signers);
@@ -104,10 +104,10 @@ final class AuditVerify implements Callable<Integer> {
   private static String why(Exception unreadable) {
     Throwable cause = unreadable instanceof UncheckedIOException ? unreadable.getCause() : unreadable;
     if (cause instanceof AccessDeniedException) {
-      return cause.getMessage() + " may not be read; the files of an archive are for its server's user alone";
+      return cause.getMessage() + " is not readable; only the server's user can read archive files";
     }
     return cause.getMessage()
-        + (cause instanceof NoSuchFileException ? " is not there" : cause instanceof NotDirectoryException ? " is no folder" : "");
+        + (cause instanceof NoSuchFileException ? " does not exist" : cause instanceof NotDirectoryException ? " is not a directory" : "");
   }
 
   private List<Checkpoint> checkpoints(List<CheckpointKey> signers) {
@@ -131,8 +131,8 @@ final class AuditVerify implements Callable<Integer> {
     }
     long against = checkpoints.stream().filter(checkpoint -> checkpoint.size() >= cutOff).count();
     if (against == 0 && !checkpoints.isEmpty()) {
-      command.commandLine().getErr().println("Could not tell: events 1 to " + cutOff + " were cut off, and what was given with --since covers none "
-          + "after them. Give --archive too, or a later checkpoint");
+      command.commandLine().getErr().println("Could not verify: events 1 to " + cutOff + " were deleted, and no --since checkpoint covers a later "
+          + "event. Add --archive or a later checkpoint");
       return UNREADABLE;
     }
     command.commandLine().getOut().println("intact: " + (verdict.events() - cutOff) + " events, "
@@ -146,12 +146,12 @@ final class AuditVerify implements Callable<Integer> {
   private boolean tellUnchecked(VerifyLog log, List<Checkpoint> checkpoints) {
     List<String> unchecked = new ArrayList<>();
     IntStream.range(0, since.size()).filter(i -> checkpoints.get(i).size() < log.cutOff()).mapToObj(since::get).forEach(
-        file -> unchecked.add(file + " covers only events that were cut off; if it is younger than --retain-audit, they were cut too soon"));
-    log.filesAside().forEach(file -> unchecked.add(file + " has other events than this log; unless a restore has left it, it is forged"));
+        file -> unchecked.add(file + " covers only deleted events; if it is newer than --retain-audit, they were deleted too early"));
+    log.filesAside().forEach(file -> unchecked.add(file + " has events that differ from this log; it is either left over from a restore or forged"));
     if (log.isCutUnread()) {
-      unchecked.add("where servers take the log to begin; grant select on audit_cut");
+      unchecked.add("the start of the log as servers see it; grant select on audit_cut");
     }
-    unchecked.forEach(line -> command.commandLine().getErr().println("Not vouched for: " + Table.printable(line)));
+    unchecked.forEach(line -> command.commandLine().getErr().println("Not verified: " + Table.printable(line)));
     return !unchecked.isEmpty();
   }
 }

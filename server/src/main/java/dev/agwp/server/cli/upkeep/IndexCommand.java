@@ -18,10 +18,10 @@ import picocli.CommandLine.Spec;
     name = "index",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Indexes jobs by worker, outcome, error reason and text, so that one page of a search finds a job among millions. Run it once: "
-        + "the database keeps the indexes up to date, at some cost to each job. On PostgreSQL servers go on meanwhile; on SQLite nothing else "
-        + "is written until it is done.",
-    footer = {"", "Exit status: 0 done, 1 not done: run it again, 2 wrong usage."})
+    description = "Indexes jobs by worker, outcome, error reason and text, to speed up searches among millions of jobs. Run it once; the database "
+        + "then maintains the indexes, at some cost per job. On PostgreSQL servers keep working; on SQLite writes are blocked until the command "
+        + "finishes.",
+    footer = {"", "Exit status: 0 success, 1 failure (run it again), 2 usage error."})
 public final class IndexCommand implements Callable<Integer> {
   private static final int DONE = 0;
   private static final int NOT_DONE = 1;
@@ -29,7 +29,7 @@ public final class IndexCommand implements Callable<Integer> {
   @Mixin
   private DatabaseOption db;
 
-  @Option(names = "--drop", description = "Remove the indexes instead. Searches find the same jobs, in more pages.")
+  @Option(names = "--drop", description = "Drop the indexes instead. Searches find the same jobs but need more pages.")
   private boolean drop;
 
   @Spec
@@ -39,7 +39,8 @@ public final class IndexCommand implements Callable<Integer> {
   public Integer call() {
     try (Database database = db.openToRead()) {
       if (!database.isCurrent()) {
-        return notDone("--db names no database of this release; start agwp-server serve on it first, or take the jar of the newest that ran on it");
+        return notDone("the schema at --db does not match this release; run agwp-server serve on it first, or use the newest release that has run on "
+            + "it");
       }
       SearchIndexes indexes = new SearchIndexes(database, db.url());
       if (drop) {

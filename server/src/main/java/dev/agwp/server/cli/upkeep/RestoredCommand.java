@@ -21,13 +21,12 @@ import picocli.CommandLine.Spec;
     name = "restored",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Run it once after a database was restored from a backup, or a standby took over that may lack the last writes, while no server "
-        + "runs on it. Claims and file leases since then had fencing tokens that this database does not know: the next ones get numbers above "
-        + "them. Nobody holds a claim or a lease any more; what was claimed is queued again.",
+    description = "Advances fencing tokens after a restore from backup, or a failover that may have lost writes. Run it once, with all servers "
+        + "stopped, so that new tokens exceed those the database has lost. All claims and file leases end, and claimed jobs are queued again.",
     footer = {
         "",
-        "Tokens, keys and certificates that were revoked since the backup count again: revoke them again.",
-        "Exit status: 0 done, 1 not done or a part of it: run it again, 2 wrong usage."})
+        "API tokens, keys and certificates that were revoked after the backup are valid again. Revoke them again.",
+        "Exit status: 0 success, 1 failed or incomplete (run it again), 2 usage error."})
 public final class RestoredCommand implements Callable<Integer> {
   private static final int DONE = 0;
   private static final int NOT_DONE = 1;
@@ -37,8 +36,9 @@ public final class RestoredCommand implements Callable<Integer> {
   private DatabaseOption db;
 
   @Option(names = "--by", paramLabel = "NUMBER", defaultValue = "1000000",
-      description = "How far to lift at least, 1..1000000000, and 10 more for each second since the backup: above what any one job was claimed "
-          + "since, and any one repo had leases (default: ${DEFAULT-VALUE}). Add what each restore since this backup was made has lifted by.")
+      description = "Minimum amount to advance fencing tokens by, 1..1000000000 (default: ${DEFAULT-VALUE}); 10 is added for each second since the "
+          + "backup. The total must exceed the claims of any one job, and the leases of any one repo, since the backup. Add the amount printed by "
+          + "every other restore since that backup.")
   private long by;
 
   @Spec
@@ -60,7 +60,7 @@ public final class RestoredCommand implements Callable<Integer> {
           + "add it to --by.");
       return DONE;
     } catch (CannotOpenDatabase | ApiException | PersistenceException | IllegalStateException failed) {
-      command.commandLine().getErr().println("not done, or a part of it; run it again: " + DatabaseOption.why(failed));
+      command.commandLine().getErr().println("failed or incomplete; run it again: " + DatabaseOption.why(failed));
       return NOT_DONE;
     }
   }

@@ -11,10 +11,10 @@ public abstract class Listing extends RemoteCommand {
   private static final int PAUSE_SECONDS = 2;
   private static final String CLEAR = "\u001b[H\u001b[2J";
 
-  @Option(names = "--json", description = "Print a JSON object a line for each, with all that the server says of it.")
+  @Option(names = "--json", description = "Print one JSON object per line, with all fields.")
   private boolean json;
 
-  @Option(names = "--watch", description = "Show it again every 2 seconds, until Ctrl-C.")
+  @Option(names = "--watch", description = "Refresh every 2 seconds until Ctrl-C.")
   private boolean watch;
 
   protected abstract List<JsonNode> items(Server server);

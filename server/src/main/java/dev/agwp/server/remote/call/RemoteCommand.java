@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     usageHelpAutoWidth = true,
-    footer = {"", "Exit status: 0 done, 1 refused, or not all of it done, 2 wrong usage, 69 no answer, 74 the output is lost."})
+    footer = {"", "Exit status: 0 success, 1 rejected or incomplete, 2 usage error, 69 no response, 74 output could not be written."})
 public abstract class RemoteCommand implements Callable<Integer> {
   protected static final int DONE = 0;
   protected static final int NOT_DONE = 1;
@@ -47,7 +47,7 @@ public abstract class RemoteCommand implements Callable<Integer> {
   public final Integer call() {
     // Else "queues --server URL pause q" would pause the queue of another server.
     command.parent().commandLine().getParseResult().matchedOptions().stream().findFirst().ifPresent(early -> {
-      throw wrong("Give " + early.longestName() + " after " + command.name());
+      throw wrong("Specify " + early.longestName() + " after " + command.name());
     });
     // As of a variable that is not set. In a path it would name the list of all, which "jobs wait" would wait for without end.
     for (PositionalParamSpec each : command.positionalParameters()) {
@@ -95,7 +95,8 @@ public abstract class RemoteCommand implements Callable<Integer> {
           connectToOwn().post("/v1/job-changes/" + jobChangeId + "/stop", null);
         }
       } catch (CallFailed failed) {
-        err().println("The next server goes on with it; to end it: " + command.root().name() + " jobs stop " + jobChangeId + " --db URL");
+        err().println("The next server to run will continue the operation; to stop "
+            + "it: " + command.root().name() + " jobs stop " + jobChangeId + " --db URL");
       }
     }, "agwp-stop"));
   }
@@ -125,7 +126,7 @@ public abstract class RemoteCommand implements Callable<Integer> {
       if (Server.JSON.readTree(argument) instanceof ObjectNode fields) {
         List<String> known = schema.path("properties").propertyStream().map(Map.Entry::getKey).toList();
         fields.propertyStream().map(Map.Entry::getKey).filter(field -> !known.contains(field)).findFirst().ifPresent(field -> {
-          throw wrong(label + " has no field " + field + ", but " + String.join(", ", known));
+          throw wrong(label + " has no field " + field + "; valid fields: " + String.join(", ", known));
         });
         return fields;
       }

@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
 /** How a command that follows something outlasts a restart of its server, or of the database. */
 public final class Retries {
   @Option(names = "--retry-for", paramLabel = "DURATION", converter = DurationOption.class, defaultValue = "2m",
-      description = "So long to ask again where the server is unavailable, or has stopped answering (default: ${DEFAULT-VALUE}).")
+      description = "How long to retry if the server becomes unavailable or stops responding (default: ${DEFAULT-VALUE}).")
   private Duration limit;
 
   @Spec(Spec.Target.MIXEE)
@@ -32,7 +32,7 @@ public final class Retries {
   /** As {@link #get}, of a change that is begun once for a {@code request_id}, which is added. */
   public JsonNode post(Server server, String path, ObjectNode request) {
     ObjectNode named = request.deepCopy().put("request_id", UUID.randomUUID().toString());
-    return untilAnswered(server, () -> server.post(path, named), " The change may have begun, and would go on by itself.");
+    return untilAnswered(server, () -> server.post(path, named), " The operation may have started; if so, the server will continue it.");
   }
 
   private JsonNode untilAnswered(Server server, Supplier<JsonNode> call, String meanwhile) {
@@ -46,7 +46,7 @@ public final class Retries {
         }
         if (sinceNanos == null) {
           sinceNanos = System.nanoTime();
-          command.commandLine().getErr().println(server.base() + " is unavailable; asking again for " + Table.length(limit) + "." + meanwhile);
+          command.commandLine().getErr().println(server.base() + " is unavailable; retrying for " + Table.length(limit) + "." + meanwhile);
         }
         if (System.nanoTime() - sinceNanos >= limit.toNanos() || !Server.pause(1)) {
           throw failed;

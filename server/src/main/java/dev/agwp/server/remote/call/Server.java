@@ -66,7 +66,7 @@ public final class Server {
   /** Each answer that a command asks for begins with one of these. The {"status": "ok"} of a gateway does not. */
   private static final Set<String> FIRST_FIELDS = Set.of("job_id", "jobs", "job_change_id", "groups", "queue", "queues", "schedule", "schedules",
       "webhook", "webhooks", "leases", "integrations", "events", "seq");
-  private static final String LOOK_AT_SERVER = "Look at the server's log, and at its database: agwp-server doctor --db URL.";
+  private static final String LOOK_AT_SERVER = "Check the server log and the database: agwp-server doctor --db URL.";
 
   private final URI base;
   private final String token;
@@ -143,7 +143,7 @@ public final class Server {
     try {
       return call(method, path, body);
     } catch (CallFailed failed) {
-      throw failed.mayHaveArrived() ? CallFailed.unheard(failed.getMessage() + " It may have been done all the same: look before you repeat it.")
+      throw failed.mayHaveArrived() ? CallFailed.unheard(failed.getMessage() + " The change may still have been applied: check before you retry.")
           : failed;
     }
   }
@@ -163,7 +163,7 @@ public final class Server {
   private JsonNode nextPage(String path, String pageToken) {
     JsonNode page = call("GET", path + "&page_token=" + encoded(pageToken), null, Set.of(TOO_MANY_REQUESTS, UNAVAILABLE));
     if (pageToken.equals(page.path(NEXT).textValue())) {
-      throw CallFailed.withoutAnswer(base + " answered the same page again. See that no cache or proxy before it ignores the query.");
+      throw CallFailed.withoutAnswer(base + " returned the same page again. Check for a cache or proxy that ignores the query string.");
     }
     return page;
   }
@@ -206,7 +206,7 @@ public final class Server {
       // A proxy may name a date.
       long seconds = latest.headers().firstValue("Retry-After").filter(wait -> wait.matches("[0-9]{1,18}")).map(Long::parseLong).orElse(1L);
       if (seconds > UNTOLD_PAUSE_SECONDS_MAX) {
-        command.commandLine().getErr().println(base + " answered " + latest.statusCode() + "; waiting the " + seconds + " s that it asks for.");
+        command.commandLine().getErr().println(base + " returned " + latest.statusCode() + "; retrying in " + seconds + " s, as it requests.");
       }
       pause(seconds);
       latest = send(request.build());
@@ -222,7 +222,7 @@ public final class Server {
     } catch (ExecutionException failed) {
       throw noAnswer(failed.getCause());
     } catch (TimeoutException late) {
-      throw CallFailed.unheard(base + " does not answer in time. " + LOOK_AT_SERVER);
+      throw CallFailed.unheard(base + " did not respond in time. " + LOOK_AT_SERVER);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new CallFailed(0, "interrupted");
@@ -242,9 +242,10 @@ public final class Server {
     boolean isOfTheContract =
         isRefused ? message.path("code").isTextual() && message.path("detail").isTextual() : FIRST_FIELDS.stream().anyMatch(message::hasNonNull);
     if (!isOfTheContract) {
-      String what = base + " answered " + latest.statusCode() + ", and not as an AGWP server does. ";
-      throw latest.statusCode() >= SERVER_ERROR ? CallFailed.unheard(what + "If a proxy gets no answer from the server, see whether that runs.")
-          : CallFailed.withoutAnswer(what + "Name one with --server or AGWP_SERVER, without a path, and see that no proxy before it wants a login.");
+      String what = base + " returned " + latest.statusCode() + ", which is not an AGWP response. ";
+      throw latest.statusCode() >= SERVER_ERROR ? CallFailed.unheard(what + "If it came from a proxy, check that the server is running.")
+          : CallFailed.withoutAnswer(what + "Set --server or AGWP_SERVER to the server's URL without a path, and check that no proxy requires a "
+              + "login.");
     }
     hasAnswered = true;
     if (isRefused) {
@@ -269,30 +270,31 @@ public final class Server {
       cause = cause.getCause();
     }
     // The JDK has no words for a connection that is refused, nor for a name that is unknown.
-    String unsaid = cause instanceof ClosedChannelException ? "nothing listens there"
-        : cause instanceof UnresolvedAddressException ? "no host is known by that name" : cause.getClass().getSimpleName();
+    String unsaid = cause instanceof ClosedChannelException ? "connection refused"
+        : cause instanceof UnresolvedAddressException ? "unknown host" : cause.getClass().getSimpleName();
     String why = cause.getMessage() == null ? unsaid : cause.getMessage();
-    String what = "No answer from " + base + ": " + why + ". ";
+    String what = "No response from " + base + ": " + why + ". ";
     if (failed instanceof HttpConnectTimeoutException) {
-      return CallFailed.withoutAnswer(base + " takes no connection in time. See whether it runs, and whether a firewall is in the way.");
+      return CallFailed.withoutAnswer(base + " did not accept the connection in time. Check that the server is running and that no firewall blocks "
+          + "it.");
     }
     if (failed instanceof ConnectException) {
-      return CallFailed.withoutAnswer(what + "Start the server, or name another with --server or AGWP_SERVER.");
+      return CallFailed.withoutAnswer(what + "Start the server, or specify another with --server or AGWP_SERVER.");
     }
     if (cause instanceof CertificateExpiredException) {
       return CallFailed.withoutAnswer(
-          "No answer from " + base + ": its certificate has ended (" + why + "). Replace the files of its --tls-cert and --tls-key.");
+          "No response from " + base + ": its certificate has expired (" + why + "). Replace the files of its --tls-cert and --tls-key.");
     }
     return failed instanceof SSLException && !hasAnswered
-        ? CallFailed.withoutAnswer(what + "Name the authority of its certificate with --ca-file; where it has no TLS, say http.")
-        : CallFailed.unheard(what + "Where the connection always breaks and the server has TLS, say https.");
+        ? CallFailed.withoutAnswer(what + "Specify its CA with --ca-file, or use http if the server has no TLS.")
+        : CallFailed.unheard(what + "If this happens every time and the server has TLS, use https.");
   }
 
   private String nextStep(String code) {
     return switch (code) {
-      case "unauthenticated" -> "Give a valid token with --token-file or AGWP_TOKEN; agwp-server token list shows those there are.";
-      case "permission_denied" -> "Use a token that may; agwp-server token create makes one.";
-      case "not_found" -> "See " + program() + " jobs list, queues, schedules or webhooks for what there is.";
+      case "unauthenticated" -> "Specify a valid token with --token-file or AGWP_TOKEN; agwp-server token list shows the existing tokens.";
+      case "permission_denied" -> "Use a token with the required permission; see agwp-server token create.";
+      case "not_found" -> "See " + program() + " jobs list, queues, schedules or webhooks for existing names and IDs.";
       case "unavailable" -> LOOK_AT_SERVER;
       case "internal" -> "The server's log has the cause.";
       default -> "";

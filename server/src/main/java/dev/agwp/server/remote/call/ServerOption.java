@@ -22,19 +22,20 @@ final class ServerOption {
   private static final Pattern HERE = Pattern.compile("localhost|127\\.[0-9.]+|\\[::1]");
 
   @Option(names = "--server", paramLabel = "URL", defaultValue = "${env:AGWP_SERVER:-http://127.0.0.1:8080}",
-      description = "The server. Default: the environment variable AGWP_SERVER, else http://127.0.0.1:8080.")
+      description = "Server URL. Default: the environment variable AGWP_SERVER, or else http://127.0.0.1:8080.")
   private URI server;
 
   @Option(names = "--token-file", paramLabel = "FILE",
-      description = "The file with the token that says who calls. Default: the environment variable AGWP_TOKEN, else none.")
+      description = "File that contains the bearer token. Default: the token in the environment variable AGWP_TOKEN, if set.")
   private Path tokenFile;
 
   @Option(names = "--allow-insecure-token",
-      description = "Send the token over plain http to another machine too, where whoever stands between can read it (default: refuse to).")
+      description = "Allow sending the token over plain http to another machine, although it can be intercepted (default: off).")
   private boolean allowInsecureToken;
 
   @Option(names = "--ca-file", paramLabel = "FILE",
-      description = "PEM certificates of the CAs to trust for https. Default: the environment variable AGWP_CA_FILE, else the CAs that Java trusts.")
+      description = "PEM certificates of the CAs to trust for https. Default: the environment variable AGWP_CA_FILE, or else the CAs that Java "
+          + "trusts.")
   private Path caFile;
 
   @Spec(Spec.Target.MIXEE)
@@ -46,10 +47,10 @@ final class ServerOption {
     String shown = server.toString().replaceFirst("(?<=//).*@", "");
     if (server.getHost() == null || !String.valueOf(server.getScheme()).matches("https?")) {
       throw wrong("--server must be an http or https URL such as http://127.0.0.1:8080, got " + shown
-          + (String.valueOf(server.getRawAuthority()).contains("_") ? "; Java takes no _ in the name of a host, so give it another" : ""));
+          + (String.valueOf(server.getRawAuthority()).contains("_") ? "; Java does not accept _ in a host name, so use another name" : ""));
     }
     if (server.getScheme().equals("https") && server.getHost().endsWith(".")) {
-      throw wrong("--server must name its host without a dot at the end, which Java does not take with https, got " + server.getHost());
+      throw wrong("--server must not have a trailing dot in its host name, which Java rejects with https, got " + server.getHost());
     }
     server = server.getUserInfo() == null ? server : URI.create(shown);
     HttpClient.Builder http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_MAX);
@@ -62,16 +63,16 @@ final class ServerOption {
       return new Server(server, token == null || token.isBlank() ? null : checked(token.strip()), http.build(), Server.ANSWER_MAX, command);
     } catch (IOException unreadable) {
       throw wrong("--token-file, --ca-file or AGWP_CA_FILE cannot be used: " + unreadable.getMessage()
-          + (unreadable instanceof FileSystemException ? "; is it there, and may you read it?" : ""));
+          + (unreadable instanceof FileSystemException ? "; check that the file exists and is readable" : ""));
     }
   }
 
   private String checked(String token) {
     if (!TOKEN.matcher(token).matches()) {
-      throw wrong("--token-file or AGWP_TOKEN holds no token; agwp-server token create makes one");
+      throw wrong("--token-file or AGWP_TOKEN does not contain a token; create one with agwp-server token create");
     }
     if (!allowInsecureToken && server.getScheme().equals("http") && !HERE.matcher(server.getHost()).matches()) {
-      throw wrong("The token would be sent readable to " + server + "; use https, or allow it with --allow-insecure-token");
+      throw wrong("The token would be sent unencrypted to " + server + "; use https, or allow it with --allow-insecure-token");
     }
     return token;
   }

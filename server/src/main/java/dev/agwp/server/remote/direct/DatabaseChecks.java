@@ -33,7 +33,7 @@ final class DatabaseChecks {
   private static final int NEWEST_JOBS = 100_000;
   private static final int MIB = 1024 * 1024;
   private static final int CHECKED_MIB_MAX = 1024;
-  private static final String WHEN_DAMAGED = "See \"When the database is damaged\" in recovery.md.";
+  private static final String WHEN_DAMAGED = "See \"Database corruption\" in troubleshooting.md.";
 
   private DatabaseChecks() {}
 
@@ -54,7 +54,8 @@ final class DatabaseChecks {
           SetUp.warnings(database).stream().map(warning -> Finding.warning("set-up", warning)),
           database.isCurrent() ? rows(database).stream() : Stream.<JsonNode>empty()).flatMap(findings -> findings).toList();
     } catch (CannotOpenDatabase | ApiException | PersistenceException unreadable) {
-      return List.of(Finding.fault("database", DatabaseOption.why(unreadable) + ". Is it started, and --db or AGWP_DB its URL?"));
+      return List.of(Finding.fault("database", DatabaseOption.why(unreadable) + ". Check that the database is running and that --db or AGWP_DB is "
+          + "correct."));
     }
   }
 
@@ -79,30 +80,30 @@ final class DatabaseChecks {
   private static JsonNode commitsOrLocks(Database database, List<String> blockers, String[] untimed) {
     // What a session waits for is told to its own role alone.
     String caution = blockers.stream().noneMatch(blocker -> blocker.endsWith("(agwp-server)")) ? ""
-        : " But end none of a server before you have run this as the role of the servers: it may wait for a standby.";
+        : " Before you terminate a server's session, rerun doctor with the servers' role: the session may be waiting for a standby.";
     return database.read(tx -> tx.mapper(CommitMapper.class).awaited(HANGS_AFTER.toMillis(), untimed))
-        .map(awaited -> Finding.fault("commits", awaited.fault() + ". End no session: see \"When commits hang\" in recovery.md."))
-        .orElse(Finding.fault("locks", "calls must wait for the session " + Table.printable(String.join(", ", blockers))
-            + ". End its transaction, or it by pg_terminate_backend; 0 is one of pg_prepared_xacts." + caution));
+        .map(awaited -> Finding.fault("commits", awaited.fault() + ". Do not terminate any session: see \"Hanging commits\" in troubleshooting.md."))
+        .orElse(Finding.fault("locks", "requests are blocked by session " + Table.printable(String.join(", ", blockers))
+            + ". End its transaction or use pg_terminate_backend; session 0 is a prepared transaction in pg_prepared_xacts." + caution));
   }
 
   private static JsonNode schema(Database database) {
     if (!database.isCurrent()) {
       return Finding.warning("schema",
-          "is not that of this release. A server brings an older one up to date as it starts, and works on a newer one.");
+          "does not match this release. A server migrates an older schema at start-up, and can run on a newer one.");
     }
     String missing = Damage.missing(database).entrySet().stream().map(each -> each.getKey() + " (" + each.getValue() + ")")
         .collect(Collectors.joining(", "));
-    return missing.isEmpty() ? Finding.ok("schema", "is that of this release")
-        : Finding.fault("schema", "these indexes or triggers are gone, disabled or invalid: " + missing + ". " + WHEN_DAMAGED);
+    return missing.isEmpty() ? Finding.ok("schema", "matches this release")
+        : Finding.fault("schema", "these indexes or triggers are missing, disabled or invalid: " + missing + ". " + WHEN_DAMAGED);
   }
 
   private static JsonNode file(Database database, long mebibytes) {
     if (mebibytes > CHECKED_MIB_MAX) {
-      return Finding.ok("file", "is not checked, since it is large; sqlite3 does it, with: pragma quick_check");
+      return Finding.ok("file", "too large to check here; run pragma quick_check in sqlite3");
     }
-    return Damage.ofFile(database).map(found -> Finding.fault("file", "is damaged: " + Table.printable(found) + ". " + WHEN_DAMAGED))
-        .orElse(Finding.ok("file", "is whole"));
+    return Damage.ofFile(database).map(found -> Finding.fault("file", "corrupt: " + Table.printable(found) + ". " + WHEN_DAMAGED))
+        .orElse(Finding.ok("file", "no corruption found"));
   }
 
   /** What a move of the database, or a clock that was wrong, has left. */
@@ -114,16 +115,16 @@ final class DatabaseChecks {
       }
       int ahead = database.read(tx -> tx.mapper(DatabaseMapper.class).writtenAhead(AHEAD_MAX.toMillis(), NEWEST_JOBS));
       return ahead == 0 ? Optional.empty()
-          : Optional.of(Finding.fault("rows", ahead + " jobs or schedules were written at a time that is still to come, and wait for it. "
-              + "See \"When the clock was ahead\" in recovery.md."));
+          : Optional.of(Finding.fault("rows", ahead + " jobs or schedules were written with a future timestamp and are delayed until then. See "
+              + "\"Database clock was ahead\" in troubleshooting.md."));
     } catch (ApiException | PersistenceException unread) {
       // All other checks need no right to a table.
-      return Optional.of(Finding.ok("rows", "are not checked: " + DatabaseOption.why(unread)));
+      return Optional.of(Finding.ok("rows", "not checked: " + DatabaseOption.why(unread)));
     }
   }
 
   private static JsonNode room(Database database, long mebibytes) {
-    String size = "the database takes " + mebibytes + " MiB";
+    String size = "the database uses " + mebibytes + " MiB";
     try {
       database.checkRoom();
       return Finding.ok("disk", size);
@@ -135,23 +136,23 @@ final class DatabaseChecks {
   private static JsonNode deadRows(List<SizeRow> tables) {
     String many = tables.stream().filter(table -> table.deadRows() != null && table.deadRows() > DEAD_ROWS_MAX)
         .map(table -> table.name() + " " + table.deadRows()).collect(Collectors.joining(", "));
-    return many.isEmpty() ? Finding.ok("dead rows", "are few")
-        : Finding.warning("dead rows", "autovacuum does not keep up: " + many + ". Run vacuum analyze on these tables.");
+    return many.isEmpty() ? Finding.ok("dead rows", "no table has over a million dead rows")
+        : Finding.warning("dead rows", "autovacuum is falling behind: " + many + ". Run vacuum analyze on these tables.");
   }
 
   /** @param free null where connections are not limited */
   private static JsonNode pool(Integer free, int ofAServer) {
-    return free == null || free >= ofAServer ? Finding.ok("pool", "there are connections for one more server")
-        : Finding.warning("pool", Math.max(free, 0) + " connections are free beside those of this command, and a server takes " + ofAServer
-            + ". Raise max_connections or the connection limit of the database or the role, or end what pg_stat_activity shows idle.");
+    return free == null || free >= ofAServer ? Finding.ok("pool", "enough free connections for another server")
+        : Finding.warning("pool", Math.max(free, 0) + " connections are free besides those of this command, and a server needs " + ofAServer
+            + ". Raise max_connections or the connection limit of the database or role, or close idle sessions (see pg_stat_activity).");
   }
 
   /** @param oldestSeconds null where there is none */
   private static JsonNode transactions(Double oldestSeconds) {
     Duration oldest = Duration.ofSeconds(oldestSeconds == null ? 0 : oldestSeconds.longValue());
-    return oldest.compareTo(TRANSACTION_MAX) < 0 ? Finding.ok("transactions", "none is open for long")
+    return oldest.compareTo(TRANSACTION_MAX) < 0 ? Finding.ok("transactions", "no transaction has been open for over 10 minutes")
         : Finding.warning("transactions",
-            "one is open for " + Table.length(oldest) + ", and what was deleted since is not free. End it: "
-                + "\"AgwpOldTransaction\" in alerts.md says how to find it.");
+            "a transaction has been open for " + Table.length(oldest) + ", so the space of deleted rows cannot be reused. To find and end it, see "
+                + "\"AgwpOldTransaction\" in troubleshooting.md.");
   }
 }

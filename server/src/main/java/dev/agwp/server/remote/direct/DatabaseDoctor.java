@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code agwp-server doctor}. */
-@Command(name = "doctor", description = {DoctorCommand.LOOKS, "With --db or AGWP_DB it looks at the database itself too. It changes nothing."})
+@Command(name = "doctor", description = {DoctorCommand.LOOKS, "With --db or AGWP_DB, also checks the database. Changes nothing."})
 public final class DatabaseDoctor extends DoctorCommand {
   @Mixin
   private DatabaseOption database;

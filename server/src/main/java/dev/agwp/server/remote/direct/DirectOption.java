@@ -23,8 +23,8 @@ public final class DirectOption {
     CommandSpec spec = command.getCommandSpec();
     if (spec.userObject() instanceof RemoteCommand remote && spec.findOption(NAME) == null) {
       spec.addOption(OptionSpec.builder(NAME).paramLabel("URL").type(String.class)
-          .description("Work on this database in place of a server, for when none answers: jdbc:sqlite:FILE or jdbc:postgresql://HOST/NAME?user=… "
-              + "(default: call the server, whatever AGWP_DB says).")
+          .description("Use this database directly when no server is available: jdbc:sqlite:FILE or jdbc:postgresql://HOST/NAME?user=USER (default: "
+              + "call the server, even if AGWP_DB is set).")
           .build());
       remote.mayHaveOwnServer(() -> start(command, wiring));
     }
@@ -37,14 +37,14 @@ public final class DirectOption {
       return null;
     }
     if (command.getParseResult().hasMatchedOption("--server")) {
-      throw new ParameterException(command, "Give either --server or --db");
+      throw new ParameterException(command, "Specify either --server or --db");
     }
     try {
       return wiring.startOwn(url);
     } catch (CannotOpenDatabase failed) {
       throw CallFailed.withoutAnswer("Nothing was done: " + DatabaseOption.why(failed) + ". See agwp-server doctor --db URL.");
     } catch (IOException failed) {
-      throw CallFailed.withoutAnswer("Nothing was done, since --db takes a port of 127.0.0.1: " + failed.getMessage());
+      throw CallFailed.withoutAnswer("Nothing was done, because --db needs a free port on 127.0.0.1: " + failed.getMessage());
     }
   }
 }

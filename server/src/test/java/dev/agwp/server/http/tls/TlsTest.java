@@ -96,8 +96,8 @@ final class TlsTest {
     Path trusted = files.resolve("trusted.pem");
     authority.writeChain("ec", trusted);
 
-    assertThat(here("doctor", "--server", server, "--ca-file", trusted.toString()).out()).containsPattern("certificate +ends on 20");
-    assertThat(here("queues", "--server", server).err()).contains("Name the authority of its certificate with --ca-file");
+    assertThat(here("doctor", "--server", server, "--ca-file", trusted.toString()).out()).containsPattern("certificate +expires on 20");
+    assertThat(here("queues", "--server", server).err()).contains("Specify its CA with --ca-file");
   }
 
   @Test
@@ -105,7 +105,7 @@ final class TlsTest {
     Path trusted = files.resolve("trusted.pem");
     authority.writeChain("ec", trusted);
 
-    assertThat(here("queues", "--server", serve("ended", null).base().toString(), "--ca-file", trusted.toString()).err()).contains("has ended");
+    assertThat(here("queues", "--server", serve("ended", null).base().toString(), "--ca-file", trusted.toString()).err()).contains("has expired");
   }
 
   @ParameterizedTest

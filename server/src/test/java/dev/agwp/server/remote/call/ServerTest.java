@@ -40,7 +40,7 @@ final class ServerTest {
       call.getResponseBody().flush();
     });
 
-    assertThatThrownBy(() -> server.get("/v1/queues")).isInstanceOf(CallFailed.class).hasMessageContaining("does not answer in time");
+    assertThatThrownBy(() -> server.get("/v1/queues")).isInstanceOf(CallFailed.class).hasMessageContaining("did not respond in time");
   }
 
   @Test
@@ -52,7 +52,7 @@ final class ServerTest {
     FutureTask<?> asking = new FutureTask<>(() -> server.get("/v1/queues"));
     new Thread(asking).start();
 
-    await().atMost(Duration.ofSeconds(50)).untilAsserted(() -> assertThat(err.toString()).contains("answered 429; waiting the 3600 s"));
+    await().atMost(Duration.ofSeconds(50)).untilAsserted(() -> assertThat(err.toString()).contains("returned 429; retrying in 3600 s"));
     asking.cancel(true);
   }
 
