@@ -2,15 +2,15 @@
 
 package agwp
 
-// Attestation: A signed or bare statement of what was validated. Where the queue requires attestations it must be an in-toto Statement v1, or a DSSE envelope around one: strict UTF-8 JSON nested at most 32 deep without duplicate keys, 1 to 64 subjects with a digest each, 1 to 8 signatures with a `keyid` of at most 256 characters. Elsewhere any bytes are taken (1.4.0 and 1.5.0 refused there what had one of these media types and was none). A Statement v0.1 is read as one of v1, and refused where attestations are required.
+// Attestation: A signed or unsigned statement of what was validated. If the queue requires attestations, it must be an in-toto Statement v1, bare or in a DSSE envelope. It must then be strict UTF-8 JSON without duplicate keys, nested at most 32 levels deep, with 1 to 64 subjects that each have a digest. An envelope needs 1 to 8 signatures, with a `keyid` of at most 256 characters. Other queues accept any bytes (1.4.0 and 1.5.0 rejected invalid content with these media types on every queue). A Statement v0.1 is parsed like v1, but is rejected if attestations are required.
 type Attestation struct {
-	// What the body is, `application/vnd.in-toto+json` for an in-toto Statement, `application/vnd.dsse.envelope.v1+json` for one that is signed, or another `type/subtype` without parameters, which is not read; 3 to 128 characters.
+	// The media type of the body, 3 to 128 characters: `application/vnd.in-toto+json` for an in-toto Statement, `application/vnd.dsse.envelope.v1+json` for a signed Statement, or any other `type/subtype` without parameters. Other types are not parsed.
 	MediaType string `json:"media_type"`
-	// The bytes, 1 byte to 1 MiB; base64 in JSON.
+	// The attestation content, 1 byte to 1 MiB. Base64-encoded in JSON.
 	Body []byte `json:"body"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m Attestation) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

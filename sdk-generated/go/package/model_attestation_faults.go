@@ -4,21 +4,21 @@ package agwp
 
 import "time"
 
-// AttestationFaults: The completions of one worker for the jobs of one queue that were taken with one kind of fault in their evidence.
+// AttestationFaults: The accepted completions from one worker on one queue whose attestations had the same kind of defect.
 type AttestationFaults struct {
 	// The principal of the caller.
 	Principal string `json:"principal"`
-	// The worker label the completions named.
+	// The worker label in the completions.
 	Worker string `json:"worker"`
-	// Why a queue that requires attestations would refuse the evidence: `malformed` (not what its media type says), `over_limit` (more or longer than an Attestation is read), `not_a_statement` (another media type, or a DSSE envelope around another payload), `old_statement` (a Statement v0.1), `other_job`, `other_principal`, `other_subject`, `other_attempt` (it names another than the completion). One completion can have several, and counts with each. Later releases may add values.
+	// Why a queue that requires attestations would reject the attestation: `malformed` (it does not match its media type), `over_limit` (it exceeds a parsing limit; see Attestation), `not_a_statement` (another media type, or a DSSE envelope with another payload), `old_statement` (a Statement v0.1), or `other_job`, `other_principal`, `other_subject` or `other_attempt` (that value does not match the completion). A completion with several defects is counted under each. Later releases may add values.
 	Kind string `json:"kind"`
-	// How many there were. One that was repeated counts once, and one that was refused not at all.
+	// How many completions had this defect. A retried completion counts once, and rejected completions are not counted.
 	Completions uint64 `json:"completions"`
-	// When the latest was, by the database's clock.
+	// The time of the most recent occurrence, by the database clock.
 	LastAt time.Time `json:"last_at"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m AttestationFaults) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

@@ -2,7 +2,7 @@
 
 package agwp
 
-// AttestationPolicy: What a completion of a job of a queue must carry.
+// AttestationPolicy: The attestation that a queue requires on completions.
 type AttestationPolicy string
 
 const (

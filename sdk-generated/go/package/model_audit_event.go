@@ -6,41 +6,41 @@ import "time"
 
 // AuditEvent: One sealed event of the audit log.
 type AuditEvent struct {
-	// Where the event stands in the log: 1 to 9007199254740991, without a gap.
+	// The position of the event in the log, 1 to 9007199254740991, with no gaps.
 	Seq uint64 `json:"seq"`
-	// What happened: `job_enqueued`, `job_claimed`, `job_heartbeat`, `job_completed`, `job_failed`, `job_released`, `job_cancelled`, `job_retried`, `job_lease_expired`, `completion_refused`, `queue_updated`, `token_created`, `token_revoked`, `key_added`, `key_revoked`; since 1.5.0 also `lease_acquired`, `lease_renewed`, `lease_released`, `lease_expired` (an overlapping lease was given after it had run out), `integration_accepted`, `integration_moved` (the job that validates it ended, or was put back), `integration_refused`; since 1.7.0 also `database_restored`, `jobs_removed`, `records_removed` (attestations, leases or integrations), `log_cut`, `schedule_updated`, `schedule_removed`, `jobs_changed` (what changeJobs began), `job_moved`, `webhook_updated` and `webhook_removed`; or a word of a later release. Absent, as all fields below but `preimage` and the hashes, when the event is of a format this server does not know.
+	// The event kind: `job_enqueued`, `job_claimed`, `job_heartbeat`, `job_completed`, `job_failed`, `job_released`, `job_cancelled`, `job_retried`, `job_lease_expired`, `completion_refused`, `queue_updated`, `token_created`, `token_revoked`, `key_added` or `key_revoked`. Since 1.5.0: `lease_acquired`, `lease_renewed`, `lease_released`, `lease_expired` (an overlapping lease was granted after expiry), `integration_accepted`, `integration_moved` (the validation job finished or was retried) and `integration_refused`. Since 1.7.0: `database_restored`, `jobs_removed`, `records_removed` (attestations, leases or integrations), `log_cut`, `schedule_updated`, `schedule_removed`, `jobs_changed` (a bulk operation started by changeJobs), `job_moved`, `webhook_updated` and `webhook_removed`. Later releases may add values. If the server does not recognize the event's format, only `seq`, `preimage` and the hashes are present.
 	Kind *string `json:"kind,omitempty"`
-	// When the change was made, by the database's clock. Events of changes at the same time may stand in either order.
+	// When the change was made, by the database clock. Concurrent changes can appear in either order.
 	At *time.Time `json:"at,omitempty"`
-	// The principal of who made the change; of `job_lease_expired` of who held the claim. Absent where a command made it beside the server.
+	// The principal that made the change or, for `job_lease_expired`, held the claim. Absent if a command changed the database directly.
 	Principal *string `json:"principal,omitempty"`
-	// The worker label of the caller; of `job_lease_expired` that of who held the claim. Absent where the call has none.
+	// The worker label of the caller or, for `job_lease_expired`, of the holder. Absent if the call has no worker label.
 	Worker *string `json:"worker,omitempty"`
-	// The queue that was changed, or that of the job. Absent when a completion was refused for a job that is not known.
+	// The queue that was changed, or the job's queue. Absent for a rejected completion of an unknown job.
 	Queue *string `json:"queue,omitempty"`
-	// The job that was changed, or that a refused completion was for.
+	// The job that was changed, or the target of a rejected completion.
 	JobId *string `json:"job_id,omitempty"`
-	// How many claims the job had at the change: the fencing token. Of `completion_refused` the token that was sent, absent when none was.
+	// How many times the job had been claimed, which is the fencing token. For `completion_refused`, the token that the caller sent, if any.
 	Attempts *uint64 `json:"attempts,omitempty"`
-	// Of `job_completed` what the validation found, `passed` or `failed`; else the state the change left the job in. An expired lease leaves it `claimed`, which anybody may claim now, or `dead`. Of `completion_refused` the outcome that was refused.
+	// For `job_completed`, the outcome, `passed` or `failed`. For `completion_refused`, the rejected outcome. Otherwise, the state of the job after the change. An expired lease leaves the job `claimed` (and claimable by any worker) or `dead`.
 	Outcome *string `json:"outcome,omitempty"`
-	// Of `job_failed` the worker's reason, of `completion_refused` the `reason` or the `code` of the error.
+	// For `job_failed`, the worker's reason. For `completion_refused`, the `reason` or `code` of the error.
 	Reason *string `json:"reason,omitempty"`
-	// Of `job_enqueued` the digest of what is to be validated, as the producer gave it.
+	// For `job_enqueued`, the digest of the artifact to validate, as the producer sent it.
 	SubjectDigest *string `json:"subject_digest,omitempty"`
-	// Of `job_enqueued` the SHA-256 of the stored JSON of the payload, `sha256:<hex>`.
+	// For `job_enqueued`, the SHA-256 of the stored payload JSON, as `sha256:<hex>`.
 	PayloadDigest *string `json:"payload_digest,omitempty"`
-	// Of `job_completed` the SHA-256 of the stored JSON of the result, `sha256:<hex>`. Absent without a result.
+	// For `job_completed`, the SHA-256 of the stored result JSON, as `sha256:<hex>`. Absent if there is no result.
 	ResultDigest *string `json:"result_digest,omitempty"`
-	// Of `job_completed` and `completion_refused` the SHA-256 of the attestation, `sha256:<hex>`. Absent without one.
+	// For `job_completed` and `completion_refused`, the SHA-256 of the attestation, as `sha256:<hex>`. Absent if there is no attestation.
 	AttestationDigest *string `json:"attestation_digest,omitempty"`
-	// What was changed where it is neither a job nor a queue, the id of a token, a key, a lease or an integration.
+	// The ID of the token, key, lease or integration that was changed. Not used for jobs and queues.
 	Subject *string `json:"subject,omitempty"`
-	// What the change was where no other field says it; of `queue_updated` the settings after it, of a token or key whose it is; since 1.6.0 of `job_completed` what is wrong with its evidence, as `attestation_faults=old_statement,other_subject` with the kinds of AttestationFaults. Absent where nothing is.
+	// Details that no other field covers, if any. For `queue_updated`, the new settings. For a token or key, its owner. For `job_completed` (since 1.6.0), the attestation's defects as AttestationFaults kinds, for example `attestation_faults=old_statement,other_subject`.
 	Detail *string `json:"detail,omitempty"`
-	// The `X-Request-Id` of the call that made the change. Absent when no call did.
+	// The `X-Request-Id` of the request that made the change. Absent if no request caused the change.
 	RequestId *string `json:"request_id,omitempty"`
-	// The bytes that are hashed: all of the above but `seq`, in the audit format of the server's documentation. Less than 64 KiB.
+	// The hashed bytes: all fields except `seq` and the hashes, in the audit format described in the server manual. Less than 64 KiB.
 	Preimage []byte `json:"preimage"`
 	// The hash of this event alone, `sha256:<hex>`.
 	LeafHash string `json:"leaf_hash"`
@@ -48,7 +48,7 @@ type AuditEvent struct {
 	ChainHash string `json:"chain_hash"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m AuditEvent) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

@@ -4,21 +4,21 @@ package agwp
 
 import "time"
 
-// AuditHead: How far the audit log is sealed.
+// AuditHead: The last sealed position of the audit log.
 type AuditHead struct {
-	// How many events are sealed, which is the `seq` of the last, 0 to 9007199254740991.
+	// The `seq` of the last sealed event, which equals the number of sealed events, 0 to 9007199254740991.
 	Seq uint64 `json:"seq"`
-	// The `chain_hash` of the last event, `sha256:<hex>`; 32 bytes of 0 while there is none.
+	// The `chain_hash` of the last event, as `sha256:<hex>`. The hash is 32 zero bytes if the log is empty.
 	ChainHash string `json:"chain_hash"`
-	// When the last event was sealed, by the database's clock. Absent while there is none.
+	// When the last event was sealed, by the database clock. Absent if the log is empty.
 	SealedAt *time.Time `json:"sealed_at,omitempty"`
-	// Whole seconds since the oldest event that is not sealed yet was written. Absent when every event is sealed.
+	// The age of the oldest unsealed event in seconds. Absent if every event is sealed.
 	UnsealedAgeSeconds *uint64 `json:"unsealed_age_seconds,omitempty"`
-	// The head as a checkpoint of C2SP, a note signed with Ed25519: the lines origin, `seq`, hash in base64, none, signature. Absent when the server has no key to sign it.
+	// The head as a C2SP checkpoint, a note signed with Ed25519. Its lines are the origin, `seq`, the base64 hash, a blank line and the signature. Absent if the server has no signing key.
 	Checkpoint *string `json:"checkpoint,omitempty"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m AuditHead) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

@@ -4,37 +4,37 @@ package agwp
 
 import "time"
 
-// ChangeJobsRequest: What to do to which jobs. A job is changed when all that is said of it is so; something must be said.
+// ChangeJobsRequest: A bulk action and its filters. At least one filter is required, and a job must match all filters.
 type ChangeJobsRequest struct {
-	// `cancel` ends queued and claimed jobs, `retry` puts dead and cancelled ones back on their queues, `release` takes claimed ones from their holders without using up an attempt, `move` gives queued ones the `priority` and the `run_at` of the request.
+	// The action. `cancel` cancels queued and claimed jobs. `retry` requeues dead and cancelled jobs. `release` requeues claimed jobs without using an attempt. `move` sets the `priority` and `run_at` of queued jobs.
 	Change JobChangeKind `json:"change"`
-	// Only jobs of this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+	// Only jobs in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
 	Queue *string `json:"queue,omitempty"`
 	// Only jobs with all of these labels, 16 at most, each 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ = + -`.
 	Labels []string `json:"labels,omitempty"`
-	// Only jobs whose `claimed_by` is this worker, so none that was queued again or cancelled since. By the label that it gave, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+	// Only jobs whose `claimed_by` has this worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Jobs that have since been requeued or cancelled do not match.
 	Worker *string `json:"worker,omitempty"`
 	// Only jobs whose `last_error` has this reason, 1 to 256 characters.
 	ErrorReason *string `json:"error_reason,omitempty"`
-	// Only jobs whose summary or last error contains this text, 1 to 256 characters; A to Z in either case.
+	// Only jobs whose summary or last error contains this string, 1 to 256 characters. Matching is case-insensitive for ASCII letters.
 	Text *string `json:"text,omitempty"`
-	// Only jobs that were enqueued at this time or later.
+	// Only jobs enqueued at this time or later.
 	CreatedAfter *time.Time `json:"created_after,omitempty"`
-	// Only jobs that were enqueued before this time.
+	// Only jobs enqueued before this time.
 	CreatedBefore *time.Time `json:"created_before,omitempty"`
-	// The new priority for `move`, -2147483648 to 2147483647. Left as it was when not given.
+	// The new priority for `move`, -2147483648 to 2147483647. Unchanged if omitted.
 	Priority *int32 `json:"priority,omitempty"`
-	// The new time for `move` before which the jobs are not claimed. Left as it was when not given.
+	// The new earliest claim time for `move`. Unchanged if omitted.
 	RunAt *time.Time `json:"run_at,omitempty"`
-	// True changes nothing and only counts the jobs. Defaults to false.
+	// If true, counts the matching jobs and changes nothing. Defaults to false.
 	DryRun *bool `json:"dry_run,omitempty"`
-	// Makes the call safe to repeat, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+	// An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
 	RequestId *string `json:"request_id,omitempty"`
-	// Only jobs in this state, 1 to 16 characters: one of the states that `change` is for, such as `dead` for `retry`.
+	// Only jobs in this state, 1 to 16 characters. Must be a state that `change` applies to, such as `dead` for `retry`.
 	State *string `json:"state,omitempty"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m ChangeJobsRequest) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

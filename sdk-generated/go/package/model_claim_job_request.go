@@ -2,23 +2,23 @@
 
 package agwp
 
-// ClaimJobRequest: What a worker is ready to do.
+// ClaimJobRequest: A worker's request for jobs.
 type ClaimJobRequest struct {
 	// The queues to claim from: 1 to 32 names, each 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Their order does not matter.
 	Queues []string `json:"queues"`
-	// The worker's label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Two workers of one principal that run at the same time need different labels.
+	// The worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Concurrent workers with the same principal need different labels.
 	Worker string `json:"worker"`
-	// Seconds the claim is held unless a heartbeat renews it, 1 to 86400. Defaults to 60.
+	// The lease duration in seconds, 1 to 86400. Heartbeats extend the lease. Defaults to 60.
 	LeaseSeconds *int32 `json:"lease_seconds,omitempty"`
 	// Seconds to wait for a job when none is claimable, 0 to 60. Defaults to 0, which does not wait.
 	WaitSeconds *int32 `json:"wait_seconds,omitempty"`
-	// How many jobs to claim at most, 1 to 100; fewer are given once their payloads take 8 MiB together, or less while the server is short of memory, and where jobs with one `concurrency_key` follow each other. Defaults to 1.
+	// The maximum number of jobs to claim, 1 to 100. Fewer are returned once their payloads total 8 MiB (less if the server is low on memory), or if consecutive jobs share a `concurrency_key`. Defaults to 1.
 	MaxJobs *int32 `json:"max_jobs,omitempty"`
-	// Makes the call safe to repeat: while jobs claimed by this holder under this id are held, they are answered again. 1 to 128 characters of `A-Z a-z 0-9 . _ : -`; use a new one for each new claim. Since 1.8.0 a repeat that says `wait_seconds` 0 also ends the wait of the first: send one when you give up a claim that waits, since a proxy may hide that you have hung up. A repeat that comes before the first is committed may find no job; those of the first then stay claimed until their leases run out.
+	// An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder returns the same jobs while they are still held. Since 1.8.0 a retry with `wait_seconds` 0 also ends the original call's wait. Send one when you abandon a long poll, because a proxy can hide the disconnect. A retry that arrives before the original call commits may return no jobs; the original call's jobs then stay claimed until their leases expire.
 	RequestId *string `json:"request_id,omitempty"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m ClaimJobRequest) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

@@ -2,15 +2,15 @@
 
 package agwp
 
-// ClaimJobResponse: What was claimed.
+// ClaimJobResponse: The result of a claim request.
 type ClaimJobResponse struct {
 	// The claimed jobs in claim order, at most `max_jobs`; empty when nothing was claimable.
 	Jobs []Job `json:"jobs"`
-	// True: this server checks the `fencing_token` of every call that carries one. Absent from servers before 1.2.0; those of 1.0.0 ignore the token.
+	// True if the server checks every `fencing_token` that it receives. Servers before 1.2.0 omit this field, and 1.0.0 ignores the token.
 	FencingEnforced *bool `json:"fencing_enforced,omitempty"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m ClaimJobResponse) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

@@ -2,27 +2,27 @@
 
 package agwp
 
-// CompleteJobRequest: The verdict of the holder.
+// CompleteJobRequest: The outcome reported by the job's holder.
 type CompleteJobRequest struct {
-	// The label the job was claimed with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+	// The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
 	Worker string `json:"worker"`
-	// What the validation found, `passed` or `failed`.
+	// The validation outcome, `passed` or `failed`.
 	Outcome JobOutcome `json:"outcome"`
-	// What to say of it, for people, at most 4096 characters.
+	// A human-readable summary of the outcome, at most 4096 characters.
 	Summary *string `json:"summary,omitempty"`
-	// What was found, for programs: a JSON object, at most 256 KiB as UTF-8 JSON, nested at most 64 deep. In Protobuf the UTF-8 bytes of the JSON object.
+	// The machine-readable result: a JSON object of at most 256 KiB in UTF-8, nested at most 64 levels deep. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
 	Result Object `json:"result,omitempty"`
-	// The evidence. Stored byte for byte, in the transaction that ends the job. What it is and says matters only where the queue requires attestations.
+	// The attestation, stored byte for byte in the transaction that completes the job. Its content can cause a rejection only if the queue requires attestations.
 	Attestation *Attestation `json:"attestation,omitempty"`
-	// Where the log is, an `http` or `https` URL of at most 2048 characters. The server never opens it.
+	// The `http` or `https` URL of the job's log, at most 2048 characters. The server never fetches it.
 	LogUrl *string `json:"log_url,omitempty"`
-	// The claim this call belongs to: the job's `attempts` as claimJob answered it, 1 to 4294967295. The call is applied only while that claim is the current one; otherwise it is refused with `failed_precondition`, and changes nothing. Not given, or 0: only the worker's name is checked, or the call is refused with `failed_precondition` where the token is required. A decimal string of the number is read as the number.
+	// The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `failed_precondition` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
 	FencingToken *uint64 `json:"fencing_token,omitempty"`
-	// Claims a job for the same worker in the same transaction, when this call is applied; the answer holds it as `next_job`. Servers before 1.3.0 ignore this: where `next_job` is absent, claim with claimJob.
+	// If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. Servers before 1.3.0 ignore this field. If `next_job` is absent, call claimJob.
 	ClaimNext *ClaimNext `json:"claim_next,omitempty"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m CompleteJobRequest) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

@@ -2,13 +2,13 @@
 
 package agwp
 
-// CompleteJobsRequest: Verdicts of holders.
+// CompleteJobsRequest: A batch of completions.
 type CompleteJobsRequest struct {
-	// The calls, 1 to 100, each for another job.
+	// The entries, 1 to 100, each for a different job.
 	Completions []JobCompletion `json:"completions"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m CompleteJobsRequest) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

@@ -2,15 +2,15 @@
 
 package agwp
 
-// CountJobsResponse: How many of the jobs that one page looked at are in each group.
+// CountJobsResponse: Counts by group for the jobs scanned in one page.
 type CountJobsResponse struct {
-	// The groups, the largest first. The next page may have the same again.
+	// The groups, largest first. The same group can appear on several pages.
 	Groups []JobGroup `json:"groups"`
-	// Send it as `page_token` to count older jobs. Absent on the last page.
+	// Pass this value as `page_token` to count older jobs. Absent on the last page.
 	NextPageToken *string `json:"next_page_token,omitempty"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m CountJobsResponse) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

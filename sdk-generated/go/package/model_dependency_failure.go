@@ -2,7 +2,7 @@
 
 package agwp
 
-// DependencyFailure: What becomes of a job when one that it comes after does not pass.
+// DependencyFailure: The action when a job's dependency does not pass.
 type DependencyFailure string
 
 const (

@@ -2,13 +2,13 @@
 
 package agwp
 
-// EnqueueJobsRequest: Jobs that are stored together or not at all.
+// EnqueueJobsRequest: A batch of jobs to enqueue atomically.
 type EnqueueJobsRequest struct {
 	// The jobs, 1 to 1000.
 	Jobs []EnqueueJobRequest `json:"jobs"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m EnqueueJobsRequest) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

@@ -4,11 +4,11 @@ package agwp
 
 // EnqueueJobsResponse: The stored jobs.
 type EnqueueJobsResponse struct {
-	// One job for each request, in its order.
+	// One job per entry, in request order.
 	Jobs []Job `json:"jobs"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m EnqueueJobsResponse) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

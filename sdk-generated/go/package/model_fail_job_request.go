@@ -2,25 +2,25 @@
 
 package agwp
 
-// FailJobRequest: Why the holder gives the attempt up.
+// FailJobRequest: A failure reported by the job's holder.
 type FailJobRequest struct {
-	// The label the job was claimed with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+	// The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
 	Worker string `json:"worker"`
-	// A word for programs, 1 to 256 characters, shown in `last_error`. Defaults to `failed`.
+	// A machine-readable reason, 1 to 256 characters, stored in `last_error`. Defaults to `failed`.
 	Reason *string `json:"reason,omitempty"`
-	// A sentence for people, at most 4096 characters, shown in `last_error`.
+	// A human-readable message, at most 4096 characters, stored in `last_error`.
 	Message *string `json:"message,omitempty"`
-	// Seconds before the job may be claimed again, 0 to 31536000 (a year). When not given, the server doubles a delay of 1 second with each used attempt up to 1 hour and takes a random time between half of it and all of it.
+	// Seconds before the job can be claimed again, 0 to 31536000 (one year). If omitted, the retry settings of the job or queue apply. By default, the backoff starts at 1 second and doubles with each used attempt up to 1 hour, and jitter shortens it by up to half.
 	RetryDelaySeconds *int32 `json:"retry_delay_seconds,omitempty"`
-	// True ends the job as `dead`, whatever attempts are left. Defaults to false.
+	// If true, the job becomes `dead` even if attempts remain. Defaults to false.
 	Terminal *bool `json:"terminal,omitempty"`
-	// The claim this call belongs to: the job's `attempts` as claimJob answered it, 1 to 4294967295. The call is applied only while that claim is the current one; otherwise it is refused with `not_found`, and changes nothing. Not given, or 0: only the worker's name is checked, or the call is refused with `failed_precondition` where the token is required. A decimal string of the number is read as the number.
+	// The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
 	FencingToken *uint64 `json:"fencing_token,omitempty"`
-	// Claims a job for the same worker in the same transaction, when this call is applied; the answer holds it as `next_job`. Servers before 1.3.0 ignore this: where `next_job` is absent, claim with claimJob.
+	// If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. Servers before 1.3.0 ignore this field. If `next_job` is absent, call claimJob.
 	ClaimNext *ClaimNext `json:"claim_next,omitempty"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m FailJobRequest) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

@@ -2,13 +2,13 @@
 
 package agwp
 
-// FailJobsRequest: Attempts that holders give up.
+// FailJobsRequest: A batch of failed attempts.
 type FailJobsRequest struct {
-	// The calls, 1 to 100, each for another job.
+	// The entries, 1 to 100, each for a different job.
 	Failures []JobFailure `json:"failures"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m FailJobsRequest) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

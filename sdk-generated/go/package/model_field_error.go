@@ -2,15 +2,15 @@
 
 package agwp
 
-// FieldError: A field at fault.
+// FieldError: A validation error for one field.
 type FieldError struct {
-	// The field as the request names it, for example `jobs[3].queue`.
+	// The path of the field in the request, for example `jobs[3].queue`.
 	Field string `json:"field"`
-	// What it must be.
+	// The rule that the value violates.
 	Message string `json:"message"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m FieldError) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

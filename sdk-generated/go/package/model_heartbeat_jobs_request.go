@@ -2,13 +2,13 @@
 
 package agwp
 
-// HeartbeatJobsRequest: Signs of life of holders.
+// HeartbeatJobsRequest: A batch of heartbeats.
 type HeartbeatJobsRequest struct {
-	// The calls, 1 to 100, each for another job.
+	// The entries, 1 to 100, each for a different job.
 	Heartbeats []JobHeartbeat `json:"heartbeats"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m HeartbeatJobsRequest) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

@@ -2,7 +2,7 @@
 
 package agwp
 
-// JobChangeKind: What is done to many jobs.
+// JobChangeKind: The action of a bulk operation.
 type JobChangeKind string
 
 const (

@@ -2,15 +2,15 @@
 
 package agwp
 
-// JobCompletion: The verdict on one job.
+// JobCompletion: The completion of one job in a batch.
 type JobCompletion struct {
-	// The `job_id` that claimJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+	// The `job_id` returned by claimJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 	JobId string `json:"job_id"`
-	// What is said of the job.
+	// The request to apply to this job.
 	Completion CompleteJobRequest `json:"completion"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m JobCompletion) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

@@ -4,17 +4,17 @@ package agwp
 
 import "time"
 
-// JobError: Why an attempt ended without a verdict.
+// JobError: The error that ended an attempt without an outcome.
 type JobError struct {
-	// A word for programs: what the worker gave to failJob (`failed` where it gave none), `lease_expired` when the lease of the last allowed attempt ran out. Since 1.7.0 also `no_claims_left` when the job was given the last number that a claim can have, and `dependency_failed` when one of its `after` did not pass.
+	// A machine-readable reason: the value that the worker sent to failJob (`failed` by default), or `lease_expired` if the lease of the last allowed attempt expired. Since 1.7.0 it can also be `no_claims_left` if the job reached the highest possible fencing token, or `dependency_failed` if a dependency in `after` did not pass.
 	Reason string `json:"reason"`
-	// A sentence for people.
+	// A human-readable error message.
 	Message *string `json:"message,omitempty"`
 	// When the attempt ended.
 	At time.Time `json:"at"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m JobError) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

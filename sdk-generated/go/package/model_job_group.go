@@ -2,15 +2,15 @@
 
 package agwp
 
-// JobGroup: Jobs that have the same of what they were counted by.
+// JobGroup: The jobs that share a value of the grouping field.
 type JobGroup struct {
-	// What they have in common; empty for those that have none.
+	// The value of the grouping field. Empty for jobs that have no value.
 	Value string `json:"value"`
-	// How many jobs they are.
+	// How many jobs are in the group.
 	Jobs uint64 `json:"jobs"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m JobGroup) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

@@ -2,7 +2,7 @@
 
 package agwp
 
-// JobOutcome: What a validation found.
+// JobOutcome: The outcome of a validation.
 type JobOutcome string
 
 const (

@@ -2,15 +2,15 @@
 
 package agwp
 
-// JobResult: What came of one call, a `job` or an `error`.
+// JobResult: The result of one batch entry, either a `job` or an `error`.
 type JobResult struct {
-	// The job as it stands after the call. Absent when the call was refused.
+	// The state of the job after the call. Absent if the entry was rejected.
 	Job *Job `json:"job,omitempty"`
-	// Why the call was refused and changed nothing. Absent when it was applied.
+	// The error, if the entry was rejected. A rejected entry changes nothing.
 	Error *Error `json:"error,omitempty"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m JobResult) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

@@ -2,13 +2,13 @@
 
 package agwp
 
-// JobResults: What came of each call.
+// JobResults: The result of each entry in the batch.
 type JobResults struct {
-	// One result for each call, in their order.
+	// One result per entry, in request order.
 	Results []JobResult `json:"results"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m JobResults) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

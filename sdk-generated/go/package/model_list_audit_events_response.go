@@ -2,13 +2,13 @@
 
 package agwp
 
-// ListAuditEventsResponse: Events of the audit log in their order.
+// ListAuditEventsResponse: Audit log events in order.
 type ListAuditEventsResponse struct {
-	// The events, by `seq`.
+	// The events, sorted by `seq`.
 	Events []AuditEvent `json:"events"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m ListAuditEventsResponse) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

@@ -4,13 +4,13 @@ package agwp
 
 // ListJobsResponse: A page of jobs.
 type ListJobsResponse struct {
-	// The jobs of this page, newest first.
+	// The jobs on this page, newest first.
 	Jobs []Job `json:"jobs"`
-	// Send it as `page_token` for the next page. Absent on the last page.
+	// Pass this value as `page_token` to get the next page. Absent on the last page.
 	NextPageToken *string `json:"next_page_token,omitempty"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m ListJobsResponse) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

@@ -4,13 +4,13 @@ package agwp
 
 // ListLeasesResponse: A page of leases.
 type ListLeasesResponse struct {
-	// The leases of this page, newest first.
+	// The leases on this page, newest first.
 	Leases []Lease `json:"leases"`
-	// Send it as `page_token` for the next page. Absent on the last page.
+	// Pass this value as `page_token` to get the next page. Absent on the last page.
 	NextPageToken *string `json:"next_page_token,omitempty"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m ListLeasesResponse) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

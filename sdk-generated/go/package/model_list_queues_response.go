@@ -4,13 +4,13 @@ package agwp
 
 // ListQueuesResponse: A page of queues.
 type ListQueuesResponse struct {
-	// The queues of this page, by name.
+	// The queues on this page, sorted by name.
 	Queues []Queue `json:"queues"`
-	// Send it as `page_token` for the next page. Absent on the last page.
+	// Pass this value as `page_token` to get the next page. Absent on the last page.
 	NextPageToken *string `json:"next_page_token,omitempty"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m ListQueuesResponse) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

@@ -4,13 +4,13 @@ package agwp
 
 // ListSchedulesResponse: A page of schedules.
 type ListSchedulesResponse struct {
-	// The schedules of this page, by name.
+	// The schedules on this page, sorted by name.
 	Schedules []Schedule `json:"schedules"`
-	// Send it as `page_token` for the next page. Absent on the last page.
+	// Pass this value as `page_token` to get the next page. Absent on the last page.
 	NextPageToken *string `json:"next_page_token,omitempty"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m ListSchedulesResponse) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

@@ -4,13 +4,13 @@ package agwp
 
 // ListWebhooksResponse: A page of webhooks.
 type ListWebhooksResponse struct {
-	// The webhooks of this page, by name.
+	// The webhooks on this page, sorted by name.
 	Webhooks []Webhook `json:"webhooks"`
-	// Send it as `page_token` for the next page. Absent on the last page.
+	// Pass this value as `page_token` to get the next page. Absent on the last page.
 	NextPageToken *string `json:"next_page_token,omitempty"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m ListWebhooksResponse) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

@@ -2,7 +2,7 @@
 
 package agwp
 
-// MissedRuns: What becomes of runs of a schedule that no server was there for.
+// MissedRuns: The policy for scheduled runs missed while no server was running.
 type MissedRuns string
 
 const (

@@ -2,21 +2,21 @@
 
 package agwp
 
-// QueueDepth: Jobs by state.
+// QueueDepth: Job counts by state.
 type QueueDepth struct {
-	// How many jobs wait, those whose `run_at` has not come included.
+	// How many jobs are queued, including jobs whose `run_at` is in the future.
 	Queued uint64 `json:"queued"`
-	// How many jobs have a holder, those whose lease ran out included.
+	// How many jobs are claimed, including jobs whose lease has expired.
 	Claimed uint64 `json:"claimed"`
 	// How many jobs were completed.
 	Succeeded uint64 `json:"succeeded"`
-	// How many jobs ended without a verdict.
+	// How many jobs failed permanently, without an outcome.
 	Dead uint64 `json:"dead"`
 	// How many jobs were cancelled.
 	Cancelled uint64 `json:"cancelled"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m QueueDepth) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

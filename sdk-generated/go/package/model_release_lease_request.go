@@ -2,15 +2,15 @@
 
 package agwp
 
-// ReleaseLeaseRequest: The holder gives its lease back.
+// ReleaseLeaseRequest: A holder's request to release its lease.
 type ReleaseLeaseRequest struct {
-	// The label the lease was acquired with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+	// The holder label used to acquire the lease, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
 	Holder string `json:"holder"`
-	// The lease's `fencing_token` as acquireLease answered it, 1 to 9007199254740991. A decimal string of the number is read as the number.
+	// The `fencing_token` returned by acquireLease, 1 to 9007199254740991. A decimal string is also accepted.
 	FencingToken uint64 `json:"fencing_token"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m ReleaseLeaseRequest) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

@@ -2,17 +2,17 @@
 
 package agwp
 
-// RenewLeaseRequest: The holder keeps its lease.
+// RenewLeaseRequest: A holder's request to renew its lease.
 type RenewLeaseRequest struct {
-	// The label the lease was acquired with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+	// The holder label used to acquire the lease, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
 	Holder string `json:"holder"`
-	// The lease's `fencing_token` as acquireLease answered it, 1 to 9007199254740991. A decimal string of the number is read as the number.
+	// The `fencing_token` returned by acquireLease, 1 to 9007199254740991. A decimal string is also accepted.
 	FencingToken uint64 `json:"fencing_token"`
 	// Seconds until the lease expires, from when this call is applied, 1 to 86400. Defaults to 60.
 	TtlSeconds *int32 `json:"ttl_seconds,omitempty"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m RenewLeaseRequest) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

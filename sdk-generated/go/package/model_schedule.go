@@ -4,29 +4,29 @@ package agwp
 
 import "time"
 
-// Schedule: Jobs that are enqueued at set times.
+// Schedule: A cron schedule that enqueues jobs.
 type Schedule struct {
 	// The name of the schedule.
 	Schedule string `json:"schedule"`
-	// When jobs are enqueued, as UpdateScheduleRequest has it.
+	// The cron expression; see UpdateScheduleRequest.
 	Cron string `json:"cron"`
 	// The time zone of `cron`.
 	TimeZone string `json:"time_zone"`
-	// What each of the jobs is.
+	// The template for each job.
 	Job ScheduledJob `json:"job"`
-	// What becomes of runs that no server was there for, as UpdateScheduleRequest has it. Later releases may add values.
+	// The policy for runs missed while no server was running; see UpdateScheduleRequest. Later releases may add values.
 	MissedRuns string `json:"missed_runs"`
-	// Whether no jobs are enqueued for now.
+	// True if the schedule is paused and enqueues no jobs.
 	Paused bool `json:"paused"`
-	// When the next jobs are enqueued, five at most. Absent while the schedule is paused, and when no time will come any more.
+	// Up to five upcoming run times. Absent if the schedule is paused or has no future runs.
 	NextRuns []time.Time `json:"next_runs,omitempty"`
-	// For which time a job was enqueued last. Absent before the first.
+	// The scheduled time of the most recently enqueued job. Absent before the first run.
 	LastRunAt *time.Time `json:"last_run_at,omitempty"`
-	// The job that was enqueued last, which may no longer be kept. Absent before the first.
+	// The ID of the most recently enqueued job, which retention may have deleted. Absent before the first run.
 	LastJobId *string `json:"last_job_id,omitempty"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m Schedule) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

@@ -2,35 +2,35 @@
 
 package agwp
 
-// ScheduledJob: What the jobs of a schedule are, as it was said; what is absent is as enqueueJob has it.
+// ScheduledJob: The job template of a schedule, as submitted. Absent fields use the enqueueJob defaults.
 type ScheduledJob struct {
-	// The queue that they are put on.
+	// The destination queue.
 	Queue string `json:"queue"`
-	// What the worker is to do. In Protobuf the UTF-8 bytes of the JSON object.
+	// The input for the worker. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
 	Payload Object `json:"payload,omitempty"`
-	// Jobs with a higher priority are claimed first, -2147483648 to 2147483647.
+	// The priority, -2147483648 to 2147483647. Jobs with a higher priority are claimed first.
 	Priority *int32 `json:"priority,omitempty"`
-	// How many attempts may be used up before a job ends as `dead`.
+	// How many attempts are allowed before a job becomes `dead`.
 	MaxAttempts *uint64 `json:"max_attempts,omitempty"`
-	// While a job of the queue with this key has not ended, none is enqueued.
+	// The deduplication key. No job is enqueued while an unfinished job in the queue has this key.
 	UniqueKey *string `json:"unique_key,omitempty"`
-	// What is to be validated, as `sha256:<64 lower-case hex digits>`.
+	// The digest of the artifact to validate, as `sha256:<64 lower-case hex digits>`.
 	SubjectDigest *string `json:"subject_digest,omitempty"`
-	// Jobs of the queue with the same key are claimed one at a time, or as many as the queue lets.
+	// Jobs in the queue that share this key are claimed one at a time, or up to the queue's per-key limit.
 	ConcurrencyKey *string `json:"concurrency_key,omitempty"`
-	// Names to find the jobs by.
+	// Labels for filtering the jobs.
 	Labels []string `json:"labels,omitempty"`
-	// How many seconds the job waits for its second attempt. Absent where its queue decides.
+	// The delay in seconds before the second attempt. Absent if the queue's setting applies.
 	RetryDelaySeconds *int32 `json:"retry_delay_seconds,omitempty"`
-	// To how many seconds that grows at most. Absent where the producer did not say.
+	// The maximum retry delay in seconds. Absent if the producer did not set it.
 	RetryDelayMaxSeconds *int32 `json:"retry_delay_max_seconds,omitempty"`
-	// For which reasons of a failure the job ends as `dead` at once, separated by commas. Absent where its queue decides.
+	// Comma-separated failure reasons that make the job `dead` immediately. Absent if the queue's setting applies.
 	NonRetryableReasons *string `json:"non_retryable_reasons,omitempty"`
-	// By up to how many percent, at random, the delay after a failure is shorter. Absent where its queue decides.
+	// The maximum percentage by which the retry delay after a failure is randomly shortened. Absent if the queue's setting applies.
 	RetryJitterPercent *int32 `json:"retry_jitter_percent,omitempty"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m ScheduledJob) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

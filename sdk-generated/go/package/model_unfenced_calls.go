@@ -4,19 +4,19 @@ package agwp
 
 import "time"
 
-// UnfencedCalls: The calls without a fencing token of one worker for the jobs of one queue.
+// UnfencedCalls: The calls that one worker made on one queue without a fencing token.
 type UnfencedCalls struct {
 	// The principal of the caller.
 	Principal string `json:"principal"`
-	// The worker label the calls named.
+	// The worker label in the calls.
 	Worker string `json:"worker"`
-	// How many there were: those that were applied, and those refused because a token is required. Calls refused for another reason do not count.
+	// How many calls were applied, or were rejected because a token is required. Calls rejected for other reasons are not counted.
 	Calls uint64 `json:"calls"`
-	// When the latest was, by the database's clock.
+	// The time of the most recent occurrence, by the database clock.
 	LastAt time.Time `json:"last_at"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m UnfencedCalls) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

@@ -2,23 +2,23 @@
 
 package agwp
 
-// UpdateWebhookRequest: What to set of a webhook. What is not given is left as it was.
+// UpdateWebhookRequest: The webhook settings to update. Omitted fields are unchanged.
 type UpdateWebhookRequest struct {
-	// Where to send events, 1 to 2048 characters: an https address without a user, on a host that the server was started with as `--webhook-host`. Private addresses, and http, only within its `--webhook-network`.
+	// The https URL that receives events, 1 to 2048 characters, without user information. The server must allow the host with `--webhook-host`. Private addresses and plain http are allowed only within a `--webhook-network`.
 	Url *string `json:"url,omitempty"`
-	// What deliveries are signed with, 1 to 256 characters: `whsec_` and 24 to 64 random bytes in base64. After a change they carry the signature of the one before too, for 24 hours.
+	// The signing secret, 1 to 256 characters: `whsec_` followed by 24 to 64 random bytes in base64. For 24 hours after a rotation, deliveries are also signed with the previous secret.
 	Secret *string `json:"secret,omitempty"`
-	// Only events of this queue, at most 128 characters of `A-Z a-z 0-9 . _ : -`; empty for all events, as a new webhook has it.
+	// Only events in this queue, at most 128 characters of `A-Z a-z 0-9 . _ : -`. An empty string, the initial value, selects all events.
 	Queue *string `json:"queue,omitempty"`
-	// Only events of these kinds (AuditEvent), separated by commas, at most 1024 characters; empty for all but `job_heartbeat`, as a new webhook has it.
+	// Only events of these kinds (see AuditEvent), comma-separated, at most 1024 characters. An empty string, the initial value, selects all kinds except `job_heartbeat`.
 	Kinds *string `json:"kinds,omitempty"`
-	// True lets events wait, false sends them from where it had stopped.
+	// True pauses delivery, and false resumes it where it stopped.
 	Paused *bool `json:"paused,omitempty"`
-	// The `seq` after which to go on, 0 to 9007199254740991: an earlier one replays events, 0 all that are kept, and a later one skips. A new webhook begins now.
+	// Continue delivery after this `seq`, 0 to 9007199254740991. A lower value replays events, 0 replays all retained events, and a higher value skips events. By default, a new webhook starts at the current end of the log.
 	After *uint64 `json:"after,omitempty"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m UpdateWebhookRequest) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

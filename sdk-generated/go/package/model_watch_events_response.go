@@ -2,15 +2,15 @@
 
 package agwp
 
-// WatchEventsResponse: The next events that were asked for.
+// WatchEventsResponse: The next events that match the filters.
 type WatchEventsResponse struct {
-	// The events by `seq`, 1,000 at most.
+	// Up to 1,000 events, ordered by `seq`.
 	Events []AuditEvent `json:"events"`
-	// How many events of the log were looked at or passed over: send it as `after` to go on.
+	// The log position: how many events have been scanned or skipped. Pass this value as `after` to continue.
 	LastSeq uint64 `json:"last_seq"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m WatchEventsResponse) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

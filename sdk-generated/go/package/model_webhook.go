@@ -4,29 +4,29 @@ package agwp
 
 import "time"
 
-// Webhook: An address to which events are sent. Its secret is never answered.
+// Webhook: An endpoint that receives events. The secret is never returned.
 type Webhook struct {
 	// The name of the webhook.
 	Webhook string `json:"webhook"`
-	// Where events are sent.
+	// The URL that receives events.
 	Url string `json:"url"`
-	// Whose events are sent. Absent for all events.
+	// The queue whose events are sent. Absent if events are not filtered by queue.
 	Queue *string `json:"queue,omitempty"`
-	// Which kinds of events are sent, separated by commas. Absent for all but `job_heartbeat`.
+	// The comma-separated event kinds to send. If absent, all kinds except `job_heartbeat` are sent.
 	Kinds *string `json:"kinds,omitempty"`
-	// Whether events wait until it is resumed.
+	// True if delivery is paused. Events wait until the webhook is resumed.
 	Paused bool `json:"paused"`
-	// How many events of the audit log it is done with: the next is the one behind this `seq`.
+	// The delivery position: how many audit log events have been processed. Delivery continues after this `seq`.
 	After uint64 `json:"after"`
-	// How many times the next event was tried in vain.
+	// How many times delivery of the next event has failed.
 	Failures int32 `json:"failures"`
-	// Why that failed last. Absent while all is well.
+	// The most recent delivery error. Absent while deliveries succeed.
 	LastError *string `json:"last_error,omitempty"`
-	// When it is tried again at the latest. Absent while all is well, and while it is paused.
+	// The latest time at which delivery will be retried. Absent while deliveries succeed or the webhook is paused.
 	NextAttemptAt *time.Time `json:"next_attempt_at,omitempty"`
 }
 
-// MarshalJSON leaves out what was not given, and keeps an empty object that was.
+// MarshalJSON omits unset fields, but keeps an explicitly empty object.
 func (m Webhook) MarshalJSON() ([]byte, error) {
 	return marshal(m)
 }

@@ -10,16 +10,16 @@ import (
 )
 
 /*
-GetAuditHead: Read how far the audit log is sealed.
+GetAuditHead: Get the head of the audit log.
 
-Answers the last sealed `seq` with its hash, which stands for the whole log up to there, and, where the server has a key for it, a signed
-checkpoint of the same. Who keeps a checkpoint elsewhere can show that the log was cut or written anew since.
+Returns the last sealed `seq` and its hash, which covers the whole log up to that event. If the server has a signing key, the
+response includes a signed checkpoint. A checkpoint stored elsewhere lets you prove that the log was later truncated or rewritten.
 
-Servers before release 1.4.0 do not have it.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid.
-  - permission_denied: The credential is without the scope `read`, or is for some queues only, and the log tells of all.
+Requires server 1.4.0 or later.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `read` scope or is restricted to specific queues. The audit log covers all queues.
   - unavailable: The database cannot be reached.
 */
 func (c *Client) GetAuditHead(ctx context.Context) (*AuditHead, error) {
@@ -29,30 +29,32 @@ func (c *Client) GetAuditHead(ctx context.Context) (*AuditHead, error) {
 	})
 }
 
-// ListAuditEventsQuery holds the parameters of ListAuditEvents; what is nil is not sent.
+// ListAuditEventsQuery holds the parameters of ListAuditEvents; nil fields are not sent.
 type ListAuditEventsQuery struct {
-	// The `seq` after which to begin, 0 to 9007199254740991. Defaults to 0, the beginning.
+	// Return events after this `seq`, 0 to 9007199254740991. Defaults to 0, the start of the log.
 	After *uint64 `json:"after,omitempty"`
-	// How many events to answer at most, 1 to 1000. Defaults to 100.
+	// The maximum number of events to return, 1 to 1000. Defaults to 100.
 	Limit *int32 `json:"limit,omitempty"`
 }
 
 /*
-ListAuditEvents: Read the audit log in its order.
+ListAuditEvents: List audit log events in order.
 
-Answers sealed events in the order of their `seq`, from the one after `after` on. `seq` has no gap and an event never changes, so a reader
-goes on with the last `seq` it has, and an empty list means that nothing more is sealed yet. Every accepted change and every refused
-completion is sealed within 5 seconds. Since 1.7.0 an operator can have old events taken from the log: then the first one that is answered
-is the oldest there is, and who finds its `seq` further on than the next one asks the operator for the archive.
+Returns the sealed events that follow `after`, ordered by `seq`. An event is sealed once it is part of the hash chain. `seq` has no
+gaps and events never change, so resume from the last `seq` that you received. An empty list means that no later event is sealed
+yet. Every accepted change and every rejected completion is sealed within 5 seconds. Since 1.7.0 an operator can truncate the log,
+and the response then starts at the oldest retained event. If its `seq` is higher than you expected, ask the operator for the
+archive.
 
-To check what was read: `leaf_hash` is SHA-256 of a byte 0 and `preimage`; `chain_hash` is SHA-256 of a byte 1, the `chain_hash` before
-(32 bytes of 0 before the first event), `seq` in 8 bytes, the highest first, and `leaf_hash`. All other fields are read from `preimage`.
+To verify an event, check two hashes. `leaf_hash` is the SHA-256 of a 0 byte followed by `preimage`. `chain_hash` is the SHA-256 of
+a 1 byte, the previous `chain_hash` (32 zero bytes for the first event), `seq` as 8 big-endian bytes, and `leaf_hash`. All other
+fields are decoded from `preimage`.
 
-Servers before release 1.4.0 do not have it.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid.
-  - permission_denied: The credential is without the scope `read`, or is for some queues only, and the log tells of all.
+Requires server 1.4.0 or later.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `read` scope or is restricted to specific queues. The audit log covers all queues.
   - invalid_argument: A parameter is malformed or out of range.
 */
 func (c *Client) ListAuditEvents(ctx context.Context, query ListAuditEventsQuery) (*ListAuditEventsResponse, error) {
@@ -63,8 +65,8 @@ func (c *Client) ListAuditEvents(ctx context.Context, query ListAuditEventsQuery
 	})
 }
 
-// ListAuditEventsAll gives every item of [Client.ListAuditEvents], and asks for each page when its first item is needed. An error is the last
-// thing that it gives.
+// ListAuditEventsAll iterates over all items of [Client.ListAuditEvents], fetching pages on demand.
+// Iteration stops after an error.
 func (c *Client) ListAuditEventsAll(ctx context.Context, query ListAuditEventsQuery) iter.Seq2[AuditEvent, error] {
 	page := paging{next: "events.seq", parameter: "after"}
 	items := func(answer *ListAuditEventsResponse) []AuditEvent { return answer.Events }
@@ -75,47 +77,49 @@ func (c *Client) ListAuditEventsAll(ctx context.Context, query ListAuditEventsQu
 	}, page, items)
 }
 
-// WatchEventsQuery holds the parameters of WatchEvents; what is nil is not sent.
+// WatchEventsQuery holds the parameters of WatchEvents; nil fields are not sent.
 type WatchEventsQuery struct {
-	// Only events of this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+	// Only events in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
 	Queue *string `json:"queue,omitempty"`
 	// Only events of this job, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 	JobId *string `json:"job_id,omitempty"`
-	// Only events of these kinds (AuditEvent), separated by commas, 1 to 1024 characters. Without it all but `job_heartbeat`.
+	// Only events of these kinds (see AuditEvent), comma-separated, 1 to 1024 characters. If omitted, all kinds except `job_heartbeat`.
 	Kinds *string `json:"kinds,omitempty"`
-	// The `seq` after which to begin, 0 to 9007199254740991; 0 is before the oldest that is kept. Without it a job is told of from when it was enqueued, as far as that is kept, and all else from now on. A call that is repeated has a later now: to miss nothing, begin with one that does not wait, and go on from its `last_seq`. Without `after` the first event of a job is looked for by its time, which can miss where the clock of the database was set back or many commits were slow.
+	// Return events after this `seq`, 0 to 9007199254740991; 0 starts at the oldest retained event. If omitted, a watch on a job starts at the job's oldest retained event, and any other watch starts now. A retry would then start later, so to miss nothing, first make a call that does not wait and continue from its `last_seq`. Without `after`, a job's first event is located by timestamp, which can miss events if the database clock was set back or many commits were slow.
 	After *uint64 `json:"after,omitempty"`
 	// Seconds to wait for an event, 0 to 60. Defaults to 0, which does not wait.
 	WaitSeconds *int32 `json:"wait_seconds,omitempty"`
 }
 
 /*
-WatchEvents: Follow what happens to a job or a queue.
+WatchEvents: Watch job and queue events.
 
-Answers the next events of the audit log that the parameters ask for, in their order, as soon as there are some (long poll). Send `last_seq`
-of the answer as `after` of the next call, to whichever replica, and none is missed or told twice. A credential for some queues only is told
-of those. A database that was restored from a backup gives the places since then to other events: its operator says from where to go on.
+Long-polls for the next audit log events that match the filters, and returns them in order. Pass `last_seq` from the response as
+`after` in the next call, to any replica, to receive each event exactly once. A credential restricted to specific queues receives
+only their events. After a restore from backup, later sequence numbers are reused for new events, so ask the operator where to
+resume.
 
-With `Accept: text/event-stream` the answer is a stream of server-sent events that stays open: each has its `seq` as `id` and an AuditEvent in
-JSON as `data`. The header `Last-Event-ID` goes before `after`. A comment is sent whenever nothing else was for `wait_seconds`, or for 15
-seconds where that is 0. A reader gets no more until it has taken what it was sent, and is cut off when that takes a minute. The stream ends
-with its credential, and when the server stops or loses its database: connect again. Give an EventSource `after` from the start: some, as
-that of Firefox, keep no id before their first event, and would miss what happens while they are away.
+With `Accept: text/event-stream`, the response is an open stream of Server-Sent Events. Each event has its `seq` as `id` and a JSON
+AuditEvent as `data`. The `Last-Event-ID` header overrides `after`. The server sends a keep-alive comment after `wait_seconds` of
+inactivity, or after 15 seconds if that is 0. It sends no more until the client has read the pending data, and disconnects a client
+that takes a minute to do so. The stream also closes when the credential becomes invalid, or the server stops or loses its database;
+reconnect to continue. Always set `after` for an EventSource. Some implementations, including Firefox, store no ID before their
+first event and would miss events while disconnected.
 
-Servers before release 1.7.0 do not have it.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid.
-  - permission_denied: The credential is without the scope `read`, or is not for a queue that the call names.
-  - invalid_argument: A parameter is malformed, or `after` is beyond the last event, as after a restore.
-  - not_found: Without `after` no job has this id, or the events behind `after` are no longer kept (`removed`).
-  - resource_exhausted: 1,000 calls wait for events already.
+Requires server 1.7.0 or later.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `read` scope or access to a queue in the request.
+  - invalid_argument: A parameter is malformed, or `after` is beyond the last event, for example after a restore.
+  - not_found: The job does not exist and `after` is omitted, or retention has deleted the events that follow `after` (`removed`).
+  - resource_exhausted: 1,000 calls are already waiting for events.
 */
 func (c *Client) WatchEvents(ctx context.Context) (*WatchEventsResponse, error) {
 	return c.WatchEventsWith(ctx, WatchEventsQuery{})
 }
 
-// WatchEventsWith is [Client.WatchEvents] with its parameters.
+// WatchEventsWith is [Client.WatchEvents] with query parameters.
 func (c *Client) WatchEventsWith(ctx context.Context, query WatchEventsQuery) (*WatchEventsResponse, error) {
 	return call[WatchEventsResponse](ctx, c.transport, operation{
 		method:      http.MethodGet,
@@ -126,19 +130,19 @@ func (c *Client) WatchEventsWith(ctx context.Context, query WatchEventsQuery) (*
 }
 
 /*
-GetIntegration: Read an integration.
+GetIntegration: Get an integration.
 
-Answers the integration with the state that its job gives it now.
+Returns the integration, with a state that reflects its validation job.
 
-integrationId: The `integration_id` that integrate answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+integrationId: The `integration_id` returned by integrate, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
-Servers before release 1.5.0 do not have it.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid.
-  - permission_denied: The credential is without the scope `read`.
+Requires server 1.5.0 or later.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `read` scope.
   - invalid_argument: The `integration_id` in the path is malformed.
-  - not_found: No integration has this id.
+  - not_found: No integration has this ID.
 */
 func (c *Client) GetIntegration(ctx context.Context, integrationId string) (*Integration, error) {
 	return call[Integration](ctx, c.transport, operation{
@@ -148,39 +152,38 @@ func (c *Client) GetIntegration(ctx context.Context, integrationId string) (*Int
 }
 
 /*
-Integrate: Take a change in while its leases hold.
+Integrate: Record a change if the caller still holds its file leases.
 
-Records that a change of these paths is part of the repo from now on, as the next number of its `sequence`; all of it or nothing. It
-is taken in only if each path is covered by a lease whose token is listed: a lease that the caller holds, that has not expired by the
-database's clock, and since which no overlapping one was given. The repo remembers the token of each path it took in: a smaller one is
-refused for ever for whatever overlaps that path.
+Atomically records a change to these paths and assigns it the repository's next `sequence` number. Every path must be covered by a
+lease whose token is listed. The caller must hold that lease, the lease must be unexpired by the database clock, and no overlapping
+lease may have been granted since. The repository stores the token of each integrated path and permanently rejects lower tokens for
+overlapping paths.
 
-With `base` the change is refused when another integration, newer than that one and not rejected, touched an overlapping path.
+With `base`, the call fails if an integration that is newer than `base`, and not rejected, changed an overlapping path.
 
-With `validation` a job is put on its queue in the same step, with the change's digest as its `subject_digest`; what becomes of the job
-is the integration's `state`. The credential must then have the scope `enqueue` as well, and be for that queue, as enqueueJob asks.
+With `validation`, the same transaction enqueues a job whose `subject_digest` is the digest of the change. That job determines the
+integration's `state`. As with enqueueJob, the credential then also needs the `enqueue` scope and access to the queue.
 
-With `request_id` the call is safe to repeat: the integration that this holder made under the same id is answered again, with status
-200, whatever became of its leases and of the `max_attempts` and `fencing_tokens` it was asked with. That holds for as long as the
-server keeps the integration.
+`request_id` makes the call idempotent for as long as the integration is retained. A retry by the same holder with the same ID
+returns the original integration with status 200, even if the leases have ended or `max_attempts` and `fencing_tokens` differ.
 
-After a lost answer the call is repeated by itself.
-Servers before release 1.5.0 do not have it.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
+If the response is lost, the request is retried automatically.
+Requires server 1.5.0 or later.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
 
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid.
+  - unauthenticated: The credential is invalid, or a required credential is missing.
 
-  - permission_denied: The credential is without the scope `work`, or a `validation` is asked for and it is without the scope `enqueue` or not for the
-    validation's queue.
+  - permission_denied: The credential lacks the `work` scope, or the request has a `validation` and the credential lacks the `enqueue` scope or access to
+    its queue.
 
-  - invalid_argument: A field is missing, malformed or out of range, a path is none or comes twice, the paths are too much together, or the `request_id`
-    was used for another change; `errors` names the field.
+  - invalid_argument: A field is missing, malformed or out of range, a path is invalid or duplicated, the paths exceed the total size limit, or the
+    `request_id` was used for a different change; `errors` identifies the field.
 
-  - failed_precondition: A path is not covered by a current lease of the caller, or was changed since `base`; `errors` names the first such path and `reason`
-    says why. Or no integration of the repo has the id `base`. Nothing was stored.
+  - failed_precondition: A path is not covered by a current lease of the caller, or has changed since `base`; `errors` identifies the first such path and
+    `reason` gives the cause. Also returned if `base` is not an integration in this repository. Nothing was stored.
 
-  - payload_too_large: The validation's payload is larger than 256 KiB, or the body than 4 MiB.
+  - payload_too_large: The validation payload exceeds 256 KiB, or the body exceeds 4 MiB.
 */
 func (c *Client) Integrate(ctx context.Context, request IntegrateRequest) (*Integration, error) {
 	return call[Integration](ctx, c.transport, operation{
@@ -191,28 +194,28 @@ func (c *Client) Integrate(ctx context.Context, request IntegrateRequest) (*Inte
 	})
 }
 
-// ListIntegrationsQuery holds the parameters of ListIntegrations; what is nil is not sent.
+// ListIntegrationsQuery holds the parameters of ListIntegrations; nil fields are not sent.
 type ListIntegrationsQuery struct {
-	// Only integrations of this repo, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. An unknown repo has none. Required.
+	// Only integrations in this repository, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. An unknown repository has none. Required.
 	Repo *string `json:"repo,omitempty"`
-	// How many integrations a page holds at most, 1 to 1000; fewer when they have many paths. Defaults to 100.
+	// The maximum number of integrations per page, 1 to 1000. Pages are shorter if the entries have many paths. Defaults to 100.
 	PageSize *int32 `json:"page_size,omitempty"`
-	// The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
+	// The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
 	PageToken *string `json:"page_token,omitempty"`
 }
 
 /*
-ListIntegrations: List the integrations of a repo, newest first.
+ListIntegrations: List the integrations of a repository, newest first.
 
-Answers one page, newest first. A page may hold fewer than `page_size`, where their paths are long. Integrations that come while one
-pages do not move the pages: follow `next_page_token` until it is absent.
+Returns one page of integrations, newest first. A page can have fewer than `page_size` integrations if their paths are long. Follow
+`next_page_token` until it is absent; new integrations do not shift the pages.
 
-Servers before release 1.5.0 do not have it.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid.
-  - permission_denied: The credential is without the scope `read`.
-  - invalid_argument: A parameter is missing, malformed or out of range, or the page token was not made by this operation.
+Requires server 1.5.0 or later.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `read` scope.
+  - invalid_argument: A parameter is missing, malformed or out of range, or the page token was not issued by this operation.
 */
 func (c *Client) ListIntegrations(ctx context.Context, query ListIntegrationsQuery) (*ListIntegrationsResponse, error) {
 	return call[ListIntegrationsResponse](ctx, c.transport, operation{
@@ -222,8 +225,8 @@ func (c *Client) ListIntegrations(ctx context.Context, query ListIntegrationsQue
 	})
 }
 
-// ListIntegrationsAll gives every item of [Client.ListIntegrations], and asks for each page when its first item is needed. An error is the last
-// thing that it gives.
+// ListIntegrationsAll iterates over all items of [Client.ListIntegrations], fetching pages on demand.
+// Iteration stops after an error.
 func (c *Client) ListIntegrationsAll(ctx context.Context, query ListIntegrationsQuery) iter.Seq2[Integration, error] {
 	page := paging{next: "next_page_token", parameter: "page_token"}
 	items := func(answer *ListIntegrationsResponse) []Integration { return answer.Integrations }
@@ -235,24 +238,25 @@ func (c *Client) ListIntegrationsAll(ctx context.Context, query ListIntegrations
 }
 
 /*
-ChangeJobs: Cancel, retry, release or move many jobs.
+ChangeJobs: Cancel, retry, release or move jobs in bulk.
 
-Does the same to all jobs that the request describes and that were there when it came, in the background: the answer comes at once, and
-getJobChange tells how far it is. With `dry_run` it only counts them. It goes on when its server stops. Several changes run
-side by side: wait for the end of one before you begin another of the same jobs.
+Starts a background bulk operation on all jobs that match the filters and existed when the request arrived. The call returns
+immediately; use getJobChange to track progress. With `dry_run`, the jobs are only counted. A bulk operation survives the shutdown
+of the server that started it. Bulk operations run concurrently, so wait for one to finish before you start another on the same
+jobs.
 
-Unlike other operations it refuses a JSON field that it does not know: a filter that is ignored would change more jobs than were meant.
+Unlike other operations, changeJobs rejects unknown JSON fields, because an ignored filter would change more jobs than intended.
 
-With `request_id` the call is safe to repeat: the change that the same principal began under this id is answered.
+`request_id` makes the call idempotent. A retry by the same principal with the same ID returns the original bulk operation.
 
-After a lost answer the call is repeated by itself only with request_id.
-Servers before release 1.7.0 do not have it.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid.
-  - permission_denied: The credential is without the scope `operate`, or is not for a queue that the call names.
-  - invalid_argument: A field is malformed, or nothing says which jobs; `errors` names it.
-  - already_exists: The principal has asked for something else under this `request_id`.
+If the response is lost, the request is retried only if it sets request_id.
+Requires server 1.7.0 or later.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `operate` scope or access to a queue in the request.
+  - invalid_argument: A field is malformed, or the request has no filter; `errors` identifies the field.
+  - already_exists: The principal has already used this `request_id` for a different request.
 */
 func (c *Client) ChangeJobs(ctx context.Context, request ChangeJobsRequest) (*JobChange, error) {
 	return call[JobChange](ctx, c.transport, operation{
@@ -264,19 +268,19 @@ func (c *Client) ChangeJobs(ctx context.Context, request ChangeJobsRequest) (*Jo
 }
 
 /*
-GetJobChange: Read how far a change of many jobs is.
+GetJobChange: Get the progress of a bulk operation.
 
-Answers how many jobs were found and changed so far.
+Returns the number of jobs found and changed so far.
 
-jobChangeId: The `job_change_id` that changeJobs answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+jobChangeId: The `job_change_id` returned by changeJobs, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
-Servers before release 1.7.0 do not have it.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid.
-  - permission_denied: The credential is without the scope `read`.
+Requires server 1.7.0 or later.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `read` scope.
   - invalid_argument: The `job_change_id` in the path is malformed.
-  - not_found: No change has this id, or it ended more than 30 days ago.
+  - not_found: The bulk operation does not exist, or finished more than 30 days ago.
 */
 func (c *Client) GetJobChange(ctx context.Context, jobChangeId string) (*JobChange, error) {
 	return call[JobChange](ctx, c.transport, operation{
@@ -286,20 +290,20 @@ func (c *Client) GetJobChange(ctx context.Context, jobChangeId string) (*JobChan
 }
 
 /*
-StopJobChange: Stop a change of many jobs.
+StopJobChange: Stop a bulk operation.
 
-No more jobs are changed; those that were stay as they are.
+Stops the bulk operation. Changes already made are not rolled back.
 
-jobChangeId: The `job_change_id` that changeJobs answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+jobChangeId: The `job_change_id` returned by changeJobs, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
-After a lost answer the call is repeated by itself.
-Servers before release 1.7.0 do not have it.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid.
-  - permission_denied: The credential is without the scope `operate`.
+If the response is lost, the request is retried automatically.
+Requires server 1.7.0 or later.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `operate` scope.
   - invalid_argument: The `job_change_id` in the path is malformed.
-  - not_found: No change has this id, or it ended more than 30 days ago.
+  - not_found: The bulk operation does not exist, or finished more than 30 days ago.
 */
 func (c *Client) StopJobChange(ctx context.Context, jobChangeId string) (*JobChange, error) {
 	return call[JobChange](ctx, c.transport, operation{
@@ -310,21 +314,21 @@ func (c *Client) StopJobChange(ctx context.Context, jobChangeId string) (*JobCha
 }
 
 /*
-CancelJob: End a job without running it.
+CancelJob: Cancel a job.
 
-Ends a queued or claimed job at once as `cancelled`; the next call of its holder is refused as a lost claim.
-Cancelling a cancelled job changes nothing and is answered with the job, so the call is safe to repeat.
+Immediately marks a queued or claimed job `cancelled`. The holder's next call is rejected as a lost claim. The call is idempotent:
+cancelling a cancelled job returns the job unchanged.
 
-jobId: The `job_id` that enqueueJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
-After a lost answer the call is repeated by itself.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-  - permission_denied: The credential is without the scope `operate` (since 1.4.0).
+If the response is lost, the request is retried automatically.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+  - permission_denied: The credential lacks the `operate` scope (since 1.4.0).
   - invalid_argument: The `job_id` in the path is malformed.
-  - not_found: No job has this id.
-  - failed_precondition: The job has ended as `succeeded` or `dead`.
+  - not_found: No job has this ID.
+  - failed_precondition: The job is already `succeeded` or `dead`.
 */
 func (c *Client) CancelJob(ctx context.Context, jobId string) (*Job, error) {
 	return call[Job](ctx, c.transport, operation{
@@ -337,26 +341,26 @@ func (c *Client) CancelJob(ctx context.Context, jobId string) (*Job, error) {
 /*
 ClaimJob: Claim jobs for a worker.
 
-Takes up to `max_jobs` claimable jobs of the queues asked for: highest `priority` first, then oldest `run_at`. A job
-is claimable when it is queued and its `run_at` has come, or when it is claimed and its lease ran out. Each job
-claimed gets `attempts` raised by one, its holder and a lease; `attempts` is the claim's fencing token. No job is ever given to
-two claims at once, however many servers share the database. Since 1.8.0 an operator can relax the order while the database is under a
-backup or the like: a job that has just become claimable with an old `run_at` may then be passed over for three seconds.
+Claims up to `max_jobs` jobs from the specified queues, by highest `priority` and then oldest `run_at`. A job is claimable if it is
+queued and its `run_at` has passed, or if it is claimed and its lease has expired. A claim sets the holder, starts a lease and
+increments `attempts`, which is the claim's fencing token. A job has only one current claim, however many servers share the
+database. Since 1.8.0 an operator can relax the ordering during long database transactions such as backups. A job that has just
+become claimable with an old `run_at` may then be skipped for three seconds.
 
-With `wait_seconds` the call waits (long poll) until a job comes; it is answered with an empty list when none came. Set the
-client's own time-out above that. A paused queue and a queue that does not exist give no jobs.
+With `wait_seconds`, the call long-polls for a job and returns an empty list if none arrives. Set the client timeout higher than
+`wait_seconds`. Paused and unknown queues return no jobs.
 
-With `request_id` the call is safe to repeat: while jobs claimed by the same holder under the same id are still
-held, they are answered again, unchanged.
+`request_id` makes the call idempotent. A retry by the same holder with the same ID returns the same jobs, unchanged, while they are
+still held.
 
-`fencing_enforced` in the answer tells a server that checks fencing tokens from an older one that ignores them.
+`fencing_enforced` in the response distinguishes a server that checks fencing tokens from an older server that ignores them.
 
-After a lost answer the call is repeated by itself.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-  - permission_denied: The credential is without the scope `work`, or is not for a queue that the call names (since 1.4.0).
-  - invalid_argument: A field is missing, malformed or out of range; `errors` names it.
+If the response is lost, the request is retried automatically.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+  - permission_denied: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
+  - invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
 */
 func (c *Client) ClaimJob(ctx context.Context, request ClaimJobRequest) (*ClaimJobResponse, error) {
 	return call[ClaimJobResponse](ctx, c.transport, operation{
@@ -369,35 +373,35 @@ func (c *Client) ClaimJob(ctx context.Context, request ClaimJobRequest) (*ClaimJ
 }
 
 /*
-CompleteJob: End a job with an outcome.
+CompleteJob: Complete a job with an outcome.
 
-Ends the job as `succeeded`: the validation ran to its end, whatever it found, and `outcome` says what that was.
-The attestation is stored in the same transaction, so a refused completion leaves nothing behind. A queue can require one (since
-1.4.0), which is refused when it is not what its media type says, or is about something else (`attestation_mismatch`). A queue that
-requires none takes any, as servers did before 1.4.0 and do again since 1.6.0; `attestation_faults` of the queue tells of it.
+Marks the job `succeeded`, which means that the validation ran to completion. `outcome` records whether it passed or failed. The
+attestation is stored in the same transaction, so a rejected completion stores nothing. If the queue requires an attestation (since
+1.4.0), the server rejects one that does not match its media type or that describes something else (`attestation_mismatch`). Other
+queues accept any attestation (before 1.4.0 and since 1.6.0) and report invalid ones in `attestation_faults`.
 
-With `fencing_token` the call is safe to repeat (since 1.1.0): when this very completion won before, with the same worker, token,
-outcome and attestation, it is answered with the stored job and changes nothing.
+`fencing_token` makes the call idempotent (since 1.1.0). Retrying an accepted completion with the same worker, token, outcome and
+attestation returns the stored job and changes nothing.
 
-jobId: The `job_id` that enqueueJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
-After a lost answer the call is repeated by itself only with fencing_token.
-A [LostClaimError] says that the caller does not hold the job, or not any more.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
+If the response is lost, the request is retried only if it sets fencing_token.
+A [LostClaimError] means that the caller does not hold the job.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
 
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
+  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
 
-  - permission_denied: The credential is without the scope `work`, or is not for a queue that the call names (since 1.4.0).
+  - permission_denied: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
 
-  - invalid_argument: A field is missing, malformed or out of range; `errors` names it.
+  - invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
 
-  - not_found: No job has this id.
+  - not_found: No job has this ID.
 
-  - failed_precondition: The caller does not hold the job (any more), it has ended, the call carries no `fencing_token` and the server or the queue
-    requires one, or it carries no attestation of the kind the queue requires. Nothing was stored.
+  - failed_precondition: The caller does not currently hold the job, the job has finished, a `fencing_token` that the server or the queue requires is
+    missing, or the call lacks the kind of attestation that the queue requires. Nothing was stored.
 
-  - payload_too_large: The result is larger than 256 KiB, the attestation than 1 MiB, or the body than 4 MiB.
+  - payload_too_large: The result exceeds 256 KiB, the attestation exceeds 1 MiB, or the body exceeds 4 MiB.
 */
 func (c *Client) CompleteJob(ctx context.Context, jobId string, request CompleteJobRequest) (*Job, error) {
 	return call[Job](ctx, c.transport, operation{
@@ -410,26 +414,26 @@ func (c *Client) CompleteJob(ctx context.Context, jobId string, request Complete
 }
 
 /*
-CompleteJobsWith: End up to 100 jobs with an outcome in one call.
+CompleteJobsWith: Complete up to 100 jobs.
 
-Each completion is applied or refused by itself, as completeJob would; the answer holds one result for each, in their order. A
-refused one changes nothing and leaves the others alone. Where one of them is malformed, or two name one job, all are refused and
-none is applied; so too where the queue of one requires an attestation and this one is not what its media type says, or names another
-job or principal. With a `fencing_token` each is safe to repeat.
+Applies or rejects each completion independently, as completeJob does. Returns one result per entry, in request order. A rejected
+entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch
+is rejected. The whole batch is also rejected if an attestation that a queue requires does not match its media type, or names
+another job or principal. A completion with a `fencing_token` is idempotent.
 
-After a lost answer the call is repeated by itself only with completions.completion.fencing_token.
-Servers before release 1.3.0 do not have it.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
+If the response is lost, the request is retried only if it sets completions.completion.fencing_token.
+Requires server 1.3.0 or later.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
 
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
+  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
 
-  - permission_denied: The credential is without the scope `work`, or is not for a queue that the call names (since 1.4.0).
+  - permission_denied: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
 
-  - invalid_argument: A field of one of the calls is missing, malformed or out of range, or two of them name one job; `errors` names it as
-    `completions[3].completion.outcome`. None was applied.
+  - invalid_argument: An entry has a missing, malformed or out-of-range field, or two entries name the same job; `errors` identifies the field, for
+    example `completions[3].completion.outcome`. Nothing was applied.
 
-  - payload_too_large: A result is larger than 256 KiB, an attestation than 1 MiB, or the body than 4 MiB. None was applied.
+  - payload_too_large: A result exceeds 256 KiB, an attestation exceeds 1 MiB, or the body exceeds 4 MiB. Nothing was applied.
 */
 func (c *Client) CompleteJobsWith(ctx context.Context, request CompleteJobsRequest) (*JobResults, error) {
 	return call[JobResults](ctx, c.transport, operation{
@@ -440,45 +444,45 @@ func (c *Client) CompleteJobsWith(ctx context.Context, request CompleteJobsReque
 	})
 }
 
-// CountJobsQuery holds the parameters of CountJobs; what is nil is not sent.
+// CountJobsQuery holds the parameters of CountJobs; nil fields are not sent.
 type CountJobsQuery struct {
-	// One of `state`, `queue`, `outcome`, `error_reason`, `worker` and `label`, by which a job counts once for each of its labels. Defaults to state.
+	// The field to group by: `state`, `queue`, `outcome`, `error_reason`, `worker` or `label`. With `label`, a job counts once for each of its labels. Defaults to state.
 	GroupBy *string `json:"group_by,omitempty"`
-	// Only jobs of this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. An unknown queue has no jobs.
+	// Only jobs in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. An unknown queue has no jobs.
 	Queue *string `json:"queue,omitempty"`
 	// Only jobs in this state, one of `queued`, `claimed`, `succeeded`, `dead`, `cancelled`.
 	State *string `json:"state,omitempty"`
-	// The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
+	// The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
 	PageToken *string `json:"page_token,omitempty"`
-	// Only jobs with all of these labels, 1 to 2063 characters: up to 16, separated by commas, each as EnqueueJobRequest has it.
+	// Only jobs with all of these labels: a comma-separated list of up to 16, 1 to 2063 characters in total. See EnqueueJobRequest for the label format.
 	Labels *string `json:"labels,omitempty"`
-	// Only jobs whose `claimed_by` is this worker, so none that was queued again or cancelled since. By the label that it gave, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+	// Only jobs whose `claimed_by` has this worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Jobs that have since been requeued or cancelled do not match.
 	Worker *string `json:"worker,omitempty"`
-	// Only jobs that were completed with this outcome, `passed` or `failed`.
+	// Only jobs completed with this outcome, `passed` or `failed`.
 	Outcome *string `json:"outcome,omitempty"`
 	// Only jobs whose `last_error` has this reason, 1 to 256 characters.
 	ErrorReason *string `json:"error_reason,omitempty"`
-	// Only jobs whose summary or last error contains this text, 1 to 256 characters; A to Z in either case.
+	// Only jobs whose summary or last error contains this string, 1 to 256 characters. Matching is case-insensitive for ASCII letters.
 	Text *string `json:"text,omitempty"`
-	// Only jobs that were enqueued at this time or later.
+	// Only jobs enqueued at this time or later.
 	CreatedAfter *time.Time `json:"created_after,omitempty"`
-	// Only jobs that were enqueued before this time.
+	// Only jobs enqueued before this time.
 	CreatedBefore *time.Time `json:"created_before,omitempty"`
 }
 
 /*
 CountJobs: Count jobs by group.
 
-Counts the jobs that listJobs would list, by what `group_by` says. A page looks at about 10,000 jobs, the newest first: follow
-`next_page_token` and add up the pages to count all. It looks at fewer where they have more than 10,000 different labels. How many
-jobs a whole queue has in each state getQueue tells at once.
+Counts the jobs that listJobs would return, grouped by `group_by`. Each page scans about 10,000 jobs, newest first, or fewer if the
+jobs have more than 10,000 distinct labels. Follow `next_page_token` and sum the pages to get totals. To count a whole queue by
+state in one call, use getQueue.
 
-Servers before release 1.7.0 do not have it.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid.
-  - permission_denied: The credential is without the scope `read`, or is not for a queue that the call names.
-  - invalid_argument: A parameter is malformed or out of range, or the page token was not made by this operation.
+Requires server 1.7.0 or later.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `read` scope or access to a queue in the request.
+  - invalid_argument: A parameter is malformed or out of range, or the page token was not issued by this operation.
 */
 func (c *Client) CountJobs(ctx context.Context, query CountJobsQuery) (*CountJobsResponse, error) {
 	return call[CountJobsResponse](ctx, c.transport, operation{
@@ -488,8 +492,8 @@ func (c *Client) CountJobs(ctx context.Context, query CountJobsQuery) (*CountJob
 	})
 }
 
-// CountJobsAll gives every item of [Client.CountJobs], and asks for each page when its first item is needed. An error is the last
-// thing that it gives.
+// CountJobsAll iterates over all items of [Client.CountJobs], fetching pages on demand.
+// Iteration stops after an error.
 func (c *Client) CountJobsAll(ctx context.Context, query CountJobsQuery) iter.Seq2[JobGroup, error] {
 	page := paging{next: "next_page_token", parameter: "page_token"}
 	items := func(answer *CountJobsResponse) []JobGroup { return answer.Groups }
@@ -501,20 +505,20 @@ func (c *Client) CountJobsAll(ctx context.Context, query CountJobsQuery) iter.Se
 }
 
 /*
-EnqueueJob: Put a job on a queue.
+EnqueueJob: Enqueue a job.
 
-Stores the job; it can be claimed as soon as its `run_at` has come. A queue exists from its first job, or from when updateQueue says what calls for its jobs must carry.
+Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.
 
-With `unique_key` the call is safe to repeat: while a job of the same queue and key has not ended, that job is
-answered with status 200, whatever else the request says, and nothing is stored.
+`unique_key` makes the call idempotent. If an unfinished job has the same queue and key, the call returns that job with status 200
+and stores nothing, regardless of the other fields.
 
-After a lost answer the call is repeated by itself only with unique_key.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-  - permission_denied: The credential is without the scope `enqueue`, or is not for a queue that the call names (since 1.4.0).
-  - invalid_argument: A field is missing, malformed or out of range; `errors` names it.
-  - payload_too_large: The payload is larger than 256 KiB, or the body than 4 MiB.
+If the response is lost, the request is retried only if it sets unique_key.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+  - permission_denied: The credential lacks the `enqueue` scope or access to a queue in the request (since 1.4.0).
+  - invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
+  - payload_too_large: The payload exceeds 256 KiB, or the body exceeds 4 MiB.
 */
 func (c *Client) EnqueueJob(ctx context.Context, request EnqueueJobRequest) (*Job, error) {
 	return call[Job](ctx, c.transport, operation{
@@ -526,19 +530,19 @@ func (c *Client) EnqueueJob(ctx context.Context, request EnqueueJobRequest) (*Jo
 }
 
 /*
-EnqueueJobsWith: Put up to 1,000 jobs on their queues, all or none.
+EnqueueJobsWith: Enqueue up to 1,000 jobs atomically.
 
-Stores all jobs in one transaction, or none of them. The answer holds one job for each request, in the order of
-the request. A `unique_key` works as for enqueueJob, also between the jobs of one call. With `name` and `after` the jobs are a
-graph, in any order and with 10,000 entries of `after` at most (since 1.7.0).
+Stores all of the jobs in one transaction, or none. Returns one job per entry, in request order. `unique_key` works as in enqueueJob
+and also deduplicates within the batch. Use `name` and `after` to define a dependency graph. The jobs can be in any order, with at
+most 10,000 `after` entries in total (since 1.7.0).
 
-After a lost answer the call is repeated by itself only with jobs.unique_key.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-  - permission_denied: The credential is without the scope `enqueue`, or is not for a queue that the call names (since 1.4.0).
-  - invalid_argument: A field of one of the jobs is malformed; `errors` names it as `jobs[3].queue`. Nothing was stored.
-  - payload_too_large: A payload is larger than 256 KiB, or the body than 4 MiB. Nothing was stored.
+If the response is lost, the request is retried only if it sets jobs.unique_key.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+  - permission_denied: The credential lacks the `enqueue` scope or access to a queue in the request (since 1.4.0).
+  - invalid_argument: A job has a malformed field; `errors` identifies it, for example `jobs[3].queue`. Nothing was stored.
+  - payload_too_large: A payload exceeds 256 KiB, or the body exceeds 4 MiB. Nothing was stored.
 */
 func (c *Client) EnqueueJobsWith(ctx context.Context, request EnqueueJobsRequest) (*EnqueueJobsResponse, error) {
 	return call[EnqueueJobsResponse](ctx, c.transport, operation{
@@ -550,23 +554,22 @@ func (c *Client) EnqueueJobsWith(ctx context.Context, request EnqueueJobsRequest
 }
 
 /*
-FailJob: Give up an attempt.
+FailJob: Fail the current attempt.
 
-Ends the attempt without a verdict. The job is queued again with `run_at` = now + `retry_delay_seconds`, or, when
-that is not given, after an exponential backoff with jitter. It ends as `dead` when `terminal` is true or
-`max_attempts` is used up.
+Ends the attempt without an outcome. The job is requeued with `run_at` set to now plus `retry_delay_seconds`, or plus an exponential
+backoff with jitter if that field is omitted. The job becomes `dead` if `terminal` is true or `max_attempts` is exhausted.
 
-jobId: The `job_id` that enqueueJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
-After a lost answer the call is not repeated: read what became of it.
-A [LostClaimError] says that the caller does not hold the job, or not any more.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-  - permission_denied: The credential is without the scope `work`, or is not for a queue that the call names (since 1.4.0).
-  - invalid_argument: A field is missing, malformed or out of range; `errors` names it.
-  - not_found: No job has this id, or the caller does not hold it (any more).
-  - failed_precondition: The call carries no `fencing_token` and the server or the queue requires one.
+If the response is lost, the request is not retried; read the current state to see whether it took effect.
+A [LostClaimError] means that the caller does not hold the job.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+  - permission_denied: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
+  - invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
+  - not_found: The job does not exist, or the caller does not currently hold it.
+  - failed_precondition: The server or the queue requires a `fencing_token`, and the call has none.
 */
 func (c *Client) FailJob(ctx context.Context, jobId string, request FailJobRequest) (*Job, error) {
 	return call[Job](ctx, c.transport, operation{
@@ -578,20 +581,20 @@ func (c *Client) FailJob(ctx context.Context, jobId string, request FailJobReque
 }
 
 /*
-FailJobsWith: Give up up to 100 attempts in one call.
+FailJobsWith: Fail up to 100 attempts.
 
-Each failure is applied or refused by itself, as failJob would; the answer holds one result for each, in their order. A refused
-one changes nothing and leaves the others alone. Where one of them is malformed, or two name one job, all are refused and none is
-applied.
+Applies or rejects each failure independently, as failJob does. Returns one result per entry, in request order. A rejected entry
+changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch is
+rejected.
 
-After a lost answer the call is not repeated: read what became of it.
-Servers before release 1.3.0 do not have it.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-  - permission_denied: The credential is without the scope `work`, or is not for a queue that the call names (since 1.4.0).
-  - invalid_argument: A field of one of the calls is missing, malformed or out of range, or two of them name one job; `errors` names it as
-    `failures[3].failure.worker`. None was applied.
+If the response is lost, the request is not retried; read the current state to see whether it took effect.
+Requires server 1.3.0 or later.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+  - permission_denied: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
+  - invalid_argument: An entry has a missing, malformed or out-of-range field, or two entries name the same job; `errors` identifies the field, for
+    example `failures[3].failure.worker`. Nothing was applied.
 */
 func (c *Client) FailJobsWith(ctx context.Context, request FailJobsRequest) (*JobResults, error) {
 	return call[JobResults](ctx, c.transport, operation{
@@ -602,19 +605,19 @@ func (c *Client) FailJobsWith(ctx context.Context, request FailJobsRequest) (*Jo
 }
 
 /*
-GetAttestation: Read the attestation of a job.
+GetAttestation: Get the attestation of a job.
 
-Answers the attestation of the completion that ended the job, byte for byte as it was received, with the media type
-it was sent with. Its SHA-256 is the job's `attestation_digest`. It may be kept longer than the job, or less long (since 1.7.0).
+Returns the attestation of the accepted completion, byte for byte, with its original media type. Its SHA-256 is the job's
+`attestation_digest`. An attestation can have a longer or shorter retention period than its job (since 1.7.0).
 
-jobId: The `job_id` that enqueueJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-  - permission_denied: The credential is without the scope `read` (since 1.4.0).
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+  - permission_denied: The credential lacks the `read` scope (since 1.4.0).
   - invalid_argument: The `job_id` in the path is malformed.
-  - not_found: No job has this id, or it has no attestation, or the attestation is no longer kept.
+  - not_found: The job does not exist or has no attestation, or retention has deleted the attestation.
 */
 func (c *Client) GetAttestation(ctx context.Context, jobId string) ([]byte, error) {
 	return callForBytes(ctx, c.transport, operation{
@@ -623,33 +626,33 @@ func (c *Client) GetAttestation(ctx context.Context, jobId string) ([]byte, erro
 	})
 }
 
-// GetJobQuery holds the parameters of GetJob; what is nil is not sent.
+// GetJobQuery holds the parameters of GetJob; nil fields are not sent.
 type GetJobQuery struct {
-	// Seconds to wait for the job to end, 0 to 60. Defaults to 0, which does not wait. Servers before release 1.7.0 ignore it.
+	// Seconds to wait for the job to finish, 0 to 60. Defaults to 0, which does not wait. Ignored by servers before 1.7.0.
 	WaitSeconds *int32 `json:"wait_seconds,omitempty"`
 }
 
 /*
-GetJob: Read a job.
+GetJob: Get a job.
 
-Answers the job as it stands. With `wait_seconds` the call waits (long poll) until the job has ended, and is answered with the job as it stands
-then when it has not. Set the client's own time-out above that.
+Returns the job. With `wait_seconds`, the call long-polls until the job finishes or the time is up, and returns the job in either
+case. Set the client timeout higher than `wait_seconds`.
 
-jobId: The `job_id` that enqueueJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-  - permission_denied: The credential is without the scope `read` (since 1.4.0).
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+  - permission_denied: The credential lacks the `read` scope (since 1.4.0).
   - invalid_argument: The `job_id` in the path is malformed, or `wait_seconds` is out of range (since 1.7.0).
-  - not_found: No job has this id.
-  - resource_exhausted: 10,000 calls wait for jobs already (since 1.7.0).
+  - not_found: No job has this ID.
+  - resource_exhausted: 10,000 calls are already waiting for jobs (since 1.7.0).
 */
 func (c *Client) GetJob(ctx context.Context, jobId string) (*Job, error) {
 	return c.GetJobWith(ctx, jobId, GetJobQuery{})
 }
 
-// GetJobWith is [Client.GetJob] with its parameters.
+// GetJobWith is [Client.GetJob] with query parameters.
 func (c *Client) GetJobWith(ctx context.Context, jobId string, query GetJobQuery) (*Job, error) {
 	return call[Job](ctx, c.transport, operation{
 		method:      http.MethodGet,
@@ -660,23 +663,23 @@ func (c *Client) GetJobWith(ctx context.Context, jobId string, query GetJobQuery
 }
 
 /*
-HeartbeatJob: Keep a claim.
+HeartbeatJob: Extend the lease of a claim.
 
-Gives the claim a new lease, counted from the moment this call is applied, and stores progress for whoever watches
-the job. A claim whose lease ran out, but which nobody else took, is still its holder's and is kept; but not
-that of the last attempt, nor where the job or its queue has a `retry_delay_seconds`: these end with their lease.
+Restarts the claim's lease from the moment the call is applied, and stores the job's progress. The holder can still extend an
+expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease
+expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`.
 
-jobId: The `job_id` that enqueueJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
-After a lost answer the call is repeated by itself.
-A [LostClaimError] says that the caller does not hold the job, or not any more.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-  - permission_denied: The credential is without the scope `work` (since 1.4.0).
-  - invalid_argument: A field is missing, malformed or out of range; `errors` names it.
-  - not_found: No job has this id, or the caller does not hold it (any more). Stop working on it.
-  - failed_precondition: The call carries no `fencing_token` and the server or the queue requires one.
+If the response is lost, the request is retried automatically.
+A [LostClaimError] means that the caller does not hold the job.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+  - permission_denied: The credential lacks the `work` scope (since 1.4.0).
+  - invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
+  - not_found: The job does not exist, or the caller does not currently hold it. Stop working on the job.
+  - failed_precondition: The server or the queue requires a `fencing_token`, and the call has none.
 */
 func (c *Client) HeartbeatJob(ctx context.Context, jobId string, request HeartbeatJobRequest) (*Job, error) {
 	return call[Job](ctx, c.transport, operation{
@@ -689,20 +692,20 @@ func (c *Client) HeartbeatJob(ctx context.Context, jobId string, request Heartbe
 }
 
 /*
-HeartbeatJobsWith: Keep up to 100 claims in one call.
+HeartbeatJobsWith: Extend the leases of up to 100 claims.
 
-Each heartbeat is applied or refused by itself, as heartbeatJob would; the answer holds one result for each, in their order. A
-refused one changes nothing and leaves the others alone. Where one of them is malformed, or two name one job, all are refused and
-none is applied.
+Applies or rejects each heartbeat independently, as heartbeatJob does. Returns one result per entry, in request order. A rejected
+entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch
+is rejected.
 
-After a lost answer the call is repeated by itself.
-Servers before release 1.3.0 do not have it.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-  - permission_denied: The credential is without the scope `work` (since 1.4.0).
-  - invalid_argument: A field of one of the calls is missing, malformed or out of range, or two of them name one job; `errors` names it as
-    `heartbeats[3].heartbeat.worker`. None was applied.
+If the response is lost, the request is retried automatically.
+Requires server 1.3.0 or later.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+  - permission_denied: The credential lacks the `work` scope (since 1.4.0).
+  - invalid_argument: An entry has a missing, malformed or out-of-range field, or two entries name the same job; `errors` identifies the field, for
+    example `heartbeats[3].heartbeat.worker`. Nothing was applied.
 */
 func (c *Client) HeartbeatJobsWith(ctx context.Context, request HeartbeatJobsRequest) (*JobResults, error) {
 	return call[JobResults](ctx, c.transport, operation{
@@ -713,48 +716,48 @@ func (c *Client) HeartbeatJobsWith(ctx context.Context, request HeartbeatJobsReq
 	})
 }
 
-// ListJobsQuery holds the parameters of ListJobs; what is nil is not sent.
+// ListJobsQuery holds the parameters of ListJobs; nil fields are not sent.
 type ListJobsQuery struct {
-	// Only jobs of this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. An unknown queue has no jobs.
+	// Only jobs in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. An unknown queue has no jobs.
 	Queue *string `json:"queue,omitempty"`
 	// Only jobs in this state, one of `queued`, `claimed`, `succeeded`, `dead`, `cancelled`.
 	State *string `json:"state,omitempty"`
-	// How many jobs a page holds at most, 1 to 1000; fewer when their payloads, results or other texts are large. Defaults to 100.
+	// The maximum number of jobs per page, 1 to 1000. Pages are shorter if payloads, results or other strings are large. Defaults to 100.
 	PageSize *int32 `json:"page_size,omitempty"`
-	// The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
+	// The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
 	PageToken *string `json:"page_token,omitempty"`
-	// Only jobs with all of these labels, 1 to 2063 characters: up to 16, separated by commas, each as EnqueueJobRequest has it. Servers before release 1.7.0 ignore it.
+	// Only jobs with all of these labels: a comma-separated list of up to 16, 1 to 2063 characters in total. See EnqueueJobRequest for the label format.  Ignored by servers before 1.7.0.
 	Labels *string `json:"labels,omitempty"`
-	// Only jobs whose `claimed_by` is this worker, so none that was queued again or cancelled since. By the label that it gave, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.  Servers before release 1.7.0 ignore it.
+	// Only jobs whose `claimed_by` has this worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Jobs that have since been requeued or cancelled do not match.  Ignored by servers before 1.7.0.
 	Worker *string `json:"worker,omitempty"`
-	// Only jobs that were completed with this outcome, `passed` or `failed`. Servers before release 1.7.0 ignore it.
+	// Only jobs completed with this outcome, `passed` or `failed`. Ignored by servers before 1.7.0.
 	Outcome *string `json:"outcome,omitempty"`
-	// Only jobs whose `last_error` has this reason, 1 to 256 characters. Servers before release 1.7.0 ignore it.
+	// Only jobs whose `last_error` has this reason, 1 to 256 characters. Ignored by servers before 1.7.0.
 	ErrorReason *string `json:"error_reason,omitempty"`
-	// Only jobs whose summary or last error contains this text, 1 to 256 characters; A to Z in either case. Servers before release 1.7.0 ignore it.
+	// Only jobs whose summary or last error contains this string, 1 to 256 characters. Matching is case-insensitive for ASCII letters.  Ignored by servers before 1.7.0.
 	Text *string `json:"text,omitempty"`
-	// Only jobs that were enqueued at this time or later. Servers before release 1.7.0 ignore it.
+	// Only jobs enqueued at this time or later. Ignored by servers before 1.7.0.
 	CreatedAfter *time.Time `json:"created_after,omitempty"`
-	// Only jobs that were enqueued before this time. Servers before release 1.7.0 ignore it.
+	// Only jobs enqueued before this time. Ignored by servers before 1.7.0.
 	CreatedBefore *time.Time `json:"created_before,omitempty"`
 }
 
 /*
 ListJobs: List jobs, newest first.
 
-Answers one page, newest first. Jobs that are enqueued while one pages do not move the pages: follow
-`next_page_token` until it is absent. A credential for some queues only must name one of them as `queue`.
+Returns one page of jobs, newest first. Follow `next_page_token` until it is absent; new jobs do not shift the pages. A credential
+restricted to specific queues must set `queue` to one of them.
 
-A job is listed when all parameters that are given say so. `queue` with `state`, `labels` and the times are looked up, and so are
-`worker`, `outcome`, `error_reason` and a `text` of 3 characters or more where the operator has had them indexed. Among what the rarest of
-these leaves, a page looks for the others in 10,000 jobs at most: it may hold few jobs, or none, and still have a `next_page_token`.
-For a credential that is not for all queues `text` counts all the same, but no index is asked for it (since 1.8.0).
+A job must match all filters. `queue` with `state`, `labels` and the time filters use indexes. So do `worker`, `outcome`,
+`error_reason` and a `text` of at least 3 characters, if the operator has enabled those indexes. Each page scans at most 10,000 jobs
+from the most selective index and applies the other filters to them, so a page can be short or empty and still have a
+`next_page_token`. For a credential restricted to specific queues, `text` is applied without an index (since 1.8.0).
 
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-  - permission_denied: The credential is without the scope `read`, or is not for a queue that the call names (since 1.4.0).
-  - invalid_argument: A parameter is malformed or out of range, or the page token was not made by this operation.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+  - permission_denied: The credential lacks the `read` scope or access to a queue in the request (since 1.4.0).
+  - invalid_argument: A parameter is malformed or out of range, or the page token was not issued by this operation.
 */
 func (c *Client) ListJobs(ctx context.Context, query ListJobsQuery) (*ListJobsResponse, error) {
 	return call[ListJobsResponse](ctx, c.transport, operation{
@@ -764,8 +767,8 @@ func (c *Client) ListJobs(ctx context.Context, query ListJobsQuery) (*ListJobsRe
 	})
 }
 
-// ListJobsAll gives every item of [Client.ListJobs], and asks for each page when its first item is needed. An error is the last
-// thing that it gives.
+// ListJobsAll iterates over all items of [Client.ListJobs], fetching pages on demand.
+// Iteration stops after an error.
 func (c *Client) ListJobsAll(ctx context.Context, query ListJobsQuery) iter.Seq2[Job, error] {
 	page := paging{next: "next_page_token", parameter: "page_token"}
 	items := func(answer *ListJobsResponse) []Job { return answer.Jobs }
@@ -777,22 +780,22 @@ func (c *Client) ListJobsAll(ctx context.Context, query ListJobsQuery) iter.Seq2
 }
 
 /*
-ReleaseJob: Hand a claim back unused.
+ReleaseJob: Release a claim without using an attempt.
 
-Queues the job again at once, for a worker that drains. The attempt does not count against `max_attempts`;
-`attempts` keeps its value all the same, since it never goes back.
+Requeues the job immediately, for example when a worker shuts down. The attempt does not count against `max_attempts`. `attempts`
+keeps its value, because it never decreases.
 
-jobId: The `job_id` that enqueueJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
-After a lost answer the call is not repeated: read what became of it.
-A [LostClaimError] says that the caller does not hold the job, or not any more.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-  - permission_denied: The credential is without the scope `work` (since 1.4.0).
-  - invalid_argument: A field is missing, malformed or out of range; `errors` names it.
-  - not_found: No job has this id, or the caller does not hold it (any more).
-  - failed_precondition: The call carries no `fencing_token` and the server or the queue requires one.
+If the response is lost, the request is not retried; read the current state to see whether it took effect.
+A [LostClaimError] means that the caller does not hold the job.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+  - permission_denied: The credential lacks the `work` scope (since 1.4.0).
+  - invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
+  - not_found: The job does not exist, or the caller does not currently hold it.
+  - failed_precondition: The server or the queue requires a `fencing_token`, and the call has none.
 */
 func (c *Client) ReleaseJob(ctx context.Context, jobId string, request ReleaseJobRequest) (*Job, error) {
 	return call[Job](ctx, c.transport, operation{
@@ -804,29 +807,30 @@ func (c *Client) ReleaseJob(ctx context.Context, jobId string, request ReleaseJo
 }
 
 /*
-RetryJob: Put a dead or cancelled job back on its queue.
+RetryJob: Retry a dead or cancelled job.
 
-Queues the job again at once with at least one more attempt allowed: where `max_attempts` is used up it is raised by
-one. `attempts` keeps counting.
+Requeues the job immediately and allows at least one more attempt. If `max_attempts` is exhausted, it is increased by one.
+`attempts` is not reset.
 
-jobId: The `job_id` that enqueueJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
-After a lost answer the call is not repeated: read what became of it.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
+If the response is lost, the request is not retried; read the current state to see whether it took effect.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
 
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
+  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
 
-  - permission_denied: The credential is without the scope `operate` (since 1.4.0).
+  - permission_denied: The credential lacks the `operate` scope (since 1.4.0).
 
   - invalid_argument: The `job_id` in the path is malformed.
 
-  - not_found: No job has this id.
+  - not_found: No job has this ID.
 
-  - failed_precondition: The job is not `dead` or `cancelled`. Or, since 1.5.0, it validates an integration whose paths were changed by a later one with
-    an older `base` than it, or by one between its own `base` and itself (`stale_base`); integrate the change anew.
+  - failed_precondition: The job is not `dead` or `cancelled`. Since 1.5.0, also returned with `stale_base` if the job validates an integration whose paths
+    have a conflicting change, made either between that integration and its `base`, or later from a `base` older than that
+    integration. Integrate the change again.
 
-  - already_exists: Another job with the same `unique_key` is alive on this queue.
+  - already_exists: Another unfinished job in this queue has the same `unique_key`.
 */
 func (c *Client) RetryJob(ctx context.Context, jobId string) (*Job, error) {
 	return call[Job](ctx, c.transport, operation{
@@ -836,35 +840,36 @@ func (c *Client) RetryJob(ctx context.Context, jobId string) (*Job, error) {
 }
 
 /*
-AcquireLease: Lease paths exclusively.
+AcquireLease: Acquire an exclusive lease on paths.
 
-Leases all of the paths or none. Two leases of one repo overlap when they name the same path, or one names a folder that the other's
-path is in. While a lease is held and has not expired no overlapping one is given, not even to its own holder.
+Leases all of the paths, or none. Two leases in a repository overlap if they share a path, or if one has a directory that contains a
+path of the other. While a lease is held and unexpired, no overlapping lease is granted, even to the same holder.
 
-With `wait_seconds` the call waits for what stands in its way. Waiting calls are served in the order in which they came: nobody, waiting
-or not, gets a path that an earlier one still waits for. Set the client's own time-out above `wait_seconds`. A client that closes its
-connection waits no longer.
+With `wait_seconds`, the call waits for conflicting leases to end. Waiting calls are served in arrival order: no call is granted a
+path that an earlier call is still waiting for. Set the client timeout higher than `wait_seconds`. Closing the connection cancels
+the wait.
 
-With `request_id` the call is safe to repeat: while the lease that this holder got under the same id is held, it is answered again,
-unchanged, with status 200.
+`request_id` makes the call idempotent. A retry by the same holder with the same ID returns the same lease, unchanged and with
+status 200, while the lease is held.
 
-After a lost answer the call is repeated by itself.
-Servers before release 1.5.0 do not have it.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
+If the response is lost, the request is retried automatically.
+Requires server 1.5.0 or later.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
 
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid.
+  - unauthenticated: The credential is invalid, or a required credential is missing.
 
-  - permission_denied: The credential is without the scope `work`.
+  - permission_denied: The credential lacks the `work` scope.
 
-  - invalid_argument: A field is missing, malformed or out of range, a path is none or comes twice, the paths are too much together, or the `request_id`
-    was used for other paths whose lease is held; `errors` names the field.
+  - invalid_argument: A field is missing, malformed or out of range, a path is invalid or duplicated, the paths exceed the total size limit, or the
+    `request_id` belongs to a held lease on different paths; `errors` identifies the field.
 
-  - failed_precondition: An overlapping lease is held, or is waited for since before this call; the detail says by whom and until when. Nothing was leased.
+  - failed_precondition: An overlapping lease is held, or an earlier call is waiting for one. The detail reports the holder and the expiry time. Nothing
+    was leased.
 
-  - resource_exhausted: As many paths are waited for already as the server keeps in mind.
+  - resource_exhausted: The server has reached its limit on the paths that calls can wait for.
 
-  - unavailable: The database cannot be reached, or the server stops while the call waits. With `request_id` the call is safe to repeat.
+  - unavailable: The database is unreachable, or the server shut down during the wait. With `request_id`, the call is safe to retry.
 */
 func (c *Client) AcquireLease(ctx context.Context, request AcquireLeaseRequest) (*Lease, error) {
 	return call[Lease](ctx, c.transport, operation{
@@ -876,28 +881,28 @@ func (c *Client) AcquireLease(ctx context.Context, request AcquireLeaseRequest) 
 	})
 }
 
-// ListLeasesQuery holds the parameters of ListLeases; what is nil is not sent.
+// ListLeasesQuery holds the parameters of ListLeases; nil fields are not sent.
 type ListLeasesQuery struct {
-	// Only leases of this repo, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. An unknown repo has none. Required.
+	// Only leases in this repository, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. An unknown repository has none. Required.
 	Repo *string `json:"repo,omitempty"`
-	// How many leases a page holds at most, 1 to 1000; fewer when they have many paths. Defaults to 100.
+	// The maximum number of leases per page, 1 to 1000. Pages are shorter if the entries have many paths. Defaults to 100.
 	PageSize *int32 `json:"page_size,omitempty"`
-	// The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
+	// The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
 	PageToken *string `json:"page_token,omitempty"`
 }
 
 /*
-ListLeases: List the leases of a repo, newest first.
+ListLeases: List the leases of a repository, newest first.
 
-Answers one page, newest first: those that are held and those that ended. A page may hold fewer than `page_size`, where their paths
-are long. Leases that are given while one pages do not move the pages: follow `next_page_token` until it is absent.
+Returns one page of current and past leases, newest first. A page can have fewer than `page_size` leases if their paths are long.
+Follow `next_page_token` until it is absent; new leases do not shift the pages.
 
-Servers before release 1.5.0 do not have it.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid.
-  - permission_denied: The credential is without the scope `read`.
-  - invalid_argument: A parameter is missing, malformed or out of range, or the page token was not made by this operation.
+Requires server 1.5.0 or later.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `read` scope.
+  - invalid_argument: A parameter is missing, malformed or out of range, or the page token was not issued by this operation.
 */
 func (c *Client) ListLeases(ctx context.Context, query ListLeasesQuery) (*ListLeasesResponse, error) {
 	return call[ListLeasesResponse](ctx, c.transport, operation{
@@ -907,8 +912,8 @@ func (c *Client) ListLeases(ctx context.Context, query ListLeasesQuery) (*ListLe
 	})
 }
 
-// ListLeasesAll gives every item of [Client.ListLeases], and asks for each page when its first item is needed. An error is the last
-// thing that it gives.
+// ListLeasesAll iterates over all items of [Client.ListLeases], fetching pages on demand.
+// Iteration stops after an error.
 func (c *Client) ListLeasesAll(ctx context.Context, query ListLeasesQuery) iter.Seq2[Lease, error] {
 	page := paging{next: "next_page_token", parameter: "page_token"}
 	items := func(answer *ListLeasesResponse) []Lease { return answer.Leases }
@@ -920,22 +925,22 @@ func (c *Client) ListLeasesAll(ctx context.Context, query ListLeasesQuery) iter.
 }
 
 /*
-ReleaseLease: Give a lease back.
+ReleaseLease: Release a file lease.
 
-Ends the lease; its paths can be leased again at once. A lease that its holder has released before is answered as it is, so the call is
-safe to repeat.
+Ends the lease and makes its paths available immediately. The call is idempotent: if the holder has already released the lease, the
+lease is returned unchanged.
 
-leaseId: The `lease_id` that acquireLease answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+leaseId: The `lease_id` returned by acquireLease, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
-After a lost answer the call is repeated by itself.
-Servers before release 1.5.0 do not have it.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid.
-  - permission_denied: The credential is without the scope `work`.
-  - invalid_argument: A field is missing, malformed or out of range; `errors` names it.
-  - not_found: No lease has this id.
-  - failed_precondition: The caller does not hold the lease (any more).
+If the response is lost, the request is retried automatically.
+Requires server 1.5.0 or later.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `work` scope.
+  - invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
+  - not_found: No lease has this ID.
+  - failed_precondition: The caller does not currently hold the lease.
 */
 func (c *Client) ReleaseLease(ctx context.Context, leaseId string, request ReleaseLeaseRequest) (*Lease, error) {
 	return call[Lease](ctx, c.transport, operation{
@@ -947,22 +952,23 @@ func (c *Client) ReleaseLease(ctx context.Context, leaseId string, request Relea
 }
 
 /*
-RenewLease: Keep a lease.
+RenewLease: Renew a file lease.
 
-Lets the lease expire later, counted from the moment this call is applied. A lease that has expired, but that no overlapping one was
-given since, is still its holder's and is kept; unless it was among so many in the way of an acquire that they were ended in steps.
+Extends the lease from the moment the call is applied. The holder can still renew an expired lease if no overlapping lease has been
+granted since. The exception is a lease that the server ended while clearing, in batches, a large number of expired leases for an
+acquire call.
 
-leaseId: The `lease_id` that acquireLease answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+leaseId: The `lease_id` returned by acquireLease, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
-After a lost answer the call is repeated by itself.
-Servers before release 1.5.0 do not have it.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid.
-  - permission_denied: The credential is without the scope `work`.
-  - invalid_argument: A field is missing, malformed or out of range; `errors` names it.
-  - not_found: No lease has this id.
-  - failed_precondition: The caller does not hold the lease (any more). Stop changing its files.
+If the response is lost, the request is retried automatically.
+Requires server 1.5.0 or later.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `work` scope.
+  - invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
+  - not_found: No lease has this ID.
+  - failed_precondition: The caller does not currently hold the lease. Stop changing its files.
 */
 func (c *Client) RenewLease(ctx context.Context, leaseId string, request RenewLeaseRequest) (*Lease, error) {
 	return call[Lease](ctx, c.transport, operation{
@@ -974,19 +980,19 @@ func (c *Client) RenewLease(ctx context.Context, leaseId string, request RenewLe
 }
 
 /*
-GetQueue: Read a queue.
+GetQueue: Get a queue.
 
-Answers the queue with its depth by state, the age of its oldest claimable job and, since 1.2.0, who called for its jobs without a
-fencing token.
+Returns the queue, its job counts by state and the age of its oldest claimable job. Since 1.2.0 the response also lists the workers
+that made calls without a fencing token.
 
 queue: The name of the queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
 
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-  - permission_denied: The credential is without the scope `read`, or is not for a queue that the call names (since 1.4.0).
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+  - permission_denied: The credential lacks the `read` scope or access to a queue in the request (since 1.4.0).
   - invalid_argument: The `queue` in the path is malformed.
-  - not_found: No job was ever put on a queue of this name.
+  - not_found: The queue does not exist.
 */
 func (c *Client) GetQueue(ctx context.Context, queue string) (*Queue, error) {
 	return call[Queue](ctx, c.transport, operation{
@@ -995,24 +1001,24 @@ func (c *Client) GetQueue(ctx context.Context, queue string) (*Queue, error) {
 	})
 }
 
-// ListQueuesQuery holds the parameters of ListQueues; what is nil is not sent.
+// ListQueuesQuery holds the parameters of ListQueues; nil fields are not sent.
 type ListQueuesQuery struct {
-	// How many queues a page holds at most, 1 to 1000. Defaults to 1000.
+	// The maximum number of queues per page, 1 to 1000. Defaults to 1000.
 	PageSize *int32 `json:"page_size,omitempty"`
-	// The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
+	// The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
 	PageToken *string `json:"page_token,omitempty"`
 }
 
 /*
 ListQueues: List queues by name.
 
-Answers one page of queues with their depth, in the order of their names; of a credential for some queues only, those.
+Returns one page of queues with their depths, sorted by name. A credential restricted to specific queues sees only those queues.
 
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-  - permission_denied: The credential is without the scope `read` (since 1.4.0).
-  - invalid_argument: A parameter is malformed or out of range, or the page token was not made by this operation.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+  - permission_denied: The credential lacks the `read` scope (since 1.4.0).
+  - invalid_argument: A parameter is malformed or out of range, or the page token was not issued by this operation.
 */
 func (c *Client) ListQueues(ctx context.Context, query ListQueuesQuery) (*ListQueuesResponse, error) {
 	return call[ListQueuesResponse](ctx, c.transport, operation{
@@ -1022,8 +1028,8 @@ func (c *Client) ListQueues(ctx context.Context, query ListQueuesQuery) (*ListQu
 	})
 }
 
-// ListQueuesAll gives every item of [Client.ListQueues], and asks for each page when its first item is needed. An error is the last
-// thing that it gives.
+// ListQueuesAll iterates over all items of [Client.ListQueues], fetching pages on demand.
+// Iteration stops after an error.
 func (c *Client) ListQueuesAll(ctx context.Context, query ListQueuesQuery) iter.Seq2[Queue, error] {
 	page := paging{next: "next_page_token", parameter: "page_token"}
 	items := func(answer *ListQueuesResponse) []Queue { return answer.Queues }
@@ -1035,25 +1041,25 @@ func (c *Client) ListQueuesAll(ctx context.Context, query ListQueuesQuery) iter.
 }
 
 /*
-UpdateQueue: Pause or resume a queue, require fencing tokens or attestations.
+UpdateQueue: Pause, resume or configure a queue.
 
-Changes what the request names and leaves the rest, all of it or nothing. A paused queue takes new jobs and gives none; claims that are
-held go on. A queue that requires fencing tokens refuses calls of holders without one from then on; `unfenced_calls` tells before
-whom that would hit. What a queue requires of attestations holds for the completions that come from then on; `attestation_faults` tells
-before whose would be refused (since 1.6.0). What calls must carry can be said before the first job of a queue, which it makes (since 1.4.0).
+Atomically updates the specified settings and leaves the others unchanged. A paused queue accepts new jobs but allows no new claims;
+existing claims continue. Fencing and attestation requirements apply to all subsequent calls. Before you enable them, check
+`unfenced_calls` and `attestation_faults` (since 1.6.0) to see which workers would be rejected. Setting a requirement creates the
+queue if it does not exist (since 1.4.0).
 
-A pause or a limit is answered once the claims that were under way have ended, so that `depth` counts their jobs. That wait takes
-3 seconds at most, and a claim that outlasts it may still be given jobs (since 1.8.0).
+A call that pauses the queue or sets a limit waits for in-flight claim requests, so that `depth` includes their jobs. It waits at
+most 3 seconds, and a claim request that takes longer may still receive jobs (since 1.8.0).
 
 queue: The name of the queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
 
-After a lost answer the call is repeated by itself.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-  - permission_denied: The credential is without the scope `operate`, or is not for a queue that the call names (since 1.4.0).
-  - invalid_argument: A field is malformed; `errors` names it.
-  - not_found: No job was ever put on a queue of this name, and the request sets nothing, or `paused` alone.
+If the response is lost, the request is retried automatically.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+  - permission_denied: The credential lacks the `operate` scope or access to a queue in the request (since 1.4.0).
+  - invalid_argument: A field is malformed; `errors` identifies the field.
+  - not_found: The queue does not exist, and the request is empty or sets only `paused`.
 */
 func (c *Client) UpdateQueue(ctx context.Context, queue string, request UpdateQueueRequest) (*Queue, error) {
 	return call[Queue](ctx, c.transport, operation{
@@ -1065,19 +1071,19 @@ func (c *Client) UpdateQueue(ctx context.Context, queue string, request UpdateQu
 }
 
 /*
-GetSchedule: Read a schedule.
+GetSchedule: Get a schedule.
 
-Answers the schedule with its next runs.
+Returns the schedule and its next run times.
 
 schedule: The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
 
-Servers before release 1.7.0 do not have it.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid.
-  - permission_denied: The credential is without the scope `read`.
+Requires server 1.7.0 or later.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `read` scope.
   - invalid_argument: The `schedule` in the path is malformed.
-  - not_found: There is no schedule of this name, or none for a queue of the credential.
+  - not_found: The schedule does not exist, or the credential has no access to its queue.
 */
 func (c *Client) GetSchedule(ctx context.Context, schedule string) (*Schedule, error) {
 	return call[Schedule](ctx, c.transport, operation{
@@ -1086,25 +1092,25 @@ func (c *Client) GetSchedule(ctx context.Context, schedule string) (*Schedule, e
 	})
 }
 
-// ListSchedulesQuery holds the parameters of ListSchedules; what is nil is not sent.
+// ListSchedulesQuery holds the parameters of ListSchedules; nil fields are not sent.
 type ListSchedulesQuery struct {
-	// How many schedules a page holds at most, 1 to 1000; fewer when their payloads are large. Defaults to 100.
+	// The maximum number of schedules per page, 1 to 1000. Pages are shorter if payloads are large. Defaults to 100.
 	PageSize *int32 `json:"page_size,omitempty"`
-	// The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
+	// The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
 	PageToken *string `json:"page_token,omitempty"`
 }
 
 /*
 ListSchedules: List schedules by name.
 
-Answers one page of schedules, in the order of their names; of a credential for some queues only, those of these queues.
+Returns one page of schedules, sorted by name. A credential restricted to specific queues sees only the schedules of those queues.
 
-Servers before release 1.7.0 do not have it.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid.
-  - permission_denied: The credential is without the scope `read`.
-  - invalid_argument: A parameter is malformed or out of range, or the page token was not made by this operation.
+Requires server 1.7.0 or later.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `read` scope.
+  - invalid_argument: A parameter is malformed or out of range, or the page token was not issued by this operation.
 */
 func (c *Client) ListSchedules(ctx context.Context, query ListSchedulesQuery) (*ListSchedulesResponse, error) {
 	return call[ListSchedulesResponse](ctx, c.transport, operation{
@@ -1114,8 +1120,8 @@ func (c *Client) ListSchedules(ctx context.Context, query ListSchedulesQuery) (*
 	})
 }
 
-// ListSchedulesAll gives every item of [Client.ListSchedules], and asks for each page when its first item is needed. An error is the last
-// thing that it gives.
+// ListSchedulesAll iterates over all items of [Client.ListSchedules], fetching pages on demand.
+// Iteration stops after an error.
 func (c *Client) ListSchedulesAll(ctx context.Context, query ListSchedulesQuery) iter.Seq2[Schedule, error] {
 	page := paging{next: "next_page_token", parameter: "page_token"}
 	items := func(answer *ListSchedulesResponse) []Schedule { return answer.Schedules }
@@ -1129,18 +1135,18 @@ func (c *Client) ListSchedulesAll(ctx context.Context, query ListSchedulesQuery)
 /*
 RemoveSchedule: Remove a schedule.
 
-No job is enqueued by it any more; those that were stay. Answers the schedule as it was.
+Deletes the schedule and returns its last state. Jobs that were already enqueued are not affected.
 
 schedule: The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
 
-After a lost answer the call is not repeated: read what became of it.
-Servers before release 1.7.0 do not have it.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid.
-  - permission_denied: The credential is without the scope `enqueue`.
+If the response is lost, the request is not retried; read the current state to see whether it took effect.
+Requires server 1.7.0 or later.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `enqueue` scope.
   - invalid_argument: The `schedule` in the path is malformed.
-  - not_found: There is no schedule of this name, or none for a queue of the credential.
+  - not_found: The schedule does not exist, or the credential has no access to its queue.
 */
 func (c *Client) RemoveSchedule(ctx context.Context, schedule string) (*Schedule, error) {
 	return call[Schedule](ctx, c.transport, operation{
@@ -1150,22 +1156,23 @@ func (c *Client) RemoveSchedule(ctx context.Context, schedule string) (*Schedule
 }
 
 /*
-UpdateSchedule: Enqueue a job at set times.
+UpdateSchedule: Create or update a cron schedule.
 
-Makes a schedule, or changes what the request names of one and leaves the rest. At each time of `cron` one job like `job` is enqueued, once
-however many servers share the database; its `run_at` is that time. With a `unique_key` in it no job is enqueued while the one before has not ended.
-A run that is due and not enqueued yet is left out where `job` is changed and the new times do not have it (since 1.8.0).
+Creates a schedule, or updates the specified fields of an existing one. At each time that matches `cron`, one job is enqueued from
+the `job` template, however many servers share the database. The job's `run_at` is the scheduled time. If the template has a
+`unique_key`, no job is enqueued while the previous one is unfinished. A run that is due but not yet enqueued is skipped if the
+update changes `job` and the new times do not include that run (since 1.8.0).
 
 schedule: The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
 
-After a lost answer the call is repeated by itself.
-Servers before release 1.7.0 do not have it.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid.
-  - permission_denied: The credential is without the scope `enqueue`, or is not for a queue that the call names.
-  - invalid_argument: A field is malformed, or `cron` or `job` is missing for a new schedule; `errors` names it.
-  - payload_too_large: The payload is larger than 256 KiB, or the body than 4 MiB.
+If the response is lost, the request is retried automatically.
+Requires server 1.7.0 or later.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `enqueue` scope or access to a queue in the request.
+  - invalid_argument: A field is malformed, or `cron` or `job` is missing for a new schedule; `errors` identifies the field.
+  - payload_too_large: The payload exceeds 256 KiB, or the body exceeds 4 MiB.
 */
 func (c *Client) UpdateSchedule(ctx context.Context, schedule string, request UpdateScheduleRequest) (*Schedule, error) {
 	return call[Schedule](ctx, c.transport, operation{
@@ -1177,19 +1184,19 @@ func (c *Client) UpdateSchedule(ctx context.Context, schedule string, request Up
 }
 
 /*
-GetWebhook: Read a webhook.
+GetWebhook: Get a webhook.
 
-Answers how far its deliveries have come, and why the last one failed.
+Returns the webhook with its delivery position and last delivery error.
 
 webhook: The name of a webhook, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
 
-Servers before release 1.7.0 do not have it.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid.
-  - permission_denied: The credential is without the scope `operate`.
+Requires server 1.7.0 or later.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `operate` scope.
   - invalid_argument: The `webhook` in the path is malformed.
-  - not_found: There is no webhook of this name, or none for a queue of the credential.
+  - not_found: The webhook does not exist, or the credential has no access to its queue.
 */
 func (c *Client) GetWebhook(ctx context.Context, webhook string) (*Webhook, error) {
 	return call[Webhook](ctx, c.transport, operation{
@@ -1198,26 +1205,26 @@ func (c *Client) GetWebhook(ctx context.Context, webhook string) (*Webhook, erro
 	})
 }
 
-// ListWebhooksQuery holds the parameters of ListWebhooks; what is nil is not sent.
+// ListWebhooksQuery holds the parameters of ListWebhooks; nil fields are not sent.
 type ListWebhooksQuery struct {
-	// How many webhooks a page holds at most, 1 to 1000. Defaults to 100.
+	// The maximum number of webhooks per page, 1 to 1000. Defaults to 100.
 	PageSize *int32 `json:"page_size,omitempty"`
-	// The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
+	// The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
 	PageToken *string `json:"page_token,omitempty"`
 }
 
 /*
 ListWebhooks: List webhooks by name.
 
-Answers one page of webhooks; of a credential for some queues only, those of these queues. An address can be a secret, so `read` is not
-enough.
+Returns one page of webhooks. A credential restricted to specific queues sees only the webhooks of those queues. A webhook URL can
+be a secret, so the `read` scope is not sufficient.
 
-Servers before release 1.7.0 do not have it.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid.
-  - permission_denied: The credential is without the scope `operate`.
-  - invalid_argument: A parameter is malformed or out of range, or the page token was not made by this operation.
+Requires server 1.7.0 or later.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `operate` scope.
+  - invalid_argument: A parameter is malformed or out of range, or the page token was not issued by this operation.
 */
 func (c *Client) ListWebhooks(ctx context.Context, query ListWebhooksQuery) (*ListWebhooksResponse, error) {
 	return call[ListWebhooksResponse](ctx, c.transport, operation{
@@ -1227,8 +1234,8 @@ func (c *Client) ListWebhooks(ctx context.Context, query ListWebhooksQuery) (*Li
 	})
 }
 
-// ListWebhooksAll gives every item of [Client.ListWebhooks], and asks for each page when its first item is needed. An error is the last
-// thing that it gives.
+// ListWebhooksAll iterates over all items of [Client.ListWebhooks], fetching pages on demand.
+// Iteration stops after an error.
 func (c *Client) ListWebhooksAll(ctx context.Context, query ListWebhooksQuery) iter.Seq2[Webhook, error] {
 	page := paging{next: "next_page_token", parameter: "page_token"}
 	items := func(answer *ListWebhooksResponse) []Webhook { return answer.Webhooks }
@@ -1242,18 +1249,18 @@ func (c *Client) ListWebhooksAll(ctx context.Context, query ListWebhooksQuery) i
 /*
 RemoveWebhook: Remove a webhook.
 
-Nothing more is sent by it, but for an event that is on its way. Answers the webhook as it was.
+Deletes the webhook and returns its last state. A delivery that is in flight may still arrive.
 
 webhook: The name of a webhook, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
 
-After a lost answer the call is not repeated: read what became of it.
-Servers before release 1.7.0 do not have it.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid.
-  - permission_denied: The credential is without the scope `operate`.
+If the response is lost, the request is not retried; read the current state to see whether it took effect.
+Requires server 1.7.0 or later.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `operate` scope.
   - invalid_argument: The `webhook` in the path is malformed.
-  - not_found: There is no webhook of this name, or none for a queue of the credential.
+  - not_found: The webhook does not exist, or the credential has no access to its queue.
 */
 func (c *Client) RemoveWebhook(ctx context.Context, webhook string) (*Webhook, error) {
 	return call[Webhook](ctx, c.transport, operation{
@@ -1263,25 +1270,25 @@ func (c *Client) RemoveWebhook(ctx context.Context, webhook string) (*Webhook, e
 }
 
 /*
-UpdateWebhook: Have events sent to an address.
+UpdateWebhook: Create or update a webhook.
 
-Makes a webhook, or changes what the request names of one and leaves the rest. Each event is sent as a POST of JSON, `{"type": kind,
-"timestamp": at, "data": AuditEvent}`, signed as Standard Webhooks says: in their order, one at a time, at least once, and always with the
-same `webhook-id`.
+Creates a webhook, or updates the specified fields of an existing one. Each event is sent as a JSON POST,
+`{"type": kind, "timestamp": at, "data": AuditEvent}`, signed according to Standard Webhooks. Events are delivered in order, one at
+a time and at least once. Every delivery of an event has the same `webhook-id`.
 
-An event that is not answered with 2xx within 10 seconds is sent again after a second, then after twice as long each time up to an hour, and
-those behind it wait; for longer where `Retry-After` asks for that, an hour at most. 410 pauses the webhook. A redirect is not
-followed. Any call of this operation ends the wait.
+If the receiver does not return 2xx within 10 seconds, the event is retried and later events wait. The delay starts at one second
+and doubles up to an hour. `Retry-After` can extend the delay, also up to an hour. Status 410 pauses the webhook. Redirects are not
+followed. Any call to this operation cancels the current delay.
 
 webhook: The name of a webhook, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
 
-After a lost answer the call is repeated by itself.
-Servers before release 1.7.0 do not have it.
-After a [NoAnswerError] it is not known whether the server did it. A refusal is an [Error] with one of these codes, or another that every
-operation has:
-  - unauthenticated: The call carries no credential where one is required, or one that is not valid.
-  - permission_denied: The credential is without the scope `operate` or not for the queue, or the server may not send to this address.
-  - invalid_argument: A field is malformed, or `url` or `secret` is missing for a new webhook; `errors` names it.
+If the response is lost, the request is retried automatically.
+Requires server 1.7.0 or later.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `operate` scope or access to the queue, or the server is not allowed to send to this URL.
+  - invalid_argument: A field is malformed, or `url` or `secret` is missing for a new webhook; `errors` identifies the field.
 */
 func (c *Client) UpdateWebhook(ctx context.Context, webhook string, request UpdateWebhookRequest) (*Webhook, error) {
 	return call[Webhook](ctx, c.transport, operation{

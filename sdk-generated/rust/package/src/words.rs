@@ -26,7 +26,7 @@ macro_rules! AttestationPolicy { ($($set:tt)*) => { words! { $($set)* } }; }
 macro_rules! MissedRuns { ($($set:tt)*) => { words! { $($set)* } }; }
 
 AttestationFault! {
-    /// Why a queue that requires attestations would refuse the evidence: `malformed` (not what its media type says), `over_limit` (more or longer than an Attestation is read), `not_a_statement` (another media type, or a DSSE envelope around another payload), `old_statement` (a Statement v0.1), `other_job`, `other_principal`, `other_subject`, `other_attempt` (it names another than the completion). One completion can have several, and counts with each. Later releases may add values.
+    /// Why a queue that requires attestations would reject the attestation: `malformed` (it does not match its media type), `over_limit` (it exceeds a parsing limit; see Attestation), `not_a_statement` (another media type, or a DSSE envelope with another payload), `old_statement` (a Statement v0.1), or `other_job`, `other_principal`, `other_subject` or `other_attempt` (that value does not match the completion). A completion with several defects is counted under each. Later releases may add values.
     pub enum AttestationFault {
         Malformed = "malformed",
         OverLimit = "over_limit",
@@ -43,7 +43,7 @@ macro_rules! AttestationFault {
 }
 
 AttestationPolicy! {
-    /// What a completion of a job of a queue must carry.
+    /// The attestation that a queue requires on completions.
     pub enum AttestationPolicy {
         None = "none",
         Required = "required",
@@ -55,7 +55,7 @@ macro_rules! AttestationPolicy {
 }
 
 DependencyFailure! {
-    /// What becomes of a job when one that it comes after does not pass.
+    /// The action when a job's dependency does not pass.
     pub enum DependencyFailure {
         Cancel = "cancel",
         Keep = "keep",
@@ -67,7 +67,7 @@ macro_rules! DependencyFailure {
 }
 
 IntegrationState! {
-    /// Without a validation `accepted`. Else what its job says: `validated` (succeeded, outcome passed), `rejected` (succeeded with outcome failed, dead or cancelled), and `validating` while the job has not ended; a job that is retried is `validating` again. Later releases may add values.
+    /// The state is `accepted` if no validation was requested. Otherwise it follows the job: `validating` (unfinished), `validated` (succeeded with the outcome passed) or `rejected` (succeeded with the outcome failed, dead or cancelled). Retrying the job returns the integration to `validating`. Later releases may add values.
     pub enum IntegrationState {
         Validating = "validating",
         Validated = "validated",
@@ -80,7 +80,7 @@ macro_rules! IntegrationState {
 }
 
 JobState! {
-    /// `queued` waits to be claimed, `claimed` has a holder; ended are `succeeded` (a worker completed it, see `outcome`), `dead` (no attempt is left, or a worker said so) and `cancelled`. Later releases may add values.
+    /// The job state. A `queued` job is waiting to be claimed, and a `claimed` job has a holder. The finished states are `succeeded` (a worker completed the job; see `outcome`), `dead` (attempts are exhausted, or a failure was terminal) and `cancelled`. Later releases may add values.
     pub enum JobState {
         Queued = "queued",
         Claimed = "claimed",
@@ -94,7 +94,7 @@ macro_rules! JobState {
 }
 
 JobOutcome! {
-    /// What the validation found, `passed` or `failed`. Present once the job succeeded. Later releases may add values.
+    /// The validation outcome, `passed` or `failed`. Present once the job has succeeded. Later releases may add values.
     pub enum JobOutcome {
         Passed = "passed",
         Failed = "failed",
@@ -105,7 +105,7 @@ macro_rules! JobOutcome {
 }
 
 JobWait! {
-    /// Why no claim is given the job though it is queued: a job of `after` has not passed, `run_at` has not come, the queue is `paused`, or as many jobs are claimed, or were of late, as the queue's `concurrency_limit`, the job's `concurrency_key` or the queue's `rate_limit` lets. Only in answers of getJob, and absent where the next claim may take it. Later releases may add values.
+    /// Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). Returned only by getJob, and absent if the job is claimable. Later releases may add values.
     pub enum JobWait {
         RunAt = "run_at",
         Paused = "paused",
@@ -120,7 +120,7 @@ macro_rules! JobWait {
 }
 
 DependencyFailure! {
-    /// What becomes of the job when one of `after` does not pass, as EnqueueJobRequest has it. Later releases may add values.
+    /// The action when a dependency in `after` does not pass; see EnqueueJobRequest. Later releases may add values.
     pub enum DependencyFailure {
         Cancel = "cancel",
         Keep = "keep",
@@ -132,7 +132,7 @@ macro_rules! DependencyFailure {
 }
 
 JobChangeKind! {
-    /// What is done to each job, as ChangeJobsRequest has it. Later releases may add values.
+    /// The action applied to each job; see ChangeJobsRequest. Later releases may add values.
     pub enum JobChangeKind {
         Cancel = "cancel",
         Retry = "retry",
@@ -145,7 +145,7 @@ macro_rules! JobChangeKind {
 }
 
 JobChangeState! {
-    /// `running` until all jobs were looked at, then `done`; `stopped` when somebody stopped it before. Later releases may add values.
+    /// The state: `running` until all jobs have been scanned and then `done`, or `stopped` if the operation was stopped early. Later releases may add values.
     pub enum JobChangeState {
         Running = "running",
         Done = "done",
@@ -157,7 +157,7 @@ macro_rules! JobChangeState {
 }
 
 JobChangeKind! {
-    /// What is done to many jobs.
+    /// The action of a bulk operation.
     pub enum JobChangeKind {
         Cancel = "cancel",
         Retry = "retry",
@@ -170,7 +170,7 @@ macro_rules! JobChangeKind {
 }
 
 JobOutcome! {
-    /// What a validation found.
+    /// The outcome of a validation.
     pub enum JobOutcome {
         Passed = "passed",
         Failed = "failed",
@@ -181,7 +181,7 @@ macro_rules! JobOutcome {
 }
 
 LeaseState! {
-    /// `held`; `released` by its holder; `expired`, which its holder may still renew until an overlapping lease is given. Later releases may add values.
+    /// The lease state: `held`, `released` or `expired`. The holder can renew an expired lease until an overlapping lease is granted. Later releases may add values.
     pub enum LeaseState {
         Held = "held",
         Released = "released",
@@ -193,7 +193,7 @@ macro_rules! LeaseState {
 }
 
 MissedRuns! {
-    /// What becomes of runs of a schedule that no server was there for.
+    /// The policy for scheduled runs missed while no server was running.
     pub enum MissedRuns {
         Skip = "skip",
         One = "one",
@@ -205,7 +205,7 @@ macro_rules! MissedRuns {
 }
 
 Code! {
-    /// The kind of problem as a word for programs. Later releases may add values.
+    /// The machine-readable error code. Later releases may add values.
     pub enum Code {
         InvalidArgument = "invalid_argument",
         Unauthenticated = "unauthenticated",
@@ -227,7 +227,7 @@ macro_rules! Code {
 }
 
 Reason! {
-    /// Why a call on a job was refused: `unknown_job` (no job has the id), `not_holder` (the caller does not hold it, or not any more), `stale_fencing_token` (the caller's name holds it, by a later claim than the one of the token), `fencing_token_required` (the call carries no token and must), `job_ended` (it is `succeeded` or `dead`), `job_cancelled`. Since 1.4.0 why a completion was refused that the job's holder sent: `attestation_required` (the queue requires an in-toto Statement and the call carries none), `attestation_unsigned` (the queue requires a signed one), `attestation_invalid` (no signature is valid by a key of the caller), `attestation_mismatch` (the queue requires one, and this one is about another subject, job, attempt or principal). Of leases and integrations (since 1.5.0): `unknown_lease`, `lease_held` (an overlapping one is held, or waited for since before), `not_holder` (the caller holds no lease that covers the path), `stale_fencing_token` (the token is not that of the lease, or an overlapping lease was given since), `lease_released`, `lease_expired`, `unknown_integration`, `stale_base` (the path was changed since `base`, or `base` is no integration of the repo). Of all of them (since 1.7.0): `removed` (there is none any more: it is as old as those that were removed some time after they ended). Of any call (since 1.8.0): `slow_body` (its body did not come whole in time; nothing was done, and it may be sent again as it is). Absent where none of them is why. It never tells the current token. Later releases may add values.
+    /// The machine-readable cause. Absent if none of the following values applies. An error never reveals the current fencing token. Later releases may add values.  For jobs: `unknown_job` (no job has this ID), `not_holder` (the caller does not currently hold the job), `stale_fencing_token` (a later claim under the caller's name holds the job), `fencing_token_required` (a required token is missing), `job_ended` (the job is `succeeded` or `dead`) and `job_cancelled`.  For completions by the holder (since 1.4.0): `attestation_required` (a required in-toto Statement is missing), `attestation_unsigned` (the queue requires a signature), `attestation_invalid` (no signature verifies with the caller's keys) and `attestation_mismatch` (a required attestation names another subject, job, attempt or principal).  For file leases and integrations (since 1.5.0): `unknown_lease`, `lease_held` (an overlapping lease is held, or an earlier call is waiting for one), `not_holder` (no lease of the caller covers the path), `stale_fencing_token` (the token does not match the lease, or an overlapping lease has since been granted), `lease_released`, `lease_expired`, `unknown_integration` and `stale_base` (the path has changed since `base`, or `base` is not an integration in the repository).  For any of these records (since 1.7.0): `removed` (the record was not found and is old enough for retention to have deleted it). For any call (since 1.8.0): `slow_body` (the request body timed out; nothing was applied, so the request can be retried unchanged).
     pub enum Reason {
         UnknownJob = "unknown_job",
         NotHolder = "not_holder",
@@ -254,7 +254,7 @@ macro_rules! Reason {
 }
 
 AttestationPolicy! {
-    /// What a completion of a job of this queue must carry: `none` nothing, and any evidence is taken, `required` an in-toto Statement, bare or in a DSSE envelope, `signed` one in an envelope with a valid signature by a key of the caller that is not revoked. Later releases may add values.
+    /// The attestation policy for completions. `none` accepts any attestation or none. `required` needs an in-toto Statement, bare or in a DSSE envelope. `signed` needs a Statement in an envelope with a valid signature from one of the caller's unrevoked keys. Later releases may add values.
     pub enum AttestationPolicy {
         None = "none",
         Required = "required",
@@ -266,7 +266,7 @@ macro_rules! AttestationPolicy {
 }
 
 MissedRuns! {
-    /// What becomes of runs that no server was there for, as UpdateScheduleRequest has it. Later releases may add values.
+    /// The policy for runs missed while no server was running; see UpdateScheduleRequest. Later releases may add values.
     pub enum MissedRuns {
         Skip = "skip",
         One = "one",

@@ -2,7 +2,7 @@
 
 import * as apis from './apis/index.js';
 import * as messages from './messages.js';
-/** A method for each operation of the contract. */
+/** A method for each API operation. */
 export class Operations {
     #caller;
     /** @internal */
@@ -10,18 +10,18 @@ export class Operations {
         this.#caller = caller;
     }
     /**
-     * Read how far the audit log is sealed.
+     * Get the head of the audit log.
      *
-     * Answers the last sealed `seq` with its hash, which stands for the whole log up to there, and, where the server has a key for it, a signed
-     * checkpoint of the same. Who keeps a checkpoint elsewhere can show that the log was cut or written anew since.
+     * Returns the last sealed `seq` and its hash, which covers the whole log up to that event. If the server has a signing key, the
+     * response includes a signed checkpoint. A checkpoint stored elsewhere lets you prove that the log was later truncated or rewritten.
      *
      *
-     * Servers before release 1.4.0 do not have it.
+     * Requires server 1.4.0 or later.
      *
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid.
-     * - `permission_denied`: The credential is without the scope `read`, or is for some queues only, and the log tells of all.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `read` scope or is restricted to specific queues. The audit log covers all queues.
      * - `unavailable`: The database cannot be reached.
      */
     getAuditHead(options = {}) {
@@ -34,25 +34,27 @@ export class Operations {
         }, messages.AuditHeadFromJSON);
     }
     /**
-     * Read the audit log in its order.
+     * List audit log events in order.
      *
-     * Answers sealed events in the order of their `seq`, from the one after `after` on. `seq` has no gap and an event never changes, so a reader
-     * goes on with the last `seq` it has, and an empty list means that nothing more is sealed yet. Every accepted change and every refused
-     * completion is sealed within 5 seconds. Since 1.7.0 an operator can have old events taken from the log: then the first one that is answered
-     * is the oldest there is, and who finds its `seq` further on than the next one asks the operator for the archive.
+     * Returns the sealed events that follow `after`, ordered by `seq`. An event is sealed once it is part of the hash chain. `seq` has no
+     * gaps and events never change, so resume from the last `seq` that you received. An empty list means that no later event is sealed
+     * yet. Every accepted change and every rejected completion is sealed within 5 seconds. Since 1.7.0 an operator can truncate the log,
+     * and the response then starts at the oldest retained event. If its `seq` is higher than you expected, ask the operator for the
+     * archive.
      *
-     * To check what was read: `leaf_hash` is SHA-256 of a byte 0 and `preimage`; `chain_hash` is SHA-256 of a byte 1, the `chain_hash` before
-     * (32 bytes of 0 before the first event), `seq` in 8 bytes, the highest first, and `leaf_hash`. All other fields are read from `preimage`.
+     * To verify an event, check two hashes. `leaf_hash` is the SHA-256 of a 0 byte followed by `preimage`. `chain_hash` is the SHA-256 of
+     * a 1 byte, the previous `chain_hash` (32 zero bytes for the first event), `seq` as 8 big-endian bytes, and `leaf_hash`. All other
+     * fields are decoded from `preimage`.
      *
      *
-     * `await` gives one page; `for await` gives every item, page after page.
+     * `await` returns one page; `for await` yields the items of all pages.
      *
-     * Servers before release 1.4.0 do not have it.
+     * Requires server 1.4.0 or later.
      *
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid.
-     * - `permission_denied`: The credential is without the scope `read`, or is for some queues only, and the log tells of all.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `read` scope or is restricted to specific queues. The audit log covers all queues.
      * - `invalid_argument`: A parameter is malformed or out of range.
      */
     listAuditEvents(query = {}, options = {}) {
@@ -67,28 +69,30 @@ export class Operations {
         }, messages.ListAuditEventsResponseFromJSON, page);
     }
     /**
-     * Follow what happens to a job or a queue.
+     * Watch job and queue events.
      *
-     * Answers the next events of the audit log that the parameters ask for, in their order, as soon as there are some (long poll). Send `last_seq`
-     * of the answer as `after` of the next call, to whichever replica, and none is missed or told twice. A credential for some queues only is told
-     * of those. A database that was restored from a backup gives the places since then to other events: its operator says from where to go on.
+     * Long-polls for the next audit log events that match the filters, and returns them in order. Pass `last_seq` from the response as
+     * `after` in the next call, to any replica, to receive each event exactly once. A credential restricted to specific queues receives
+     * only their events. After a restore from backup, later sequence numbers are reused for new events, so ask the operator where to
+     * resume.
      *
-     * With `Accept: text/event-stream` the answer is a stream of server-sent events that stays open: each has its `seq` as `id` and an AuditEvent in
-     * JSON as `data`. The header `Last-Event-ID` goes before `after`. A comment is sent whenever nothing else was for `wait_seconds`, or for 15
-     * seconds where that is 0. A reader gets no more until it has taken what it was sent, and is cut off when that takes a minute. The stream ends
-     * with its credential, and when the server stops or loses its database: connect again. Give an EventSource `after` from the start: some, as
-     * that of Firefox, keep no id before their first event, and would miss what happens while they are away.
+     * With `Accept: text/event-stream`, the response is an open stream of Server-Sent Events. Each event has its `seq` as `id` and a JSON
+     * AuditEvent as `data`. The `Last-Event-ID` header overrides `after`. The server sends a keep-alive comment after `wait_seconds` of
+     * inactivity, or after 15 seconds if that is 0. It sends no more until the client has read the pending data, and disconnects a client
+     * that takes a minute to do so. The stream also closes when the credential becomes invalid, or the server stops or loses its database;
+     * reconnect to continue. Always set `after` for an EventSource. Some implementations, including Firefox, store no ID before their
+     * first event and would miss events while disconnected.
      *
      *
-     * Servers before release 1.7.0 do not have it.
+     * Requires server 1.7.0 or later.
      *
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid.
-     * - `permission_denied`: The credential is without the scope `read`, or is not for a queue that the call names.
-     * - `invalid_argument`: A parameter is malformed, or `after` is beyond the last event, as after a restore.
-     * - `not_found`: Without `after` no job has this id, or the events behind `after` are no longer kept (`removed`).
-     * - `resource_exhausted`: 1,000 calls wait for events already.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `read` scope or access to a queue in the request.
+     * - `invalid_argument`: A parameter is malformed, or `after` is beyond the last event, for example after a restore.
+     * - `not_found`: The job does not exist and `after` is omitted, or retention has deleted the events that follow `after` (`removed`).
+     * - `resource_exhausted`: 1,000 calls are already waiting for events.
      */
     watchEvents(options = {}) {
         return this.#caller.json({
@@ -101,19 +105,19 @@ export class Operations {
         }, messages.WatchEventsResponseFromJSON);
     }
     /**
-     * Read an integration.
+     * Get an integration.
      *
-     * Answers the integration with the state that its job gives it now.
+     * Returns the integration, with a state that reflects its validation job.
      *
-     * Servers before release 1.5.0 do not have it.
+     * Requires server 1.5.0 or later.
      *
-     * @param integrationId The `integration_id` that integrate answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid.
-     * - `permission_denied`: The credential is without the scope `read`.
+     * @param integrationId The `integration_id` returned by integrate, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `read` scope.
      * - `invalid_argument`: The `integration_id` in the path is malformed.
-     * - `not_found`: No integration has this id.
+     * - `not_found`: No integration has this ID.
      */
     getIntegration(integrationId, options = {}) {
         return this.#caller.json({
@@ -125,40 +129,39 @@ export class Operations {
         }, messages.IntegrationFromJSON);
     }
     /**
-     * Take a change in while its leases hold.
+     * Record a change if the caller still holds its file leases.
      *
-     * Records that a change of these paths is part of the repo from now on, as the next number of its `sequence`; all of it or nothing. It
-     * is taken in only if each path is covered by a lease whose token is listed: a lease that the caller holds, that has not expired by the
-     * database's clock, and since which no overlapping one was given. The repo remembers the token of each path it took in: a smaller one is
-     * refused for ever for whatever overlaps that path.
+     * Atomically records a change to these paths and assigns it the repository's next `sequence` number. Every path must be covered by a
+     * lease whose token is listed. The caller must hold that lease, the lease must be unexpired by the database clock, and no overlapping
+     * lease may have been granted since. The repository stores the token of each integrated path and permanently rejects lower tokens for
+     * overlapping paths.
      *
-     * With `base` the change is refused when another integration, newer than that one and not rejected, touched an overlapping path.
+     * With `base`, the call fails if an integration that is newer than `base`, and not rejected, changed an overlapping path.
      *
-     * With `validation` a job is put on its queue in the same step, with the change's digest as its `subject_digest`; what becomes of the job
-     * is the integration's `state`. The credential must then have the scope `enqueue` as well, and be for that queue, as enqueueJob asks.
+     * With `validation`, the same transaction enqueues a job whose `subject_digest` is the digest of the change. That job determines the
+     * integration's `state`. As with enqueueJob, the credential then also needs the `enqueue` scope and access to the queue.
      *
-     * With `request_id` the call is safe to repeat: the integration that this holder made under the same id is answered again, with status
-     * 200, whatever became of its leases and of the `max_attempts` and `fencing_tokens` it was asked with. That holds for as long as the
-     * server keeps the integration.
+     * `request_id` makes the call idempotent for as long as the integration is retained. A retry by the same holder with the same ID
+     * returns the original integration with status 200, even if the leases have ended or `max_attempts` and `fencing_tokens` differ.
      *
      *
-     * After a lost answer the call is repeated by itself.
+     * If the response is lost, the request is retried automatically.
      *
-     * Servers before release 1.5.0 do not have it.
+     * Requires server 1.5.0 or later.
      *
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid.
-     * - `permission_denied`: The credential is without the scope `work`, or a `validation` is asked for and it is without the scope `enqueue` or not for the
-     * validation's queue.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `work` scope, or the request has a `validation` and the credential lacks the `enqueue` scope or access to
+     * its queue.
      *
-     * - `invalid_argument`: A field is missing, malformed or out of range, a path is none or comes twice, the paths are too much together, or the `request_id`
-     * was used for another change; `errors` names the field.
+     * - `invalid_argument`: A field is missing, malformed or out of range, a path is invalid or duplicated, the paths exceed the total size limit, or the
+     * `request_id` was used for a different change; `errors` identifies the field.
      *
-     * - `failed_precondition`: A path is not covered by a current lease of the caller, or was changed since `base`; `errors` names the first such path and `reason`
-     * says why. Or no integration of the repo has the id `base`. Nothing was stored.
+     * - `failed_precondition`: A path is not covered by a current lease of the caller, or has changed since `base`; `errors` identifies the first such path and
+     * `reason` gives the cause. Also returned if `base` is not an integration in this repository. Nothing was stored.
      *
-     * - `payload_too_large`: The validation's payload is larger than 256 KiB, or the body than 4 MiB.
+     * - `payload_too_large`: The validation payload exceeds 256 KiB, or the body exceeds 4 MiB.
      */
     integrate(request, options = {}) {
         return this.#caller.json({
@@ -172,21 +175,21 @@ export class Operations {
         }, messages.IntegrationFromJSON);
     }
     /**
-     * List the integrations of a repo, newest first.
+     * List the integrations of a repository, newest first.
      *
-     * Answers one page, newest first. A page may hold fewer than `page_size`, where their paths are long. Integrations that come while one
-     * pages do not move the pages: follow `next_page_token` until it is absent.
+     * Returns one page of integrations, newest first. A page can have fewer than `page_size` integrations if their paths are long. Follow
+     * `next_page_token` until it is absent; new integrations do not shift the pages.
      *
      *
-     * `await` gives one page; `for await` gives every item, page after page.
+     * `await` returns one page; `for await` yields the items of all pages.
      *
-     * Servers before release 1.5.0 do not have it.
+     * Requires server 1.5.0 or later.
      *
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid.
-     * - `permission_denied`: The credential is without the scope `read`.
-     * - `invalid_argument`: A parameter is missing, malformed or out of range, or the page token was not made by this operation.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `read` scope.
+     * - `invalid_argument`: A parameter is missing, malformed or out of range, or the page token was not issued by this operation.
      */
     listIntegrations(query, options = {}) {
         const page = { items: 'integrations', next: 'next_page_token', parameter: 'page_token' };
@@ -200,27 +203,28 @@ export class Operations {
         }, messages.ListIntegrationsResponseFromJSON, page);
     }
     /**
-     * Cancel, retry, release or move many jobs.
+     * Cancel, retry, release or move jobs in bulk.
      *
-     * Does the same to all jobs that the request describes and that were there when it came, in the background: the answer comes at once, and
-     * getJobChange tells how far it is. With `dry_run` it only counts them. It goes on when its server stops. Several changes run
-     * side by side: wait for the end of one before you begin another of the same jobs.
+     * Starts a background bulk operation on all jobs that match the filters and existed when the request arrived. The call returns
+     * immediately; use getJobChange to track progress. With `dry_run`, the jobs are only counted. A bulk operation survives the shutdown
+     * of the server that started it. Bulk operations run concurrently, so wait for one to finish before you start another on the same
+     * jobs.
      *
-     * Unlike other operations it refuses a JSON field that it does not know: a filter that is ignored would change more jobs than were meant.
+     * Unlike other operations, changeJobs rejects unknown JSON fields, because an ignored filter would change more jobs than intended.
      *
-     * With `request_id` the call is safe to repeat: the change that the same principal began under this id is answered.
+     * `request_id` makes the call idempotent. A retry by the same principal with the same ID returns the original bulk operation.
      *
      *
-     * After a lost answer the call is repeated by itself only with `request_id`.
+     * If the response is lost, the request is retried only if it sets `request_id`.
      *
-     * Servers before release 1.7.0 do not have it.
+     * Requires server 1.7.0 or later.
      *
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid.
-     * - `permission_denied`: The credential is without the scope `operate`, or is not for a queue that the call names.
-     * - `invalid_argument`: A field is malformed, or nothing says which jobs; `errors` names it.
-     * - `already_exists`: The principal has asked for something else under this `request_id`.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `operate` scope or access to a queue in the request.
+     * - `invalid_argument`: A field is malformed, or the request has no filter; `errors` identifies the field.
+     * - `already_exists`: The principal has already used this `request_id` for a different request.
      */
     changeJobs(request, options = {}) {
         return this.#caller.json({
@@ -234,20 +238,20 @@ export class Operations {
         }, messages.JobChangeFromJSON);
     }
     /**
-     * Read how far a change of many jobs is.
+     * Get the progress of a bulk operation.
      *
-     * Answers how many jobs were found and changed so far.
+     * Returns the number of jobs found and changed so far.
      *
      *
-     * Servers before release 1.7.0 do not have it.
+     * Requires server 1.7.0 or later.
      *
-     * @param jobChangeId The `job_change_id` that changeJobs answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid.
-     * - `permission_denied`: The credential is without the scope `read`.
+     * @param jobChangeId The `job_change_id` returned by changeJobs, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `read` scope.
      * - `invalid_argument`: The `job_change_id` in the path is malformed.
-     * - `not_found`: No change has this id, or it ended more than 30 days ago.
+     * - `not_found`: The bulk operation does not exist, or finished more than 30 days ago.
      */
     getJobChange(jobChangeId, options = {}) {
         return this.#caller.json({
@@ -259,22 +263,22 @@ export class Operations {
         }, messages.JobChangeFromJSON);
     }
     /**
-     * Stop a change of many jobs.
+     * Stop a bulk operation.
      *
-     * No more jobs are changed; those that were stay as they are.
+     * Stops the bulk operation. Changes already made are not rolled back.
      *
      *
-     * After a lost answer the call is repeated by itself.
+     * If the response is lost, the request is retried automatically.
      *
-     * Servers before release 1.7.0 do not have it.
+     * Requires server 1.7.0 or later.
      *
-     * @param jobChangeId The `job_change_id` that changeJobs answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid.
-     * - `permission_denied`: The credential is without the scope `operate`.
+     * @param jobChangeId The `job_change_id` returned by changeJobs, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `operate` scope.
      * - `invalid_argument`: The `job_change_id` in the path is malformed.
-     * - `not_found`: No change has this id, or it ended more than 30 days ago.
+     * - `not_found`: The bulk operation does not exist, or finished more than 30 days ago.
      */
     stopJobChange(jobChangeId, options = {}) {
         return this.#caller.json({
@@ -287,22 +291,22 @@ export class Operations {
         }, messages.JobChangeFromJSON);
     }
     /**
-     * End a job without running it.
+     * Cancel a job.
      *
-     * Ends a queued or claimed job at once as `cancelled`; the next call of its holder is refused as a lost claim.
-     * Cancelling a cancelled job changes nothing and is answered with the job, so the call is safe to repeat.
+     * Immediately marks a queued or claimed job `cancelled`. The holder's next call is rejected as a lost claim. The call is idempotent:
+     * cancelling a cancelled job returns the job unchanged.
      *
      *
-     * After a lost answer the call is repeated by itself.
+     * If the response is lost, the request is retried automatically.
      *
-     * @param jobId The `job_id` that enqueueJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-     * - `permission_denied`: The credential is without the scope `operate` (since 1.4.0).
+     * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
+     * - `permission_denied`: The credential lacks the `operate` scope (since 1.4.0).
      * - `invalid_argument`: The `job_id` in the path is malformed.
-     * - `not_found`: No job has this id.
-     * - `failed_precondition`: The job has ended as `succeeded` or `dead`.
+     * - `not_found`: No job has this ID.
+     * - `failed_precondition`: The job is already `succeeded` or `dead`.
      */
     cancelJob(jobId, options = {}) {
         return this.#caller.json({
@@ -317,28 +321,28 @@ export class Operations {
     /**
      * Claim jobs for a worker.
      *
-     * Takes up to `max_jobs` claimable jobs of the queues asked for: highest `priority` first, then oldest `run_at`. A job
-     * is claimable when it is queued and its `run_at` has come, or when it is claimed and its lease ran out. Each job
-     * claimed gets `attempts` raised by one, its holder and a lease; `attempts` is the claim's fencing token. No job is ever given to
-     * two claims at once, however many servers share the database. Since 1.8.0 an operator can relax the order while the database is under a
-     * backup or the like: a job that has just become claimable with an old `run_at` may then be passed over for three seconds.
+     * Claims up to `max_jobs` jobs from the specified queues, by highest `priority` and then oldest `run_at`. A job is claimable if it is
+     * queued and its `run_at` has passed, or if it is claimed and its lease has expired. A claim sets the holder, starts a lease and
+     * increments `attempts`, which is the claim's fencing token. A job has only one current claim, however many servers share the
+     * database. Since 1.8.0 an operator can relax the ordering during long database transactions such as backups. A job that has just
+     * become claimable with an old `run_at` may then be skipped for three seconds.
      *
-     * With `wait_seconds` the call waits (long poll) until a job comes; it is answered with an empty list when none came. Set the
-     * client's own time-out above that. A paused queue and a queue that does not exist give no jobs.
+     * With `wait_seconds`, the call long-polls for a job and returns an empty list if none arrives. Set the client timeout higher than
+     * `wait_seconds`. Paused and unknown queues return no jobs.
      *
-     * With `request_id` the call is safe to repeat: while jobs claimed by the same holder under the same id are still
-     * held, they are answered again, unchanged.
+     * `request_id` makes the call idempotent. A retry by the same holder with the same ID returns the same jobs, unchanged, while they are
+     * still held.
      *
-     * `fencing_enforced` in the answer tells a server that checks fencing tokens from an older one that ignores them.
+     * `fencing_enforced` in the response distinguishes a server that checks fencing tokens from an older server that ignores them.
      *
      *
-     * After a lost answer the call is repeated by itself.
+     * If the response is lost, the request is retried automatically.
      *
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-     * - `permission_denied`: The credential is without the scope `work`, or is not for a queue that the call names (since 1.4.0).
-     * - `invalid_argument`: A field is missing, malformed or out of range; `errors` names it.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
+     * - `permission_denied`: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
+     * - `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field.
      */
     claimJob(request, options = {}) {
         return this.#caller.json({
@@ -353,31 +357,31 @@ export class Operations {
         }, messages.ClaimJobResponseFromJSON);
     }
     /**
-     * End a job with an outcome.
+     * Complete a job with an outcome.
      *
-     * Ends the job as `succeeded`: the validation ran to its end, whatever it found, and `outcome` says what that was.
-     * The attestation is stored in the same transaction, so a refused completion leaves nothing behind. A queue can require one (since
-     * 1.4.0), which is refused when it is not what its media type says, or is about something else (`attestation_mismatch`). A queue that
-     * requires none takes any, as servers did before 1.4.0 and do again since 1.6.0; `attestation_faults` of the queue tells of it.
+     * Marks the job `succeeded`, which means that the validation ran to completion. `outcome` records whether it passed or failed. The
+     * attestation is stored in the same transaction, so a rejected completion stores nothing. If the queue requires an attestation (since
+     * 1.4.0), the server rejects one that does not match its media type or that describes something else (`attestation_mismatch`). Other
+     * queues accept any attestation (before 1.4.0 and since 1.6.0) and report invalid ones in `attestation_faults`.
      *
-     * With `fencing_token` the call is safe to repeat (since 1.1.0): when this very completion won before, with the same worker, token,
-     * outcome and attestation, it is answered with the stored job and changes nothing.
+     * `fencing_token` makes the call idempotent (since 1.1.0). Retrying an accepted completion with the same worker, token, outcome and
+     * attestation returns the stored job and changes nothing.
      *
      *
-     * After a lost answer the call is repeated by itself only with `fencing_token`.
+     * If the response is lost, the request is retried only if it sets `fencing_token`.
      *
-     * @param jobId The `job_id` that enqueueJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
-     * @throws LostClaim when the caller does not hold the job (any more)
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-     * - `permission_denied`: The credential is without the scope `work`, or is not for a queue that the call names (since 1.4.0).
-     * - `invalid_argument`: A field is missing, malformed or out of range; `errors` names it.
-     * - `not_found`: No job has this id.
-     * - `failed_precondition`: The caller does not hold the job (any more), it has ended, the call carries no `fencing_token` and the server or the queue
-     * requires one, or it carries no attestation of the kind the queue requires. Nothing was stored.
+     * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * @throws LostClaim when the caller does not hold the job
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
+     * - `permission_denied`: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
+     * - `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field.
+     * - `not_found`: No job has this ID.
+     * - `failed_precondition`: The caller does not currently hold the job, the job has finished, a `fencing_token` that the server or the queue requires is
+     * missing, or the call lacks the kind of attestation that the queue requires. Nothing was stored.
      *
-     * - `payload_too_large`: The result is larger than 256 KiB, the attestation than 1 MiB, or the body than 4 MiB.
+     * - `payload_too_large`: The result exceeds 256 KiB, the attestation exceeds 1 MiB, or the body exceeds 4 MiB.
      */
     completeJob(jobId, request, options = {}) {
         return this.#caller.json({
@@ -392,26 +396,26 @@ export class Operations {
         }, messages.JobFromJSON);
     }
     /**
-     * End up to 100 jobs with an outcome in one call.
+     * Complete up to 100 jobs.
      *
-     * Each completion is applied or refused by itself, as completeJob would; the answer holds one result for each, in their order. A
-     * refused one changes nothing and leaves the others alone. Where one of them is malformed, or two name one job, all are refused and
-     * none is applied; so too where the queue of one requires an attestation and this one is not what its media type says, or names another
-     * job or principal. With a `fencing_token` each is safe to repeat.
+     * Applies or rejects each completion independently, as completeJob does. Returns one result per entry, in request order. A rejected
+     * entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch
+     * is rejected. The whole batch is also rejected if an attestation that a queue requires does not match its media type, or names
+     * another job or principal. A completion with a `fencing_token` is idempotent.
      *
      *
-     * After a lost answer the call is repeated by itself only with `completions.completion.fencing_token`.
+     * If the response is lost, the request is retried only if it sets `completions.completion.fencing_token`.
      *
-     * Servers before release 1.3.0 do not have it.
+     * Requires server 1.3.0 or later.
      *
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-     * - `permission_denied`: The credential is without the scope `work`, or is not for a queue that the call names (since 1.4.0).
-     * - `invalid_argument`: A field of one of the calls is missing, malformed or out of range, or two of them name one job; `errors` names it as
-     * `completions[3].completion.outcome`. None was applied.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
+     * - `permission_denied`: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
+     * - `invalid_argument`: An entry has a missing, malformed or out-of-range field, or two entries name the same job; `errors` identifies the field, for
+     * example `completions[3].completion.outcome`. Nothing was applied.
      *
-     * - `payload_too_large`: A result is larger than 256 KiB, an attestation than 1 MiB, or the body than 4 MiB. None was applied.
+     * - `payload_too_large`: A result exceeds 256 KiB, an attestation exceeds 1 MiB, or the body exceeds 4 MiB. Nothing was applied.
      */
     completeJobs(request, options = {}) {
         return this.#caller.json({
@@ -427,20 +431,20 @@ export class Operations {
     /**
      * Count jobs by group.
      *
-     * Counts the jobs that listJobs would list, by what `group_by` says. A page looks at about 10,000 jobs, the newest first: follow
-     * `next_page_token` and add up the pages to count all. It looks at fewer where they have more than 10,000 different labels. How many
-     * jobs a whole queue has in each state getQueue tells at once.
+     * Counts the jobs that listJobs would return, grouped by `group_by`. Each page scans about 10,000 jobs, newest first, or fewer if the
+     * jobs have more than 10,000 distinct labels. Follow `next_page_token` and sum the pages to get totals. To count a whole queue by
+     * state in one call, use getQueue.
      *
      *
-     * `await` gives one page; `for await` gives every item, page after page.
+     * `await` returns one page; `for await` yields the items of all pages.
      *
-     * Servers before release 1.7.0 do not have it.
+     * Requires server 1.7.0 or later.
      *
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid.
-     * - `permission_denied`: The credential is without the scope `read`, or is not for a queue that the call names.
-     * - `invalid_argument`: A parameter is malformed or out of range, or the page token was not made by this operation.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `read` scope or access to a queue in the request.
+     * - `invalid_argument`: A parameter is malformed or out of range, or the page token was not issued by this operation.
      */
     countJobs(query = {}, options = {}) {
         const page = { items: 'groups', next: 'next_page_token', parameter: 'page_token' };
@@ -454,22 +458,22 @@ export class Operations {
         }, messages.CountJobsResponseFromJSON, page);
     }
     /**
-     * Put a job on a queue.
+     * Enqueue a job.
      *
-     * Stores the job; it can be claimed as soon as its `run_at` has come. A queue exists from its first job, or from when updateQueue says what calls for its jobs must carry.
+     * Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.
      *
-     * With `unique_key` the call is safe to repeat: while a job of the same queue and key has not ended, that job is
-     * answered with status 200, whatever else the request says, and nothing is stored.
+     * `unique_key` makes the call idempotent. If an unfinished job has the same queue and key, the call returns that job with status 200
+     * and stores nothing, regardless of the other fields.
      *
      *
-     * After a lost answer the call is repeated by itself only with `unique_key`.
+     * If the response is lost, the request is retried only if it sets `unique_key`.
      *
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-     * - `permission_denied`: The credential is without the scope `enqueue`, or is not for a queue that the call names (since 1.4.0).
-     * - `invalid_argument`: A field is missing, malformed or out of range; `errors` names it.
-     * - `payload_too_large`: The payload is larger than 256 KiB, or the body than 4 MiB.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
+     * - `permission_denied`: The credential lacks the `enqueue` scope or access to a queue in the request (since 1.4.0).
+     * - `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field.
+     * - `payload_too_large`: The payload exceeds 256 KiB, or the body exceeds 4 MiB.
      */
     enqueueJob(request, options = {}) {
         return this.#caller.json({
@@ -483,21 +487,21 @@ export class Operations {
         }, messages.JobFromJSON);
     }
     /**
-     * Put up to 1,000 jobs on their queues, all or none.
+     * Enqueue up to 1,000 jobs atomically.
      *
-     * Stores all jobs in one transaction, or none of them. The answer holds one job for each request, in the order of
-     * the request. A `unique_key` works as for enqueueJob, also between the jobs of one call. With `name` and `after` the jobs are a
-     * graph, in any order and with 10,000 entries of `after` at most (since 1.7.0).
+     * Stores all of the jobs in one transaction, or none. Returns one job per entry, in request order. `unique_key` works as in enqueueJob
+     * and also deduplicates within the batch. Use `name` and `after` to define a dependency graph. The jobs can be in any order, with at
+     * most 10,000 `after` entries in total (since 1.7.0).
      *
      *
-     * After a lost answer the call is repeated by itself only with `jobs.unique_key`.
+     * If the response is lost, the request is retried only if it sets `jobs.unique_key`.
      *
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-     * - `permission_denied`: The credential is without the scope `enqueue`, or is not for a queue that the call names (since 1.4.0).
-     * - `invalid_argument`: A field of one of the jobs is malformed; `errors` names it as `jobs[3].queue`. Nothing was stored.
-     * - `payload_too_large`: A payload is larger than 256 KiB, or the body than 4 MiB. Nothing was stored.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
+     * - `permission_denied`: The credential lacks the `enqueue` scope or access to a queue in the request (since 1.4.0).
+     * - `invalid_argument`: A job has a malformed field; `errors` identifies it, for example `jobs[3].queue`. Nothing was stored.
+     * - `payload_too_large`: A payload exceeds 256 KiB, or the body exceeds 4 MiB. Nothing was stored.
      */
     enqueueJobs(request, options = {}) {
         return this.#caller.json({
@@ -511,24 +515,23 @@ export class Operations {
         }, messages.EnqueueJobsResponseFromJSON);
     }
     /**
-     * Give up an attempt.
+     * Fail the current attempt.
      *
-     * Ends the attempt without a verdict. The job is queued again with `run_at` = now + `retry_delay_seconds`, or, when
-     * that is not given, after an exponential backoff with jitter. It ends as `dead` when `terminal` is true or
-     * `max_attempts` is used up.
+     * Ends the attempt without an outcome. The job is requeued with `run_at` set to now plus `retry_delay_seconds`, or plus an exponential
+     * backoff with jitter if that field is omitted. The job becomes `dead` if `terminal` is true or `max_attempts` is exhausted.
      *
      *
-     * After a lost answer the call is not repeated: read what became of it.
+     * If the response is lost, the request is not retried; read the current state to see whether it took effect.
      *
-     * @param jobId The `job_id` that enqueueJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
-     * @throws LostClaim when the caller does not hold the job (any more)
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-     * - `permission_denied`: The credential is without the scope `work`, or is not for a queue that the call names (since 1.4.0).
-     * - `invalid_argument`: A field is missing, malformed or out of range; `errors` names it.
-     * - `not_found`: No job has this id, or the caller does not hold it (any more).
-     * - `failed_precondition`: The call carries no `fencing_token` and the server or the queue requires one.
+     * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * @throws LostClaim when the caller does not hold the job
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
+     * - `permission_denied`: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
+     * - `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field.
+     * - `not_found`: The job does not exist, or the caller does not currently hold it.
+     * - `failed_precondition`: The server or the queue requires a `fencing_token`, and the call has none.
      */
     failJob(jobId, request, options = {}) {
         return this.#caller.json({
@@ -543,23 +546,23 @@ export class Operations {
         }, messages.JobFromJSON);
     }
     /**
-     * Give up up to 100 attempts in one call.
+     * Fail up to 100 attempts.
      *
-     * Each failure is applied or refused by itself, as failJob would; the answer holds one result for each, in their order. A refused
-     * one changes nothing and leaves the others alone. Where one of them is malformed, or two name one job, all are refused and none is
-     * applied.
+     * Applies or rejects each failure independently, as failJob does. Returns one result per entry, in request order. A rejected entry
+     * changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch is
+     * rejected.
      *
      *
-     * After a lost answer the call is not repeated: read what became of it.
+     * If the response is lost, the request is not retried; read the current state to see whether it took effect.
      *
-     * Servers before release 1.3.0 do not have it.
+     * Requires server 1.3.0 or later.
      *
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-     * - `permission_denied`: The credential is without the scope `work`, or is not for a queue that the call names (since 1.4.0).
-     * - `invalid_argument`: A field of one of the calls is missing, malformed or out of range, or two of them name one job; `errors` names it as
-     * `failures[3].failure.worker`. None was applied.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
+     * - `permission_denied`: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
+     * - `invalid_argument`: An entry has a missing, malformed or out-of-range field, or two entries name the same job; `errors` identifies the field, for
+     * example `failures[3].failure.worker`. Nothing was applied.
      *
      */
     failJobs(request, options = {}) {
@@ -574,19 +577,19 @@ export class Operations {
         }, messages.JobResultsFromJSON);
     }
     /**
-     * Read the attestation of a job.
+     * Get the attestation of a job.
      *
-     * Answers the attestation of the completion that ended the job, byte for byte as it was received, with the media type
-     * it was sent with. Its SHA-256 is the job's `attestation_digest`. It may be kept longer than the job, or less long (since 1.7.0).
+     * Returns the attestation of the accepted completion, byte for byte, with its original media type. Its SHA-256 is the job's
+     * `attestation_digest`. An attestation can have a longer or shorter retention period than its job (since 1.7.0).
      *
      *
-     * @param jobId The `job_id` that enqueueJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-     * - `permission_denied`: The credential is without the scope `read` (since 1.4.0).
+     * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
+     * - `permission_denied`: The credential lacks the `read` scope (since 1.4.0).
      * - `invalid_argument`: The `job_id` in the path is malformed.
-     * - `not_found`: No job has this id, or it has no attestation, or the attestation is no longer kept.
+     * - `not_found`: The job does not exist or has no attestation, or retention has deleted the attestation.
      */
     getAttestation(jobId, options = {}) {
         return this.#caller.bytes({
@@ -598,20 +601,20 @@ export class Operations {
         });
     }
     /**
-     * Read a job.
+     * Get a job.
      *
-     * Answers the job as it stands. With `wait_seconds` the call waits (long poll) until the job has ended, and is answered with the job as it stands
-     * then when it has not. Set the client's own time-out above that.
+     * Returns the job. With `wait_seconds`, the call long-polls until the job finishes or the time is up, and returns the job in either
+     * case. Set the client timeout higher than `wait_seconds`.
      *
      *
-     * @param jobId The `job_id` that enqueueJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-     * - `permission_denied`: The credential is without the scope `read` (since 1.4.0).
+     * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
+     * - `permission_denied`: The credential lacks the `read` scope (since 1.4.0).
      * - `invalid_argument`: The `job_id` in the path is malformed, or `wait_seconds` is out of range (since 1.7.0).
-     * - `not_found`: No job has this id.
-     * - `resource_exhausted`: 10,000 calls wait for jobs already (since 1.7.0).
+     * - `not_found`: No job has this ID.
+     * - `resource_exhausted`: 10,000 calls are already waiting for jobs (since 1.7.0).
      */
     getJob(jobId, options = {}) {
         return this.#caller.json({
@@ -624,24 +627,24 @@ export class Operations {
         }, messages.JobFromJSON);
     }
     /**
-     * Keep a claim.
+     * Extend the lease of a claim.
      *
-     * Gives the claim a new lease, counted from the moment this call is applied, and stores progress for whoever watches
-     * the job. A claim whose lease ran out, but which nobody else took, is still its holder's and is kept; but not
-     * that of the last attempt, nor where the job or its queue has a `retry_delay_seconds`: these end with their lease.
+     * Restarts the claim's lease from the moment the call is applied, and stores the job's progress. The holder can still extend an
+     * expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease
+     * expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`.
      *
      *
-     * After a lost answer the call is repeated by itself.
+     * If the response is lost, the request is retried automatically.
      *
-     * @param jobId The `job_id` that enqueueJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
-     * @throws LostClaim when the caller does not hold the job (any more)
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-     * - `permission_denied`: The credential is without the scope `work` (since 1.4.0).
-     * - `invalid_argument`: A field is missing, malformed or out of range; `errors` names it.
-     * - `not_found`: No job has this id, or the caller does not hold it (any more). Stop working on it.
-     * - `failed_precondition`: The call carries no `fencing_token` and the server or the queue requires one.
+     * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * @throws LostClaim when the caller does not hold the job
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
+     * - `permission_denied`: The credential lacks the `work` scope (since 1.4.0).
+     * - `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field.
+     * - `not_found`: The job does not exist, or the caller does not currently hold it. Stop working on the job.
+     * - `failed_precondition`: The server or the queue requires a `fencing_token`, and the call has none.
      */
     heartbeatJob(jobId, request, options = {}) {
         return this.#caller.json({
@@ -656,23 +659,23 @@ export class Operations {
         }, messages.JobFromJSON);
     }
     /**
-     * Keep up to 100 claims in one call.
+     * Extend the leases of up to 100 claims.
      *
-     * Each heartbeat is applied or refused by itself, as heartbeatJob would; the answer holds one result for each, in their order. A
-     * refused one changes nothing and leaves the others alone. Where one of them is malformed, or two name one job, all are refused and
-     * none is applied.
+     * Applies or rejects each heartbeat independently, as heartbeatJob does. Returns one result per entry, in request order. A rejected
+     * entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch
+     * is rejected.
      *
      *
-     * After a lost answer the call is repeated by itself.
+     * If the response is lost, the request is retried automatically.
      *
-     * Servers before release 1.3.0 do not have it.
+     * Requires server 1.3.0 or later.
      *
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-     * - `permission_denied`: The credential is without the scope `work` (since 1.4.0).
-     * - `invalid_argument`: A field of one of the calls is missing, malformed or out of range, or two of them name one job; `errors` names it as
-     * `heartbeats[3].heartbeat.worker`. None was applied.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
+     * - `permission_denied`: The credential lacks the `work` scope (since 1.4.0).
+     * - `invalid_argument`: An entry has a missing, malformed or out-of-range field, or two entries name the same job; `errors` identifies the field, for
+     * example `heartbeats[3].heartbeat.worker`. Nothing was applied.
      *
      */
     heartbeatJobs(request, options = {}) {
@@ -689,22 +692,22 @@ export class Operations {
     /**
      * List jobs, newest first.
      *
-     * Answers one page, newest first. Jobs that are enqueued while one pages do not move the pages: follow
-     * `next_page_token` until it is absent. A credential for some queues only must name one of them as `queue`.
+     * Returns one page of jobs, newest first. Follow `next_page_token` until it is absent; new jobs do not shift the pages. A credential
+     * restricted to specific queues must set `queue` to one of them.
      *
-     * A job is listed when all parameters that are given say so. `queue` with `state`, `labels` and the times are looked up, and so are
-     * `worker`, `outcome`, `error_reason` and a `text` of 3 characters or more where the operator has had them indexed. Among what the rarest of
-     * these leaves, a page looks for the others in 10,000 jobs at most: it may hold few jobs, or none, and still have a `next_page_token`.
-     * For a credential that is not for all queues `text` counts all the same, but no index is asked for it (since 1.8.0).
+     * A job must match all filters. `queue` with `state`, `labels` and the time filters use indexes. So do `worker`, `outcome`,
+     * `error_reason` and a `text` of at least 3 characters, if the operator has enabled those indexes. Each page scans at most 10,000 jobs
+     * from the most selective index and applies the other filters to them, so a page can be short or empty and still have a
+     * `next_page_token`. For a credential restricted to specific queues, `text` is applied without an index (since 1.8.0).
      *
      *
-     * `await` gives one page; `for await` gives every item, page after page.
+     * `await` returns one page; `for await` yields the items of all pages.
      *
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-     * - `permission_denied`: The credential is without the scope `read`, or is not for a queue that the call names (since 1.4.0).
-     * - `invalid_argument`: A parameter is malformed or out of range, or the page token was not made by this operation.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
+     * - `permission_denied`: The credential lacks the `read` scope or access to a queue in the request (since 1.4.0).
+     * - `invalid_argument`: A parameter is malformed or out of range, or the page token was not issued by this operation.
      */
     listJobs(query = {}, options = {}) {
         const page = { items: 'jobs', next: 'next_page_token', parameter: 'page_token' };
@@ -718,23 +721,23 @@ export class Operations {
         }, messages.ListJobsResponseFromJSON, page);
     }
     /**
-     * Hand a claim back unused.
+     * Release a claim without using an attempt.
      *
-     * Queues the job again at once, for a worker that drains. The attempt does not count against `max_attempts`;
-     * `attempts` keeps its value all the same, since it never goes back.
+     * Requeues the job immediately, for example when a worker shuts down. The attempt does not count against `max_attempts`. `attempts`
+     * keeps its value, because it never decreases.
      *
      *
-     * After a lost answer the call is not repeated: read what became of it.
+     * If the response is lost, the request is not retried; read the current state to see whether it took effect.
      *
-     * @param jobId The `job_id` that enqueueJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
-     * @throws LostClaim when the caller does not hold the job (any more)
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-     * - `permission_denied`: The credential is without the scope `work` (since 1.4.0).
-     * - `invalid_argument`: A field is missing, malformed or out of range; `errors` names it.
-     * - `not_found`: No job has this id, or the caller does not hold it (any more).
-     * - `failed_precondition`: The call carries no `fencing_token` and the server or the queue requires one.
+     * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * @throws LostClaim when the caller does not hold the job
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
+     * - `permission_denied`: The credential lacks the `work` scope (since 1.4.0).
+     * - `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field.
+     * - `not_found`: The job does not exist, or the caller does not currently hold it.
+     * - `failed_precondition`: The server or the queue requires a `fencing_token`, and the call has none.
      */
     releaseJob(jobId, request, options = {}) {
         return this.#caller.json({
@@ -749,25 +752,26 @@ export class Operations {
         }, messages.JobFromJSON);
     }
     /**
-     * Put a dead or cancelled job back on its queue.
+     * Retry a dead or cancelled job.
      *
-     * Queues the job again at once with at least one more attempt allowed: where `max_attempts` is used up it is raised by
-     * one. `attempts` keeps counting.
+     * Requeues the job immediately and allows at least one more attempt. If `max_attempts` is exhausted, it is increased by one.
+     * `attempts` is not reset.
      *
      *
-     * After a lost answer the call is not repeated: read what became of it.
+     * If the response is lost, the request is not retried; read the current state to see whether it took effect.
      *
-     * @param jobId The `job_id` that enqueueJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-     * - `permission_denied`: The credential is without the scope `operate` (since 1.4.0).
+     * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
+     * - `permission_denied`: The credential lacks the `operate` scope (since 1.4.0).
      * - `invalid_argument`: The `job_id` in the path is malformed.
-     * - `not_found`: No job has this id.
-     * - `failed_precondition`: The job is not `dead` or `cancelled`. Or, since 1.5.0, it validates an integration whose paths were changed by a later one with
-     * an older `base` than it, or by one between its own `base` and itself (`stale_base`); integrate the change anew.
+     * - `not_found`: No job has this ID.
+     * - `failed_precondition`: The job is not `dead` or `cancelled`. Since 1.5.0, also returned with `stale_base` if the job validates an integration whose paths
+     * have a conflicting change, made either between that integration and its `base`, or later from a `base` older than that
+     * integration. Integrate the change again.
      *
-     * - `already_exists`: Another job with the same `unique_key` is alive on this queue.
+     * - `already_exists`: Another unfinished job in this queue has the same `unique_key`.
      */
     retryJob(jobId, options = {}) {
         return this.#caller.json({
@@ -780,34 +784,35 @@ export class Operations {
         }, messages.JobFromJSON);
     }
     /**
-     * Lease paths exclusively.
+     * Acquire an exclusive lease on paths.
      *
-     * Leases all of the paths or none. Two leases of one repo overlap when they name the same path, or one names a folder that the other's
-     * path is in. While a lease is held and has not expired no overlapping one is given, not even to its own holder.
+     * Leases all of the paths, or none. Two leases in a repository overlap if they share a path, or if one has a directory that contains a
+     * path of the other. While a lease is held and unexpired, no overlapping lease is granted, even to the same holder.
      *
-     * With `wait_seconds` the call waits for what stands in its way. Waiting calls are served in the order in which they came: nobody, waiting
-     * or not, gets a path that an earlier one still waits for. Set the client's own time-out above `wait_seconds`. A client that closes its
-     * connection waits no longer.
+     * With `wait_seconds`, the call waits for conflicting leases to end. Waiting calls are served in arrival order: no call is granted a
+     * path that an earlier call is still waiting for. Set the client timeout higher than `wait_seconds`. Closing the connection cancels
+     * the wait.
      *
-     * With `request_id` the call is safe to repeat: while the lease that this holder got under the same id is held, it is answered again,
-     * unchanged, with status 200.
+     * `request_id` makes the call idempotent. A retry by the same holder with the same ID returns the same lease, unchanged and with
+     * status 200, while the lease is held.
      *
      *
-     * After a lost answer the call is repeated by itself.
+     * If the response is lost, the request is retried automatically.
      *
-     * Servers before release 1.5.0 do not have it.
+     * Requires server 1.5.0 or later.
      *
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid.
-     * - `permission_denied`: The credential is without the scope `work`.
-     * - `invalid_argument`: A field is missing, malformed or out of range, a path is none or comes twice, the paths are too much together, or the `request_id`
-     * was used for other paths whose lease is held; `errors` names the field.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `work` scope.
+     * - `invalid_argument`: A field is missing, malformed or out of range, a path is invalid or duplicated, the paths exceed the total size limit, or the
+     * `request_id` belongs to a held lease on different paths; `errors` identifies the field.
      *
-     * - `failed_precondition`: An overlapping lease is held, or is waited for since before this call; the detail says by whom and until when. Nothing was leased.
+     * - `failed_precondition`: An overlapping lease is held, or an earlier call is waiting for one. The detail reports the holder and the expiry time. Nothing
+     * was leased.
      *
-     * - `resource_exhausted`: As many paths are waited for already as the server keeps in mind.
-     * - `unavailable`: The database cannot be reached, or the server stops while the call waits. With `request_id` the call is safe to repeat.
+     * - `resource_exhausted`: The server has reached its limit on the paths that calls can wait for.
+     * - `unavailable`: The database is unreachable, or the server shut down during the wait. With `request_id`, the call is safe to retry.
      */
     acquireLease(request, options = {}) {
         return this.#caller.json({
@@ -822,21 +827,21 @@ export class Operations {
         }, messages.LeaseFromJSON);
     }
     /**
-     * List the leases of a repo, newest first.
+     * List the leases of a repository, newest first.
      *
-     * Answers one page, newest first: those that are held and those that ended. A page may hold fewer than `page_size`, where their paths
-     * are long. Leases that are given while one pages do not move the pages: follow `next_page_token` until it is absent.
+     * Returns one page of current and past leases, newest first. A page can have fewer than `page_size` leases if their paths are long.
+     * Follow `next_page_token` until it is absent; new leases do not shift the pages.
      *
      *
-     * `await` gives one page; `for await` gives every item, page after page.
+     * `await` returns one page; `for await` yields the items of all pages.
      *
-     * Servers before release 1.5.0 do not have it.
+     * Requires server 1.5.0 or later.
      *
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid.
-     * - `permission_denied`: The credential is without the scope `read`.
-     * - `invalid_argument`: A parameter is missing, malformed or out of range, or the page token was not made by this operation.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `read` scope.
+     * - `invalid_argument`: A parameter is missing, malformed or out of range, or the page token was not issued by this operation.
      */
     listLeases(query, options = {}) {
         const page = { items: 'leases', next: 'next_page_token', parameter: 'page_token' };
@@ -850,24 +855,24 @@ export class Operations {
         }, messages.ListLeasesResponseFromJSON, page);
     }
     /**
-     * Give a lease back.
+     * Release a file lease.
      *
-     * Ends the lease; its paths can be leased again at once. A lease that its holder has released before is answered as it is, so the call is
-     * safe to repeat.
+     * Ends the lease and makes its paths available immediately. The call is idempotent: if the holder has already released the lease, the
+     * lease is returned unchanged.
      *
      *
-     * After a lost answer the call is repeated by itself.
+     * If the response is lost, the request is retried automatically.
      *
-     * Servers before release 1.5.0 do not have it.
+     * Requires server 1.5.0 or later.
      *
-     * @param leaseId The `lease_id` that acquireLease answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid.
-     * - `permission_denied`: The credential is without the scope `work`.
-     * - `invalid_argument`: A field is missing, malformed or out of range; `errors` names it.
-     * - `not_found`: No lease has this id.
-     * - `failed_precondition`: The caller does not hold the lease (any more).
+     * @param leaseId The `lease_id` returned by acquireLease, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `work` scope.
+     * - `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field.
+     * - `not_found`: No lease has this ID.
+     * - `failed_precondition`: The caller does not currently hold the lease.
      */
     releaseLease(leaseId, request, options = {}) {
         return this.#caller.json({
@@ -881,24 +886,25 @@ export class Operations {
         }, messages.LeaseFromJSON);
     }
     /**
-     * Keep a lease.
+     * Renew a file lease.
      *
-     * Lets the lease expire later, counted from the moment this call is applied. A lease that has expired, but that no overlapping one was
-     * given since, is still its holder's and is kept; unless it was among so many in the way of an acquire that they were ended in steps.
+     * Extends the lease from the moment the call is applied. The holder can still renew an expired lease if no overlapping lease has been
+     * granted since. The exception is a lease that the server ended while clearing, in batches, a large number of expired leases for an
+     * acquire call.
      *
      *
-     * After a lost answer the call is repeated by itself.
+     * If the response is lost, the request is retried automatically.
      *
-     * Servers before release 1.5.0 do not have it.
+     * Requires server 1.5.0 or later.
      *
-     * @param leaseId The `lease_id` that acquireLease answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid.
-     * - `permission_denied`: The credential is without the scope `work`.
-     * - `invalid_argument`: A field is missing, malformed or out of range; `errors` names it.
-     * - `not_found`: No lease has this id.
-     * - `failed_precondition`: The caller does not hold the lease (any more). Stop changing its files.
+     * @param leaseId The `lease_id` returned by acquireLease, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `work` scope.
+     * - `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field.
+     * - `not_found`: No lease has this ID.
+     * - `failed_precondition`: The caller does not currently hold the lease. Stop changing its files.
      */
     renewLease(leaseId, request, options = {}) {
         return this.#caller.json({
@@ -912,19 +918,19 @@ export class Operations {
         }, messages.LeaseFromJSON);
     }
     /**
-     * Read a queue.
+     * Get a queue.
      *
-     * Answers the queue with its depth by state, the age of its oldest claimable job and, since 1.2.0, who called for its jobs without a
-     * fencing token.
+     * Returns the queue, its job counts by state and the age of its oldest claimable job. Since 1.2.0 the response also lists the workers
+     * that made calls without a fencing token.
      *
      *
      * @param queue The name of the queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-     * - `permission_denied`: The credential is without the scope `read`, or is not for a queue that the call names (since 1.4.0).
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
+     * - `permission_denied`: The credential lacks the `read` scope or access to a queue in the request (since 1.4.0).
      * - `invalid_argument`: The `queue` in the path is malformed.
-     * - `not_found`: No job was ever put on a queue of this name.
+     * - `not_found`: The queue does not exist.
      */
     getQueue(queue, options = {}) {
         return this.#caller.json({
@@ -938,16 +944,16 @@ export class Operations {
     /**
      * List queues by name.
      *
-     * Answers one page of queues with their depth, in the order of their names; of a credential for some queues only, those.
+     * Returns one page of queues with their depths, sorted by name. A credential restricted to specific queues sees only those queues.
      *
      *
-     * `await` gives one page; `for await` gives every item, page after page.
+     * `await` returns one page; `for await` yields the items of all pages.
      *
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-     * - `permission_denied`: The credential is without the scope `read` (since 1.4.0).
-     * - `invalid_argument`: A parameter is malformed or out of range, or the page token was not made by this operation.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
+     * - `permission_denied`: The credential lacks the `read` scope (since 1.4.0).
+     * - `invalid_argument`: A parameter is malformed or out of range, or the page token was not issued by this operation.
      */
     listQueues(query = {}, options = {}) {
         const page = { items: 'queues', next: 'next_page_token', parameter: 'page_token' };
@@ -961,26 +967,26 @@ export class Operations {
         }, messages.ListQueuesResponseFromJSON, page);
     }
     /**
-     * Pause or resume a queue, require fencing tokens or attestations.
+     * Pause, resume or configure a queue.
      *
-     * Changes what the request names and leaves the rest, all of it or nothing. A paused queue takes new jobs and gives none; claims that are
-     * held go on. A queue that requires fencing tokens refuses calls of holders without one from then on; `unfenced_calls` tells before
-     * whom that would hit. What a queue requires of attestations holds for the completions that come from then on; `attestation_faults` tells
-     * before whose would be refused (since 1.6.0). What calls must carry can be said before the first job of a queue, which it makes (since 1.4.0).
+     * Atomically updates the specified settings and leaves the others unchanged. A paused queue accepts new jobs but allows no new claims;
+     * existing claims continue. Fencing and attestation requirements apply to all subsequent calls. Before you enable them, check
+     * `unfenced_calls` and `attestation_faults` (since 1.6.0) to see which workers would be rejected. Setting a requirement creates the
+     * queue if it does not exist (since 1.4.0).
      *
-     * A pause or a limit is answered once the claims that were under way have ended, so that `depth` counts their jobs. That wait takes
-     * 3 seconds at most, and a claim that outlasts it may still be given jobs (since 1.8.0).
+     * A call that pauses the queue or sets a limit waits for in-flight claim requests, so that `depth` includes their jobs. It waits at
+     * most 3 seconds, and a claim request that takes longer may still receive jobs (since 1.8.0).
      *
      *
-     * After a lost answer the call is repeated by itself.
+     * If the response is lost, the request is retried automatically.
      *
      * @param queue The name of the queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid (since 1.4.0).
-     * - `permission_denied`: The credential is without the scope `operate`, or is not for a queue that the call names (since 1.4.0).
-     * - `invalid_argument`: A field is malformed; `errors` names it.
-     * - `not_found`: No job was ever put on a queue of this name, and the request sets nothing, or `paused` alone.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
+     * - `permission_denied`: The credential lacks the `operate` scope or access to a queue in the request (since 1.4.0).
+     * - `invalid_argument`: A field is malformed; `errors` identifies the field.
+     * - `not_found`: The queue does not exist, and the request is empty or sets only `paused`.
      */
     updateQueue(queue, request, options = {}) {
         return this.#caller.json({
@@ -994,19 +1000,19 @@ export class Operations {
         }, messages.QueueFromJSON);
     }
     /**
-     * Read a schedule.
+     * Get a schedule.
      *
-     * Answers the schedule with its next runs.
+     * Returns the schedule and its next run times.
      *
-     * Servers before release 1.7.0 do not have it.
+     * Requires server 1.7.0 or later.
      *
      * @param schedule The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid.
-     * - `permission_denied`: The credential is without the scope `read`.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `read` scope.
      * - `invalid_argument`: The `schedule` in the path is malformed.
-     * - `not_found`: There is no schedule of this name, or none for a queue of the credential.
+     * - `not_found`: The schedule does not exist, or the credential has no access to its queue.
      */
     getSchedule(schedule, options = {}) {
         return this.#caller.json({
@@ -1020,17 +1026,17 @@ export class Operations {
     /**
      * List schedules by name.
      *
-     * Answers one page of schedules, in the order of their names; of a credential for some queues only, those of these queues.
+     * Returns one page of schedules, sorted by name. A credential restricted to specific queues sees only the schedules of those queues.
      *
-     * `await` gives one page; `for await` gives every item, page after page.
+     * `await` returns one page; `for await` yields the items of all pages.
      *
-     * Servers before release 1.7.0 do not have it.
+     * Requires server 1.7.0 or later.
      *
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid.
-     * - `permission_denied`: The credential is without the scope `read`.
-     * - `invalid_argument`: A parameter is malformed or out of range, or the page token was not made by this operation.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `read` scope.
+     * - `invalid_argument`: A parameter is malformed or out of range, or the page token was not issued by this operation.
      */
     listSchedules(query = {}, options = {}) {
         const page = { items: 'schedules', next: 'next_page_token', parameter: 'page_token' };
@@ -1046,19 +1052,19 @@ export class Operations {
     /**
      * Remove a schedule.
      *
-     * No job is enqueued by it any more; those that were stay. Answers the schedule as it was.
+     * Deletes the schedule and returns its last state. Jobs that were already enqueued are not affected.
      *
-     * After a lost answer the call is not repeated: read what became of it.
+     * If the response is lost, the request is not retried; read the current state to see whether it took effect.
      *
-     * Servers before release 1.7.0 do not have it.
+     * Requires server 1.7.0 or later.
      *
      * @param schedule The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid.
-     * - `permission_denied`: The credential is without the scope `enqueue`.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `enqueue` scope.
      * - `invalid_argument`: The `schedule` in the path is malformed.
-     * - `not_found`: There is no schedule of this name, or none for a queue of the credential.
+     * - `not_found`: The schedule does not exist, or the credential has no access to its queue.
      */
     removeSchedule(schedule, options = {}) {
         return this.#caller.json({
@@ -1071,24 +1077,25 @@ export class Operations {
         }, messages.ScheduleFromJSON);
     }
     /**
-     * Enqueue a job at set times.
+     * Create or update a cron schedule.
      *
-     * Makes a schedule, or changes what the request names of one and leaves the rest. At each time of `cron` one job like `job` is enqueued, once
-     * however many servers share the database; its `run_at` is that time. With a `unique_key` in it no job is enqueued while the one before has not ended.
-     * A run that is due and not enqueued yet is left out where `job` is changed and the new times do not have it (since 1.8.0).
+     * Creates a schedule, or updates the specified fields of an existing one. At each time that matches `cron`, one job is enqueued from
+     * the `job` template, however many servers share the database. The job's `run_at` is the scheduled time. If the template has a
+     * `unique_key`, no job is enqueued while the previous one is unfinished. A run that is due but not yet enqueued is skipped if the
+     * update changes `job` and the new times do not include that run (since 1.8.0).
      *
      *
-     * After a lost answer the call is repeated by itself.
+     * If the response is lost, the request is retried automatically.
      *
-     * Servers before release 1.7.0 do not have it.
+     * Requires server 1.7.0 or later.
      *
      * @param schedule The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid.
-     * - `permission_denied`: The credential is without the scope `enqueue`, or is not for a queue that the call names.
-     * - `invalid_argument`: A field is malformed, or `cron` or `job` is missing for a new schedule; `errors` names it.
-     * - `payload_too_large`: The payload is larger than 256 KiB, or the body than 4 MiB.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `enqueue` scope or access to a queue in the request.
+     * - `invalid_argument`: A field is malformed, or `cron` or `job` is missing for a new schedule; `errors` identifies the field.
+     * - `payload_too_large`: The payload exceeds 256 KiB, or the body exceeds 4 MiB.
      */
     updateSchedule(schedule, request, options = {}) {
         return this.#caller.json({
@@ -1102,19 +1109,19 @@ export class Operations {
         }, messages.ScheduleFromJSON);
     }
     /**
-     * Read a webhook.
+     * Get a webhook.
      *
-     * Answers how far its deliveries have come, and why the last one failed.
+     * Returns the webhook with its delivery position and last delivery error.
      *
-     * Servers before release 1.7.0 do not have it.
+     * Requires server 1.7.0 or later.
      *
      * @param webhook The name of a webhook, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid.
-     * - `permission_denied`: The credential is without the scope `operate`.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `operate` scope.
      * - `invalid_argument`: The `webhook` in the path is malformed.
-     * - `not_found`: There is no webhook of this name, or none for a queue of the credential.
+     * - `not_found`: The webhook does not exist, or the credential has no access to its queue.
      */
     getWebhook(webhook, options = {}) {
         return this.#caller.json({
@@ -1128,19 +1135,19 @@ export class Operations {
     /**
      * List webhooks by name.
      *
-     * Answers one page of webhooks; of a credential for some queues only, those of these queues. An address can be a secret, so `read` is not
-     * enough.
+     * Returns one page of webhooks. A credential restricted to specific queues sees only the webhooks of those queues. A webhook URL can
+     * be a secret, so the `read` scope is not sufficient.
      *
      *
-     * `await` gives one page; `for await` gives every item, page after page.
+     * `await` returns one page; `for await` yields the items of all pages.
      *
-     * Servers before release 1.7.0 do not have it.
+     * Requires server 1.7.0 or later.
      *
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid.
-     * - `permission_denied`: The credential is without the scope `operate`.
-     * - `invalid_argument`: A parameter is malformed or out of range, or the page token was not made by this operation.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `operate` scope.
+     * - `invalid_argument`: A parameter is malformed or out of range, or the page token was not issued by this operation.
      */
     listWebhooks(query = {}, options = {}) {
         const page = { items: 'webhooks', next: 'next_page_token', parameter: 'page_token' };
@@ -1156,19 +1163,19 @@ export class Operations {
     /**
      * Remove a webhook.
      *
-     * Nothing more is sent by it, but for an event that is on its way. Answers the webhook as it was.
+     * Deletes the webhook and returns its last state. A delivery that is in flight may still arrive.
      *
-     * After a lost answer the call is not repeated: read what became of it.
+     * If the response is lost, the request is not retried; read the current state to see whether it took effect.
      *
-     * Servers before release 1.7.0 do not have it.
+     * Requires server 1.7.0 or later.
      *
      * @param webhook The name of a webhook, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid.
-     * - `permission_denied`: The credential is without the scope `operate`.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `operate` scope.
      * - `invalid_argument`: The `webhook` in the path is malformed.
-     * - `not_found`: There is no webhook of this name, or none for a queue of the credential.
+     * - `not_found`: The webhook does not exist, or the credential has no access to its queue.
      */
     removeWebhook(webhook, options = {}) {
         return this.#caller.json({
@@ -1181,27 +1188,27 @@ export class Operations {
         }, messages.WebhookFromJSON);
     }
     /**
-     * Have events sent to an address.
+     * Create or update a webhook.
      *
-     * Makes a webhook, or changes what the request names of one and leaves the rest. Each event is sent as a POST of JSON, `{"type": kind,
-     * "timestamp": at, "data": AuditEvent}`, signed as Standard Webhooks says: in their order, one at a time, at least once, and always with the
-     * same `webhook-id`.
+     * Creates a webhook, or updates the specified fields of an existing one. Each event is sent as a JSON POST,
+     * `{"type": kind, "timestamp": at, "data": AuditEvent}`, signed according to Standard Webhooks. Events are delivered in order, one at
+     * a time and at least once. Every delivery of an event has the same `webhook-id`.
      *
-     * An event that is not answered with 2xx within 10 seconds is sent again after a second, then after twice as long each time up to an hour, and
-     * those behind it wait; for longer where `Retry-After` asks for that, an hour at most. 410 pauses the webhook. A redirect is not
-     * followed. Any call of this operation ends the wait.
+     * If the receiver does not return 2xx within 10 seconds, the event is retried and later events wait. The delay starts at one second
+     * and doubles up to an hour. `Retry-After` can extend the delay, also up to an hour. Status 410 pauses the webhook. Redirects are not
+     * followed. Any call to this operation cancels the current delay.
      *
      *
-     * After a lost answer the call is repeated by itself.
+     * If the response is lost, the request is retried automatically.
      *
-     * Servers before release 1.7.0 do not have it.
+     * Requires server 1.7.0 or later.
      *
      * @param webhook The name of a webhook, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
-     * @throws NoAnswer when it is not known whether the server did it
-     * @throws AgwpError when the server refused, with one of these as `code` or another that every operation has:
-     * - `unauthenticated`: The call carries no credential where one is required, or one that is not valid.
-     * - `permission_denied`: The credential is without the scope `operate` or not for the queue, or the server may not send to this address.
-     * - `invalid_argument`: A field is malformed, or `url` or `secret` is missing for a new webhook; `errors` names it.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `operate` scope or access to the queue, or the server is not allowed to send to this URL.
+     * - `invalid_argument`: A field is malformed, or `url` or `secret` is missing for a new webhook; `errors` identifies the field.
      */
     updateWebhook(webhook, request, options = {}) {
         return this.#caller.json({

@@ -64,11 +64,11 @@ export type { Webhook } from './messages.js';
 /** The parameters of listAuditEvents. */
 export interface ListAuditEventsQuery {
     /**
-     * The `seq` after which to begin, 0 to 9007199254740991. Defaults to 0, the beginning.
+     * Return events after this `seq`, 0 to 9007199254740991. Defaults to 0, the start of the log.
      */
     after?: number;
     /**
-     * How many events to answer at most, 1 to 1000. Defaults to 100.
+     * The maximum number of events to return, 1 to 1000. Defaults to 100.
      */
     limit?: number;
 }
@@ -76,7 +76,7 @@ export interface ListAuditEventsQuery {
 /** The parameters of watchEvents. */
 export interface WatchEventsQuery {
     /**
-     * Only events of this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+     * Only events in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
      */
     queue?: string;
     /**
@@ -84,14 +84,16 @@ export interface WatchEventsQuery {
      */
     jobId?: string;
     /**
-     * Only events of these kinds (AuditEvent), separated by commas, 1 to 1024 characters. Without it all but `job_heartbeat`.
+     * Only events of these kinds (see AuditEvent), comma-separated, 1 to 1024 characters. If omitted, all kinds except
+     * `job_heartbeat`.
+     *
      */
     kinds?: string;
     /**
-     * The `seq` after which to begin, 0 to 9007199254740991; 0 is before the oldest that is kept. Without it a job is told of from when it was
-     * enqueued, as far as that is kept, and all else from now on. A call that is repeated has a later now: to miss nothing, begin with one
-     * that does not wait, and go on from its `last_seq`. Without `after` the first event of a job is looked for by its time, which can miss
-     * where the clock of the database was set back or many commits were slow.
+     * Return events after this `seq`, 0 to 9007199254740991; 0 starts at the oldest retained event. If omitted, a watch on a job
+     * starts at the job's oldest retained event, and any other watch starts now. A retry would then start later, so to miss nothing,
+     * first make a call that does not wait and continue from its `last_seq`. Without `after`, a job's first event is located by
+     * timestamp, which can miss events if the database clock was set back or many commits were slow.
      *
      */
     after?: number;
@@ -104,15 +106,15 @@ export interface WatchEventsQuery {
 /** The parameters of listIntegrations. */
 export interface ListIntegrationsQuery {
     /**
-     * Only integrations of this repo, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. An unknown repo has none.
+     * Only integrations in this repository, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. An unknown repository has none.
      */
     repo: string;
     /**
-     * How many integrations a page holds at most, 1 to 1000; fewer when they have many paths. Defaults to 100.
+     * The maximum number of integrations per page, 1 to 1000. Pages are shorter if the entries have many paths. Defaults to 100.
      */
     pageSize?: number;
     /**
-     * The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
+     * The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
      */
     pageToken?: string;
 }
@@ -120,13 +122,13 @@ export interface ListIntegrationsQuery {
 /** The parameters of countJobs. */
 export interface CountJobsQuery {
     /**
-     * One of `state`, `queue`, `outcome`, `error_reason`, `worker` and `label`, by which a job counts once for each of its labels.
-     * Defaults to state.
+     * The field to group by: `state`, `queue`, `outcome`, `error_reason`, `worker` or `label`. With `label`, a job counts once for
+     * each of its labels. Defaults to state.
      *
      */
     groupBy?: string;
     /**
-     * Only jobs of this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. An unknown queue has no jobs.
+     * Only jobs in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. An unknown queue has no jobs.
      */
     queue?: string;
     /**
@@ -134,21 +136,23 @@ export interface CountJobsQuery {
      */
     state?: string;
     /**
-     * The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
+     * The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
      */
     pageToken?: string;
     /**
-     * Only jobs with all of these labels, 1 to 2063 characters: up to 16, separated by commas, each as EnqueueJobRequest has it.
+     * Only jobs with all of these labels: a comma-separated list of up to 16, 1 to 2063 characters in total. See EnqueueJobRequest for
+     * the label format.
+     *
      */
     labels?: string;
     /**
-     * Only jobs whose `claimed_by` is this worker, so none that was queued again or cancelled since. By the label that it gave, 1 to 128
-     * characters of `A-Z a-z 0-9 . _ : / @ -`.
+     * Only jobs whose `claimed_by` has this worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Jobs that have since been
+     * requeued or cancelled do not match.
      *
      */
     worker?: string;
     /**
-     * Only jobs that were completed with this outcome, `passed` or `failed`.
+     * Only jobs completed with this outcome, `passed` or `failed`.
      */
     outcome?: string;
     /**
@@ -156,15 +160,16 @@ export interface CountJobsQuery {
      */
     errorReason?: string;
     /**
-     * Only jobs whose summary or last error contains this text, 1 to 256 characters; A to Z in either case.
+     * Only jobs whose summary or last error contains this string, 1 to 256 characters. Matching is case-insensitive for ASCII letters.
+     *
      */
     text?: string;
     /**
-     * Only jobs that were enqueued at this time or later.
+     * Only jobs enqueued at this time or later.
      */
     createdAfter?: Date;
     /**
-     * Only jobs that were enqueued before this time.
+     * Only jobs enqueued before this time.
      */
     createdBefore?: Date;
 }
@@ -172,8 +177,8 @@ export interface CountJobsQuery {
 /** The parameters of getJob. */
 export interface GetJobQuery {
     /**
-     * Seconds to wait for the job to end, 0 to 60. Defaults to 0, which does not wait.
-     * Servers before release 1.7.0 ignore it.
+     * Seconds to wait for the job to finish, 0 to 60. Defaults to 0, which does not wait.
+     * Ignored by servers before 1.7.0.
      */
     waitSeconds?: number;
 }
@@ -181,7 +186,7 @@ export interface GetJobQuery {
 /** The parameters of listJobs. */
 export interface ListJobsQuery {
     /**
-     * Only jobs of this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. An unknown queue has no jobs.
+     * Only jobs in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. An unknown queue has no jobs.
      */
     queue?: string;
     /**
@@ -189,48 +194,53 @@ export interface ListJobsQuery {
      */
     state?: string;
     /**
-     * How many jobs a page holds at most, 1 to 1000; fewer when their payloads, results or other texts are large. Defaults to 100.
+     * The maximum number of jobs per page, 1 to 1000. Pages are shorter if payloads, results or other strings are large.
+     * Defaults to 100.
+     *
      */
     pageSize?: number;
     /**
-     * The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
+     * The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
      */
     pageToken?: string;
     /**
-     * Only jobs with all of these labels, 1 to 2063 characters: up to 16, separated by commas, each as EnqueueJobRequest has it.
-     * Servers before release 1.7.0 ignore it.
+     * Only jobs with all of these labels: a comma-separated list of up to 16, 1 to 2063 characters in total. See EnqueueJobRequest for
+     * the label format.
+     *
+     * Ignored by servers before 1.7.0.
      */
     labels?: string;
     /**
-     * Only jobs whose `claimed_by` is this worker, so none that was queued again or cancelled since. By the label that it gave, 1 to 128
-     * characters of `A-Z a-z 0-9 . _ : / @ -`.
+     * Only jobs whose `claimed_by` has this worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Jobs that have since been
+     * requeued or cancelled do not match.
      *
-     * Servers before release 1.7.0 ignore it.
+     * Ignored by servers before 1.7.0.
      */
     worker?: string;
     /**
-     * Only jobs that were completed with this outcome, `passed` or `failed`.
-     * Servers before release 1.7.0 ignore it.
+     * Only jobs completed with this outcome, `passed` or `failed`.
+     * Ignored by servers before 1.7.0.
      */
     outcome?: string;
     /**
      * Only jobs whose `last_error` has this reason, 1 to 256 characters.
-     * Servers before release 1.7.0 ignore it.
+     * Ignored by servers before 1.7.0.
      */
     errorReason?: string;
     /**
-     * Only jobs whose summary or last error contains this text, 1 to 256 characters; A to Z in either case.
-     * Servers before release 1.7.0 ignore it.
+     * Only jobs whose summary or last error contains this string, 1 to 256 characters. Matching is case-insensitive for ASCII letters.
+     *
+     * Ignored by servers before 1.7.0.
      */
     text?: string;
     /**
-     * Only jobs that were enqueued at this time or later.
-     * Servers before release 1.7.0 ignore it.
+     * Only jobs enqueued at this time or later.
+     * Ignored by servers before 1.7.0.
      */
     createdAfter?: Date;
     /**
-     * Only jobs that were enqueued before this time.
-     * Servers before release 1.7.0 ignore it.
+     * Only jobs enqueued before this time.
+     * Ignored by servers before 1.7.0.
      */
     createdBefore?: Date;
 }
@@ -238,15 +248,15 @@ export interface ListJobsQuery {
 /** The parameters of listLeases. */
 export interface ListLeasesQuery {
     /**
-     * Only leases of this repo, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. An unknown repo has none.
+     * Only leases in this repository, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. An unknown repository has none.
      */
     repo: string;
     /**
-     * How many leases a page holds at most, 1 to 1000; fewer when they have many paths. Defaults to 100.
+     * The maximum number of leases per page, 1 to 1000. Pages are shorter if the entries have many paths. Defaults to 100.
      */
     pageSize?: number;
     /**
-     * The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
+     * The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
      */
     pageToken?: string;
 }
@@ -254,11 +264,11 @@ export interface ListLeasesQuery {
 /** The parameters of listQueues. */
 export interface ListQueuesQuery {
     /**
-     * How many queues a page holds at most, 1 to 1000. Defaults to 1000.
+     * The maximum number of queues per page, 1 to 1000. Defaults to 1000.
      */
     pageSize?: number;
     /**
-     * The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
+     * The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
      */
     pageToken?: string;
 }
@@ -266,11 +276,11 @@ export interface ListQueuesQuery {
 /** The parameters of listSchedules. */
 export interface ListSchedulesQuery {
     /**
-     * How many schedules a page holds at most, 1 to 1000; fewer when their payloads are large. Defaults to 100.
+     * The maximum number of schedules per page, 1 to 1000. Pages are shorter if payloads are large. Defaults to 100.
      */
     pageSize?: number;
     /**
-     * The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
+     * The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
      */
     pageToken?: string;
 }
@@ -278,11 +288,11 @@ export interface ListSchedulesQuery {
 /** The parameters of listWebhooks. */
 export interface ListWebhooksQuery {
     /**
-     * How many webhooks a page holds at most, 1 to 1000. Defaults to 100.
+     * The maximum number of webhooks per page, 1 to 1000. Defaults to 100.
      */
     pageSize?: number;
     /**
-     * The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
+     * The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
      */
     pageToken?: string;
 }

@@ -4,7 +4,7 @@ import * as runtime from '../runtime.js';
 import { type WatchEventsResponse } from '../models/WatchEventsResponse.js';
 export interface WatchEventsRequest {
     /**
-     * Only events of this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+     * Only events in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
      */
     queue?: string;
     /**
@@ -12,14 +12,16 @@ export interface WatchEventsRequest {
      */
     jobId?: string;
     /**
-     * Only events of these kinds (AuditEvent), separated by commas, 1 to 1024 characters. Without it all but `job_heartbeat`.
+     * Only events of these kinds (see AuditEvent), comma-separated, 1 to 1024 characters. If omitted, all kinds except
+     * `job_heartbeat`.
+     *
      */
     kinds?: string;
     /**
-     * The `seq` after which to begin, 0 to 9007199254740991; 0 is before the oldest that is kept. Without it a job is told of from when it was
-     * enqueued, as far as that is kept, and all else from now on. A call that is repeated has a later now: to miss nothing, begin with one
-     * that does not wait, and go on from its `last_seq`. Without `after` the first event of a job is looked for by its time, which can miss
-     * where the clock of the database was set back or many commits were slow.
+     * Return events after this `seq`, 0 to 9007199254740991; 0 starts at the oldest retained event. If omitted, a watch on a job
+     * starts at the job's oldest retained event, and any other watch starts now. A retry would then start later, so to miss nothing,
+     * first make a call that does not wait and continue from its `last_seq`. Without `after`, a job's first event is located by
+     * timestamp, which can miss events if the database clock was set back or many commits were slow.
      *
      */
     after?: number;
@@ -37,13 +39,13 @@ export declare class EventsApi extends runtime.BaseAPI {
      */
     watchEventsRequestOpts(requestParameters: WatchEventsRequest): Promise<runtime.RequestOpts>;
     /**
-     * Answers the next events of the audit log that the parameters ask for, in their order, as soon as there are some (long poll). Send `last_seq` of the answer as `after` of the next call, to whichever replica, and none is missed or told twice. A credential for some queues only is told of those. A database that was restored from a backup gives the places since then to other events: its operator says from where to go on.  With `Accept: text/event-stream` the answer is a stream of server-sent events that stays open: each has its `seq` as `id` and an AuditEvent in JSON as `data`. The header `Last-Event-ID` goes before `after`. A comment is sent whenever nothing else was for `wait_seconds`, or for 15 seconds where that is 0. A reader gets no more until it has taken what it was sent, and is cut off when that takes a minute. The stream ends with its credential, and when the server stops or loses its database: connect again. Give an EventSource `after` from the start: some, as that of Firefox, keep no id before their first event, and would miss what happens while they are away.
-     * Follow what happens to a job or a queue
+     * Long-polls for the next audit log events that match the filters, and returns them in order. Pass `last_seq` from the response as `after` in the next call, to any replica, to receive each event exactly once. A credential restricted to specific queues receives only their events. After a restore from backup, later sequence numbers are reused for new events, so ask the operator where to resume.  With `Accept: text/event-stream`, the response is an open stream of Server-Sent Events. Each event has its `seq` as `id` and a JSON AuditEvent as `data`. The `Last-Event-ID` header overrides `after`. The server sends a keep-alive comment after `wait_seconds` of inactivity, or after 15 seconds if that is 0. It sends no more until the client has read the pending data, and disconnects a client that takes a minute to do so. The stream also closes when the credential becomes invalid, or the server stops or loses its database; reconnect to continue. Always set `after` for an EventSource. Some implementations, including Firefox, store no ID before their first event and would miss events while disconnected.
+     * Watch job and queue events
      */
     watchEventsRaw(requestParameters: WatchEventsRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<WatchEventsResponse>>;
     /**
-     * Answers the next events of the audit log that the parameters ask for, in their order, as soon as there are some (long poll). Send `last_seq` of the answer as `after` of the next call, to whichever replica, and none is missed or told twice. A credential for some queues only is told of those. A database that was restored from a backup gives the places since then to other events: its operator says from where to go on.  With `Accept: text/event-stream` the answer is a stream of server-sent events that stays open: each has its `seq` as `id` and an AuditEvent in JSON as `data`. The header `Last-Event-ID` goes before `after`. A comment is sent whenever nothing else was for `wait_seconds`, or for 15 seconds where that is 0. A reader gets no more until it has taken what it was sent, and is cut off when that takes a minute. The stream ends with its credential, and when the server stops or loses its database: connect again. Give an EventSource `after` from the start: some, as that of Firefox, keep no id before their first event, and would miss what happens while they are away.
-     * Follow what happens to a job or a queue
+     * Long-polls for the next audit log events that match the filters, and returns them in order. Pass `last_seq` from the response as `after` in the next call, to any replica, to receive each event exactly once. A credential restricted to specific queues receives only their events. After a restore from backup, later sequence numbers are reused for new events, so ask the operator where to resume.  With `Accept: text/event-stream`, the response is an open stream of Server-Sent Events. Each event has its `seq` as `id` and a JSON AuditEvent as `data`. The `Last-Event-ID` header overrides `after`. The server sends a keep-alive comment after `wait_seconds` of inactivity, or after 15 seconds if that is 0. It sends no more until the client has read the pending data, and disconnects a client that takes a minute to do so. The stream also closes when the credential becomes invalid, or the server stops or loses its database; reconnect to continue. Always set `after` for an EventSource. Some implementations, including Firefox, store no ID before their first event and would miss events while disconnected.
+     * Watch job and queue events
      */
     watchEvents(requestParameters?: WatchEventsRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<WatchEventsResponse>;
 }

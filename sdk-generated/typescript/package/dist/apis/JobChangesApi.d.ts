@@ -11,13 +11,13 @@ export interface ChangeJobsOperationRequest {
 }
 export interface GetJobChangeRequest {
     /**
-     * The `job_change_id` that changeJobs answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * The `job_change_id` returned by changeJobs, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      */
     jobChangeId: string;
 }
 export interface StopJobChangeRequest {
     /**
-     * The `job_change_id` that changeJobs answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * The `job_change_id` returned by changeJobs, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      */
     jobChangeId: string;
 }
@@ -30,13 +30,13 @@ export declare class JobChangesApi extends runtime.BaseAPI {
      */
     changeJobsRequestOpts(requestParameters: ChangeJobsOperationRequest): Promise<runtime.RequestOpts>;
     /**
-     * Does the same to all jobs that the request describes and that were there when it came, in the background: the answer comes at once, and getJobChange tells how far it is. With `dry_run` it only counts them. It goes on when its server stops. Several changes run side by side: wait for the end of one before you begin another of the same jobs.  Unlike other operations it refuses a JSON field that it does not know: a filter that is ignored would change more jobs than were meant.  With `request_id` the call is safe to repeat: the change that the same principal began under this id is answered.
-     * Cancel, retry, release or move many jobs
+     * Starts a background bulk operation on all jobs that match the filters and existed when the request arrived. The call returns immediately; use getJobChange to track progress. With `dry_run`, the jobs are only counted. A bulk operation survives the shutdown of the server that started it. Bulk operations run concurrently, so wait for one to finish before you start another on the same jobs.  Unlike other operations, changeJobs rejects unknown JSON fields, because an ignored filter would change more jobs than intended.  `request_id` makes the call idempotent. A retry by the same principal with the same ID returns the original bulk operation.
+     * Cancel, retry, release or move jobs in bulk
      */
     changeJobsRaw(requestParameters: ChangeJobsOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<JobChange>>;
     /**
-     * Does the same to all jobs that the request describes and that were there when it came, in the background: the answer comes at once, and getJobChange tells how far it is. With `dry_run` it only counts them. It goes on when its server stops. Several changes run side by side: wait for the end of one before you begin another of the same jobs.  Unlike other operations it refuses a JSON field that it does not know: a filter that is ignored would change more jobs than were meant.  With `request_id` the call is safe to repeat: the change that the same principal began under this id is answered.
-     * Cancel, retry, release or move many jobs
+     * Starts a background bulk operation on all jobs that match the filters and existed when the request arrived. The call returns immediately; use getJobChange to track progress. With `dry_run`, the jobs are only counted. A bulk operation survives the shutdown of the server that started it. Bulk operations run concurrently, so wait for one to finish before you start another on the same jobs.  Unlike other operations, changeJobs rejects unknown JSON fields, because an ignored filter would change more jobs than intended.  `request_id` makes the call idempotent. A retry by the same principal with the same ID returns the original bulk operation.
+     * Cancel, retry, release or move jobs in bulk
      */
     changeJobs(requestParameters: ChangeJobsOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<JobChange>;
     /**
@@ -44,13 +44,13 @@ export declare class JobChangesApi extends runtime.BaseAPI {
      */
     getJobChangeRequestOpts(requestParameters: GetJobChangeRequest): Promise<runtime.RequestOpts>;
     /**
-     * Answers how many jobs were found and changed so far.
-     * Read how far a change of many jobs is
+     * Returns the number of jobs found and changed so far.
+     * Get the progress of a bulk operation
      */
     getJobChangeRaw(requestParameters: GetJobChangeRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<JobChange>>;
     /**
-     * Answers how many jobs were found and changed so far.
-     * Read how far a change of many jobs is
+     * Returns the number of jobs found and changed so far.
+     * Get the progress of a bulk operation
      */
     getJobChange(requestParameters: GetJobChangeRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<JobChange>;
     /**
@@ -58,13 +58,13 @@ export declare class JobChangesApi extends runtime.BaseAPI {
      */
     stopJobChangeRequestOpts(requestParameters: StopJobChangeRequest): Promise<runtime.RequestOpts>;
     /**
-     * No more jobs are changed; those that were stay as they are.
-     * Stop a change of many jobs
+     * Stops the bulk operation. Changes already made are not rolled back.
+     * Stop a bulk operation
      */
     stopJobChangeRaw(requestParameters: StopJobChangeRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<JobChange>>;
     /**
-     * No more jobs are changed; those that were stay as they are.
-     * Stop a change of many jobs
+     * Stops the bulk operation. Changes already made are not rolled back.
+     * Stop a bulk operation
      */
     stopJobChange(requestParameters: StopJobChangeRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<JobChange>;
 }

@@ -36,8 +36,8 @@ export class JobChangesApi extends runtime.BaseAPI {
         };
     }
     /**
-     * Does the same to all jobs that the request describes and that were there when it came, in the background: the answer comes at once, and getJobChange tells how far it is. With `dry_run` it only counts them. It goes on when its server stops. Several changes run side by side: wait for the end of one before you begin another of the same jobs.  Unlike other operations it refuses a JSON field that it does not know: a filter that is ignored would change more jobs than were meant.  With `request_id` the call is safe to repeat: the change that the same principal began under this id is answered.
-     * Cancel, retry, release or move many jobs
+     * Starts a background bulk operation on all jobs that match the filters and existed when the request arrived. The call returns immediately; use getJobChange to track progress. With `dry_run`, the jobs are only counted. A bulk operation survives the shutdown of the server that started it. Bulk operations run concurrently, so wait for one to finish before you start another on the same jobs.  Unlike other operations, changeJobs rejects unknown JSON fields, because an ignored filter would change more jobs than intended.  `request_id` makes the call idempotent. A retry by the same principal with the same ID returns the original bulk operation.
+     * Cancel, retry, release or move jobs in bulk
      */
     async changeJobsRaw(requestParameters, initOverrides) {
         const requestOptions = await this.changeJobsRequestOpts(requestParameters);
@@ -45,8 +45,8 @@ export class JobChangesApi extends runtime.BaseAPI {
         return new runtime.JSONApiResponse(response, (jsonValue) => JobChangeFromJSON(jsonValue));
     }
     /**
-     * Does the same to all jobs that the request describes and that were there when it came, in the background: the answer comes at once, and getJobChange tells how far it is. With `dry_run` it only counts them. It goes on when its server stops. Several changes run side by side: wait for the end of one before you begin another of the same jobs.  Unlike other operations it refuses a JSON field that it does not know: a filter that is ignored would change more jobs than were meant.  With `request_id` the call is safe to repeat: the change that the same principal began under this id is answered.
-     * Cancel, retry, release or move many jobs
+     * Starts a background bulk operation on all jobs that match the filters and existed when the request arrived. The call returns immediately; use getJobChange to track progress. With `dry_run`, the jobs are only counted. A bulk operation survives the shutdown of the server that started it. Bulk operations run concurrently, so wait for one to finish before you start another on the same jobs.  Unlike other operations, changeJobs rejects unknown JSON fields, because an ignored filter would change more jobs than intended.  `request_id` makes the call idempotent. A retry by the same principal with the same ID returns the original bulk operation.
+     * Cancel, retry, release or move jobs in bulk
      */
     async changeJobs(requestParameters, initOverrides) {
         const response = await this.changeJobsRaw(requestParameters, initOverrides);
@@ -78,8 +78,8 @@ export class JobChangesApi extends runtime.BaseAPI {
         };
     }
     /**
-     * Answers how many jobs were found and changed so far.
-     * Read how far a change of many jobs is
+     * Returns the number of jobs found and changed so far.
+     * Get the progress of a bulk operation
      */
     async getJobChangeRaw(requestParameters, initOverrides) {
         const requestOptions = await this.getJobChangeRequestOpts(requestParameters);
@@ -87,8 +87,8 @@ export class JobChangesApi extends runtime.BaseAPI {
         return new runtime.JSONApiResponse(response, (jsonValue) => JobChangeFromJSON(jsonValue));
     }
     /**
-     * Answers how many jobs were found and changed so far.
-     * Read how far a change of many jobs is
+     * Returns the number of jobs found and changed so far.
+     * Get the progress of a bulk operation
      */
     async getJobChange(requestParameters, initOverrides) {
         const response = await this.getJobChangeRaw(requestParameters, initOverrides);
@@ -120,8 +120,8 @@ export class JobChangesApi extends runtime.BaseAPI {
         };
     }
     /**
-     * No more jobs are changed; those that were stay as they are.
-     * Stop a change of many jobs
+     * Stops the bulk operation. Changes already made are not rolled back.
+     * Stop a bulk operation
      */
     async stopJobChangeRaw(requestParameters, initOverrides) {
         const requestOptions = await this.stopJobChangeRequestOpts(requestParameters);
@@ -129,8 +129,8 @@ export class JobChangesApi extends runtime.BaseAPI {
         return new runtime.JSONApiResponse(response, (jsonValue) => JobChangeFromJSON(jsonValue));
     }
     /**
-     * No more jobs are changed; those that were stay as they are.
-     * Stop a change of many jobs
+     * Stops the bulk operation. Changes already made are not rolled back.
+     * Stop a bulk operation
      */
     async stopJobChange(requestParameters, initOverrides) {
         const response = await this.stopJobChangeRaw(requestParameters, initOverrides);

@@ -14,21 +14,21 @@ export interface AcquireLeaseOperationRequest {
 }
 export interface ListLeasesRequest {
     /**
-     * Only leases of this repo, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. An unknown repo has none.
+     * Only leases in this repository, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. An unknown repository has none.
      */
     repo: string;
     /**
-     * How many leases a page holds at most, 1 to 1000; fewer when they have many paths. Defaults to 100.
+     * The maximum number of leases per page, 1 to 1000. Pages are shorter if the entries have many paths. Defaults to 100.
      */
     pageSize?: number;
     /**
-     * The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
+     * The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
      */
     pageToken?: string;
 }
 export interface ReleaseLeaseOperationRequest {
     /**
-     * The `lease_id` that acquireLease answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * The `lease_id` returned by acquireLease, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      */
     leaseId: string;
     /**
@@ -38,7 +38,7 @@ export interface ReleaseLeaseOperationRequest {
 }
 export interface RenewLeaseOperationRequest {
     /**
-     * The `lease_id` that acquireLease answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * The `lease_id` returned by acquireLease, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      */
     leaseId: string;
     /**
@@ -55,13 +55,13 @@ export declare class LeasesApi extends runtime.BaseAPI {
      */
     acquireLeaseRequestOpts(requestParameters: AcquireLeaseOperationRequest): Promise<runtime.RequestOpts>;
     /**
-     * Leases all of the paths or none. Two leases of one repo overlap when they name the same path, or one names a folder that the other\'s path is in. While a lease is held and has not expired no overlapping one is given, not even to its own holder.  With `wait_seconds` the call waits for what stands in its way. Waiting calls are served in the order in which they came: nobody, waiting or not, gets a path that an earlier one still waits for. Set the client\'s own time-out above `wait_seconds`. A client that closes its connection waits no longer.  With `request_id` the call is safe to repeat: while the lease that this holder got under the same id is held, it is answered again, unchanged, with status 200.
-     * Lease paths exclusively
+     * Leases all of the paths, or none. Two leases in a repository overlap if they share a path, or if one has a directory that contains a path of the other. While a lease is held and unexpired, no overlapping lease is granted, even to the same holder.  With `wait_seconds`, the call waits for conflicting leases to end. Waiting calls are served in arrival order: no call is granted a path that an earlier call is still waiting for. Set the client timeout higher than `wait_seconds`. Closing the connection cancels the wait.  `request_id` makes the call idempotent. A retry by the same holder with the same ID returns the same lease, unchanged and with status 200, while the lease is held.
+     * Acquire an exclusive lease on paths
      */
     acquireLeaseRaw(requestParameters: AcquireLeaseOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Lease>>;
     /**
-     * Leases all of the paths or none. Two leases of one repo overlap when they name the same path, or one names a folder that the other\'s path is in. While a lease is held and has not expired no overlapping one is given, not even to its own holder.  With `wait_seconds` the call waits for what stands in its way. Waiting calls are served in the order in which they came: nobody, waiting or not, gets a path that an earlier one still waits for. Set the client\'s own time-out above `wait_seconds`. A client that closes its connection waits no longer.  With `request_id` the call is safe to repeat: while the lease that this holder got under the same id is held, it is answered again, unchanged, with status 200.
-     * Lease paths exclusively
+     * Leases all of the paths, or none. Two leases in a repository overlap if they share a path, or if one has a directory that contains a path of the other. While a lease is held and unexpired, no overlapping lease is granted, even to the same holder.  With `wait_seconds`, the call waits for conflicting leases to end. Waiting calls are served in arrival order: no call is granted a path that an earlier call is still waiting for. Set the client timeout higher than `wait_seconds`. Closing the connection cancels the wait.  `request_id` makes the call idempotent. A retry by the same holder with the same ID returns the same lease, unchanged and with status 200, while the lease is held.
+     * Acquire an exclusive lease on paths
      */
     acquireLease(requestParameters: AcquireLeaseOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Lease>;
     /**
@@ -69,13 +69,13 @@ export declare class LeasesApi extends runtime.BaseAPI {
      */
     listLeasesRequestOpts(requestParameters: ListLeasesRequest): Promise<runtime.RequestOpts>;
     /**
-     * Answers one page, newest first: those that are held and those that ended. A page may hold fewer than `page_size`, where their paths are long. Leases that are given while one pages do not move the pages: follow `next_page_token` until it is absent.
-     * List the leases of a repo, newest first
+     * Returns one page of current and past leases, newest first. A page can have fewer than `page_size` leases if their paths are long. Follow `next_page_token` until it is absent; new leases do not shift the pages.
+     * List the leases of a repository, newest first
      */
     listLeasesRaw(requestParameters: ListLeasesRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<ListLeasesResponse>>;
     /**
-     * Answers one page, newest first: those that are held and those that ended. A page may hold fewer than `page_size`, where their paths are long. Leases that are given while one pages do not move the pages: follow `next_page_token` until it is absent.
-     * List the leases of a repo, newest first
+     * Returns one page of current and past leases, newest first. A page can have fewer than `page_size` leases if their paths are long. Follow `next_page_token` until it is absent; new leases do not shift the pages.
+     * List the leases of a repository, newest first
      */
     listLeases(requestParameters: ListLeasesRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<ListLeasesResponse>;
     /**
@@ -83,13 +83,13 @@ export declare class LeasesApi extends runtime.BaseAPI {
      */
     releaseLeaseRequestOpts(requestParameters: ReleaseLeaseOperationRequest): Promise<runtime.RequestOpts>;
     /**
-     * Ends the lease; its paths can be leased again at once. A lease that its holder has released before is answered as it is, so the call is safe to repeat.
-     * Give a lease back
+     * Ends the lease and makes its paths available immediately. The call is idempotent: if the holder has already released the lease, the lease is returned unchanged.
+     * Release a file lease
      */
     releaseLeaseRaw(requestParameters: ReleaseLeaseOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Lease>>;
     /**
-     * Ends the lease; its paths can be leased again at once. A lease that its holder has released before is answered as it is, so the call is safe to repeat.
-     * Give a lease back
+     * Ends the lease and makes its paths available immediately. The call is idempotent: if the holder has already released the lease, the lease is returned unchanged.
+     * Release a file lease
      */
     releaseLease(requestParameters: ReleaseLeaseOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Lease>;
     /**
@@ -97,13 +97,13 @@ export declare class LeasesApi extends runtime.BaseAPI {
      */
     renewLeaseRequestOpts(requestParameters: RenewLeaseOperationRequest): Promise<runtime.RequestOpts>;
     /**
-     * Lets the lease expire later, counted from the moment this call is applied. A lease that has expired, but that no overlapping one was given since, is still its holder\'s and is kept; unless it was among so many in the way of an acquire that they were ended in steps.
-     * Keep a lease
+     * Extends the lease from the moment the call is applied. The holder can still renew an expired lease if no overlapping lease has been granted since. The exception is a lease that the server ended while clearing, in batches, a large number of expired leases for an acquire call.
+     * Renew a file lease
      */
     renewLeaseRaw(requestParameters: RenewLeaseOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Lease>>;
     /**
-     * Lets the lease expire later, counted from the moment this call is applied. A lease that has expired, but that no overlapping one was given since, is still its holder\'s and is kept; unless it was among so many in the way of an acquire that they were ended in steps.
-     * Keep a lease
+     * Extends the lease from the moment the call is applied. The holder can still renew an expired lease if no overlapping lease has been granted since. The exception is a lease that the server ended while clearing, in batches, a large number of expired leases for an acquire call.
+     * Renew a file lease
      */
     renewLease(requestParameters: RenewLeaseOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Lease>;
 }

@@ -39,8 +39,8 @@ export class LeasesApi extends runtime.BaseAPI {
         };
     }
     /**
-     * Leases all of the paths or none. Two leases of one repo overlap when they name the same path, or one names a folder that the other\'s path is in. While a lease is held and has not expired no overlapping one is given, not even to its own holder.  With `wait_seconds` the call waits for what stands in its way. Waiting calls are served in the order in which they came: nobody, waiting or not, gets a path that an earlier one still waits for. Set the client\'s own time-out above `wait_seconds`. A client that closes its connection waits no longer.  With `request_id` the call is safe to repeat: while the lease that this holder got under the same id is held, it is answered again, unchanged, with status 200.
-     * Lease paths exclusively
+     * Leases all of the paths, or none. Two leases in a repository overlap if they share a path, or if one has a directory that contains a path of the other. While a lease is held and unexpired, no overlapping lease is granted, even to the same holder.  With `wait_seconds`, the call waits for conflicting leases to end. Waiting calls are served in arrival order: no call is granted a path that an earlier call is still waiting for. Set the client timeout higher than `wait_seconds`. Closing the connection cancels the wait.  `request_id` makes the call idempotent. A retry by the same holder with the same ID returns the same lease, unchanged and with status 200, while the lease is held.
+     * Acquire an exclusive lease on paths
      */
     async acquireLeaseRaw(requestParameters, initOverrides) {
         const requestOptions = await this.acquireLeaseRequestOpts(requestParameters);
@@ -48,8 +48,8 @@ export class LeasesApi extends runtime.BaseAPI {
         return new runtime.JSONApiResponse(response, (jsonValue) => LeaseFromJSON(jsonValue));
     }
     /**
-     * Leases all of the paths or none. Two leases of one repo overlap when they name the same path, or one names a folder that the other\'s path is in. While a lease is held and has not expired no overlapping one is given, not even to its own holder.  With `wait_seconds` the call waits for what stands in its way. Waiting calls are served in the order in which they came: nobody, waiting or not, gets a path that an earlier one still waits for. Set the client\'s own time-out above `wait_seconds`. A client that closes its connection waits no longer.  With `request_id` the call is safe to repeat: while the lease that this holder got under the same id is held, it is answered again, unchanged, with status 200.
-     * Lease paths exclusively
+     * Leases all of the paths, or none. Two leases in a repository overlap if they share a path, or if one has a directory that contains a path of the other. While a lease is held and unexpired, no overlapping lease is granted, even to the same holder.  With `wait_seconds`, the call waits for conflicting leases to end. Waiting calls are served in arrival order: no call is granted a path that an earlier call is still waiting for. Set the client timeout higher than `wait_seconds`. Closing the connection cancels the wait.  `request_id` makes the call idempotent. A retry by the same holder with the same ID returns the same lease, unchanged and with status 200, while the lease is held.
+     * Acquire an exclusive lease on paths
      */
     async acquireLease(requestParameters, initOverrides) {
         const response = await this.acquireLeaseRaw(requestParameters, initOverrides);
@@ -89,8 +89,8 @@ export class LeasesApi extends runtime.BaseAPI {
         };
     }
     /**
-     * Answers one page, newest first: those that are held and those that ended. A page may hold fewer than `page_size`, where their paths are long. Leases that are given while one pages do not move the pages: follow `next_page_token` until it is absent.
-     * List the leases of a repo, newest first
+     * Returns one page of current and past leases, newest first. A page can have fewer than `page_size` leases if their paths are long. Follow `next_page_token` until it is absent; new leases do not shift the pages.
+     * List the leases of a repository, newest first
      */
     async listLeasesRaw(requestParameters, initOverrides) {
         const requestOptions = await this.listLeasesRequestOpts(requestParameters);
@@ -98,8 +98,8 @@ export class LeasesApi extends runtime.BaseAPI {
         return new runtime.JSONApiResponse(response, (jsonValue) => ListLeasesResponseFromJSON(jsonValue));
     }
     /**
-     * Answers one page, newest first: those that are held and those that ended. A page may hold fewer than `page_size`, where their paths are long. Leases that are given while one pages do not move the pages: follow `next_page_token` until it is absent.
-     * List the leases of a repo, newest first
+     * Returns one page of current and past leases, newest first. A page can have fewer than `page_size` leases if their paths are long. Follow `next_page_token` until it is absent; new leases do not shift the pages.
+     * List the leases of a repository, newest first
      */
     async listLeases(requestParameters, initOverrides) {
         const response = await this.listLeasesRaw(requestParameters, initOverrides);
@@ -136,8 +136,8 @@ export class LeasesApi extends runtime.BaseAPI {
         };
     }
     /**
-     * Ends the lease; its paths can be leased again at once. A lease that its holder has released before is answered as it is, so the call is safe to repeat.
-     * Give a lease back
+     * Ends the lease and makes its paths available immediately. The call is idempotent: if the holder has already released the lease, the lease is returned unchanged.
+     * Release a file lease
      */
     async releaseLeaseRaw(requestParameters, initOverrides) {
         const requestOptions = await this.releaseLeaseRequestOpts(requestParameters);
@@ -145,8 +145,8 @@ export class LeasesApi extends runtime.BaseAPI {
         return new runtime.JSONApiResponse(response, (jsonValue) => LeaseFromJSON(jsonValue));
     }
     /**
-     * Ends the lease; its paths can be leased again at once. A lease that its holder has released before is answered as it is, so the call is safe to repeat.
-     * Give a lease back
+     * Ends the lease and makes its paths available immediately. The call is idempotent: if the holder has already released the lease, the lease is returned unchanged.
+     * Release a file lease
      */
     async releaseLease(requestParameters, initOverrides) {
         const response = await this.releaseLeaseRaw(requestParameters, initOverrides);
@@ -183,8 +183,8 @@ export class LeasesApi extends runtime.BaseAPI {
         };
     }
     /**
-     * Lets the lease expire later, counted from the moment this call is applied. A lease that has expired, but that no overlapping one was given since, is still its holder\'s and is kept; unless it was among so many in the way of an acquire that they were ended in steps.
-     * Keep a lease
+     * Extends the lease from the moment the call is applied. The holder can still renew an expired lease if no overlapping lease has been granted since. The exception is a lease that the server ended while clearing, in batches, a large number of expired leases for an acquire call.
+     * Renew a file lease
      */
     async renewLeaseRaw(requestParameters, initOverrides) {
         const requestOptions = await this.renewLeaseRequestOpts(requestParameters);
@@ -192,8 +192,8 @@ export class LeasesApi extends runtime.BaseAPI {
         return new runtime.JSONApiResponse(response, (jsonValue) => LeaseFromJSON(jsonValue));
     }
     /**
-     * Lets the lease expire later, counted from the moment this call is applied. A lease that has expired, but that no overlapping one was given since, is still its holder\'s and is kept; unless it was among so many in the way of an acquire that they were ended in steps.
-     * Keep a lease
+     * Extends the lease from the moment the call is applied. The holder can still renew an expired lease if no overlapping lease has been granted since. The exception is a lease that the server ended while clearing, in batches, a large number of expired leases for an acquire call.
+     * Renew a file lease
      */
     async renewLease(requestParameters, initOverrides) {
         const response = await this.renewLeaseRaw(requestParameters, initOverrides);

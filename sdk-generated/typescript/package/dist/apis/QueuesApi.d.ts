@@ -12,11 +12,11 @@ export interface GetQueueRequest {
 }
 export interface ListQueuesRequest {
     /**
-     * How many queues a page holds at most, 1 to 1000. Defaults to 1000.
+     * The maximum number of queues per page, 1 to 1000. Defaults to 1000.
      */
     pageSize?: number;
     /**
-     * The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
+     * The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
      */
     pageToken?: string;
 }
@@ -39,13 +39,13 @@ export declare class QueuesApi extends runtime.BaseAPI {
      */
     getQueueRequestOpts(requestParameters: GetQueueRequest): Promise<runtime.RequestOpts>;
     /**
-     * Answers the queue with its depth by state, the age of its oldest claimable job and, since 1.2.0, who called for its jobs without a fencing token.
-     * Read a queue
+     * Returns the queue, its job counts by state and the age of its oldest claimable job. Since 1.2.0 the response also lists the workers that made calls without a fencing token.
+     * Get a queue
      */
     getQueueRaw(requestParameters: GetQueueRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Queue>>;
     /**
-     * Answers the queue with its depth by state, the age of its oldest claimable job and, since 1.2.0, who called for its jobs without a fencing token.
-     * Read a queue
+     * Returns the queue, its job counts by state and the age of its oldest claimable job. Since 1.2.0 the response also lists the workers that made calls without a fencing token.
+     * Get a queue
      */
     getQueue(requestParameters: GetQueueRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Queue>;
     /**
@@ -53,12 +53,12 @@ export declare class QueuesApi extends runtime.BaseAPI {
      */
     listQueuesRequestOpts(requestParameters: ListQueuesRequest): Promise<runtime.RequestOpts>;
     /**
-     * Answers one page of queues with their depth, in the order of their names; of a credential for some queues only, those.
+     * Returns one page of queues with their depths, sorted by name. A credential restricted to specific queues sees only those queues.
      * List queues by name
      */
     listQueuesRaw(requestParameters: ListQueuesRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<ListQueuesResponse>>;
     /**
-     * Answers one page of queues with their depth, in the order of their names; of a credential for some queues only, those.
+     * Returns one page of queues with their depths, sorted by name. A credential restricted to specific queues sees only those queues.
      * List queues by name
      */
     listQueues(requestParameters?: ListQueuesRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<ListQueuesResponse>;
@@ -67,13 +67,13 @@ export declare class QueuesApi extends runtime.BaseAPI {
      */
     updateQueueRequestOpts(requestParameters: UpdateQueueOperationRequest): Promise<runtime.RequestOpts>;
     /**
-     * Changes what the request names and leaves the rest, all of it or nothing. A paused queue takes new jobs and gives none; claims that are held go on. A queue that requires fencing tokens refuses calls of holders without one from then on; `unfenced_calls` tells before whom that would hit. What a queue requires of attestations holds for the completions that come from then on; `attestation_faults` tells before whose would be refused (since 1.6.0). What calls must carry can be said before the first job of a queue, which it makes (since 1.4.0).  A pause or a limit is answered once the claims that were under way have ended, so that `depth` counts their jobs. That wait takes 3 seconds at most, and a claim that outlasts it may still be given jobs (since 1.8.0).
-     * Pause or resume a queue, require fencing tokens or attestations
+     * Atomically updates the specified settings and leaves the others unchanged. A paused queue accepts new jobs but allows no new claims; existing claims continue. Fencing and attestation requirements apply to all subsequent calls. Before you enable them, check `unfenced_calls` and `attestation_faults` (since 1.6.0) to see which workers would be rejected. Setting a requirement creates the queue if it does not exist (since 1.4.0).  A call that pauses the queue or sets a limit waits for in-flight claim requests, so that `depth` includes their jobs. It waits at most 3 seconds, and a claim request that takes longer may still receive jobs (since 1.8.0).
+     * Pause, resume or configure a queue
      */
     updateQueueRaw(requestParameters: UpdateQueueOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Queue>>;
     /**
-     * Changes what the request names and leaves the rest, all of it or nothing. A paused queue takes new jobs and gives none; claims that are held go on. A queue that requires fencing tokens refuses calls of holders without one from then on; `unfenced_calls` tells before whom that would hit. What a queue requires of attestations holds for the completions that come from then on; `attestation_faults` tells before whose would be refused (since 1.6.0). What calls must carry can be said before the first job of a queue, which it makes (since 1.4.0).  A pause or a limit is answered once the claims that were under way have ended, so that `depth` counts their jobs. That wait takes 3 seconds at most, and a claim that outlasts it may still be given jobs (since 1.8.0).
-     * Pause or resume a queue, require fencing tokens or attestations
+     * Atomically updates the specified settings and leaves the others unchanged. A paused queue accepts new jobs but allows no new claims; existing claims continue. Fencing and attestation requirements apply to all subsequent calls. Before you enable them, check `unfenced_calls` and `attestation_faults` (since 1.6.0) to see which workers would be rejected. Setting a requirement creates the queue if it does not exist (since 1.4.0).  A call that pauses the queue or sets a limit waits for in-flight claim requests, so that `depth` includes their jobs. It waits at most 3 seconds, and a claim request that takes longer may still receive jobs (since 1.8.0).
+     * Pause, resume or configure a queue
      */
     updateQueue(requestParameters: UpdateQueueOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Queue>;
 }

@@ -36,8 +36,8 @@ export class SchedulesApi extends runtime.BaseAPI {
         };
     }
     /**
-     * Answers the schedule with its next runs.
-     * Read a schedule
+     * Returns the schedule and its next run times.
+     * Get a schedule
      */
     async getScheduleRaw(requestParameters, initOverrides) {
         const requestOptions = await this.getScheduleRequestOpts(requestParameters);
@@ -45,8 +45,8 @@ export class SchedulesApi extends runtime.BaseAPI {
         return new runtime.JSONApiResponse(response, (jsonValue) => ScheduleFromJSON(jsonValue));
     }
     /**
-     * Answers the schedule with its next runs.
-     * Read a schedule
+     * Returns the schedule and its next run times.
+     * Get a schedule
      */
     async getSchedule(requestParameters, initOverrides) {
         const response = await this.getScheduleRaw(requestParameters, initOverrides);
@@ -80,7 +80,7 @@ export class SchedulesApi extends runtime.BaseAPI {
         };
     }
     /**
-     * Answers one page of schedules, in the order of their names; of a credential for some queues only, those of these queues.
+     * Returns one page of schedules, sorted by name. A credential restricted to specific queues sees only the schedules of those queues.
      * List schedules by name
      */
     async listSchedulesRaw(requestParameters, initOverrides) {
@@ -89,7 +89,7 @@ export class SchedulesApi extends runtime.BaseAPI {
         return new runtime.JSONApiResponse(response, (jsonValue) => ListSchedulesResponseFromJSON(jsonValue));
     }
     /**
-     * Answers one page of schedules, in the order of their names; of a credential for some queues only, those of these queues.
+     * Returns one page of schedules, sorted by name. A credential restricted to specific queues sees only the schedules of those queues.
      * List schedules by name
      */
     async listSchedules(requestParameters = {}, initOverrides) {
@@ -122,7 +122,7 @@ export class SchedulesApi extends runtime.BaseAPI {
         };
     }
     /**
-     * No job is enqueued by it any more; those that were stay. Answers the schedule as it was.
+     * Deletes the schedule and returns its last state. Jobs that were already enqueued are not affected.
      * Remove a schedule
      */
     async removeScheduleRaw(requestParameters, initOverrides) {
@@ -131,7 +131,7 @@ export class SchedulesApi extends runtime.BaseAPI {
         return new runtime.JSONApiResponse(response, (jsonValue) => ScheduleFromJSON(jsonValue));
     }
     /**
-     * No job is enqueued by it any more; those that were stay. Answers the schedule as it was.
+     * Deletes the schedule and returns its last state. Jobs that were already enqueued are not affected.
      * Remove a schedule
      */
     async removeSchedule(requestParameters, initOverrides) {
@@ -169,8 +169,8 @@ export class SchedulesApi extends runtime.BaseAPI {
         };
     }
     /**
-     * Makes a schedule, or changes what the request names of one and leaves the rest. At each time of `cron` one job like `job` is enqueued, once however many servers share the database; its `run_at` is that time. With a `unique_key` in it no job is enqueued while the one before has not ended. A run that is due and not enqueued yet is left out where `job` is changed and the new times do not have it (since 1.8.0).
-     * Enqueue a job at set times
+     * Creates a schedule, or updates the specified fields of an existing one. At each time that matches `cron`, one job is enqueued from the `job` template, however many servers share the database. The job\'s `run_at` is the scheduled time. If the template has a `unique_key`, no job is enqueued while the previous one is unfinished. A run that is due but not yet enqueued is skipped if the update changes `job` and the new times do not include that run (since 1.8.0).
+     * Create or update a cron schedule
      */
     async updateScheduleRaw(requestParameters, initOverrides) {
         const requestOptions = await this.updateScheduleRequestOpts(requestParameters);
@@ -178,8 +178,8 @@ export class SchedulesApi extends runtime.BaseAPI {
         return new runtime.JSONApiResponse(response, (jsonValue) => ScheduleFromJSON(jsonValue));
     }
     /**
-     * Makes a schedule, or changes what the request names of one and leaves the rest. At each time of `cron` one job like `job` is enqueued, once however many servers share the database; its `run_at` is that time. With a `unique_key` in it no job is enqueued while the one before has not ended. A run that is due and not enqueued yet is left out where `job` is changed and the new times do not have it (since 1.8.0).
-     * Enqueue a job at set times
+     * Creates a schedule, or updates the specified fields of an existing one. At each time that matches `cron`, one job is enqueued from the `job` template, however many servers share the database. The job\'s `run_at` is the scheduled time. If the template has a `unique_key`, no job is enqueued while the previous one is unfinished. A run that is due but not yet enqueued is skipped if the update changes `job` and the new times do not include that run (since 1.8.0).
+     * Create or update a cron schedule
      */
     async updateSchedule(requestParameters, initOverrides) {
         const response = await this.updateScheduleRaw(requestParameters, initOverrides);

@@ -12,11 +12,11 @@ export interface GetWebhookRequest {
 }
 export interface ListWebhooksRequest {
     /**
-     * How many webhooks a page holds at most, 1 to 1000. Defaults to 100.
+     * The maximum number of webhooks per page, 1 to 1000. Defaults to 100.
      */
     pageSize?: number;
     /**
-     * The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
+     * The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
      */
     pageToken?: string;
 }
@@ -45,13 +45,13 @@ export declare class WebhooksApi extends runtime.BaseAPI {
      */
     getWebhookRequestOpts(requestParameters: GetWebhookRequest): Promise<runtime.RequestOpts>;
     /**
-     * Answers how far its deliveries have come, and why the last one failed.
-     * Read a webhook
+     * Returns the webhook with its delivery position and last delivery error.
+     * Get a webhook
      */
     getWebhookRaw(requestParameters: GetWebhookRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Webhook>>;
     /**
-     * Answers how far its deliveries have come, and why the last one failed.
-     * Read a webhook
+     * Returns the webhook with its delivery position and last delivery error.
+     * Get a webhook
      */
     getWebhook(requestParameters: GetWebhookRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Webhook>;
     /**
@@ -59,12 +59,12 @@ export declare class WebhooksApi extends runtime.BaseAPI {
      */
     listWebhooksRequestOpts(requestParameters: ListWebhooksRequest): Promise<runtime.RequestOpts>;
     /**
-     * Answers one page of webhooks; of a credential for some queues only, those of these queues. An address can be a secret, so `read` is not enough.
+     * Returns one page of webhooks. A credential restricted to specific queues sees only the webhooks of those queues. A webhook URL can be a secret, so the `read` scope is not sufficient.
      * List webhooks by name
      */
     listWebhooksRaw(requestParameters: ListWebhooksRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<ListWebhooksResponse>>;
     /**
-     * Answers one page of webhooks; of a credential for some queues only, those of these queues. An address can be a secret, so `read` is not enough.
+     * Returns one page of webhooks. A credential restricted to specific queues sees only the webhooks of those queues. A webhook URL can be a secret, so the `read` scope is not sufficient.
      * List webhooks by name
      */
     listWebhooks(requestParameters?: ListWebhooksRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<ListWebhooksResponse>;
@@ -73,12 +73,12 @@ export declare class WebhooksApi extends runtime.BaseAPI {
      */
     removeWebhookRequestOpts(requestParameters: RemoveWebhookRequest): Promise<runtime.RequestOpts>;
     /**
-     * Nothing more is sent by it, but for an event that is on its way. Answers the webhook as it was.
+     * Deletes the webhook and returns its last state. A delivery that is in flight may still arrive.
      * Remove a webhook
      */
     removeWebhookRaw(requestParameters: RemoveWebhookRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Webhook>>;
     /**
-     * Nothing more is sent by it, but for an event that is on its way. Answers the webhook as it was.
+     * Deletes the webhook and returns its last state. A delivery that is in flight may still arrive.
      * Remove a webhook
      */
     removeWebhook(requestParameters: RemoveWebhookRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Webhook>;
@@ -87,13 +87,13 @@ export declare class WebhooksApi extends runtime.BaseAPI {
      */
     updateWebhookRequestOpts(requestParameters: UpdateWebhookOperationRequest): Promise<runtime.RequestOpts>;
     /**
-     * Makes a webhook, or changes what the request names of one and leaves the rest. Each event is sent as a POST of JSON, `{\"type\": kind, \"timestamp\": at, \"data\": AuditEvent}`, signed as Standard Webhooks says: in their order, one at a time, at least once, and always with the same `webhook-id`.  An event that is not answered with 2xx within 10 seconds is sent again after a second, then after twice as long each time up to an hour, and those behind it wait; for longer where `Retry-After` asks for that, an hour at most. 410 pauses the webhook. A redirect is not followed. Any call of this operation ends the wait.
-     * Have events sent to an address
+     * Creates a webhook, or updates the specified fields of an existing one. Each event is sent as a JSON POST, `{\"type\": kind, \"timestamp\": at, \"data\": AuditEvent}`, signed according to Standard Webhooks. Events are delivered in order, one at a time and at least once. Every delivery of an event has the same `webhook-id`.  If the receiver does not return 2xx within 10 seconds, the event is retried and later events wait. The delay starts at one second and doubles up to an hour. `Retry-After` can extend the delay, also up to an hour. Status 410 pauses the webhook. Redirects are not followed. Any call to this operation cancels the current delay.
+     * Create or update a webhook
      */
     updateWebhookRaw(requestParameters: UpdateWebhookOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Webhook>>;
     /**
-     * Makes a webhook, or changes what the request names of one and leaves the rest. Each event is sent as a POST of JSON, `{\"type\": kind, \"timestamp\": at, \"data\": AuditEvent}`, signed as Standard Webhooks says: in their order, one at a time, at least once, and always with the same `webhook-id`.  An event that is not answered with 2xx within 10 seconds is sent again after a second, then after twice as long each time up to an hour, and those behind it wait; for longer where `Retry-After` asks for that, an hour at most. 410 pauses the webhook. A redirect is not followed. Any call of this operation ends the wait.
-     * Have events sent to an address
+     * Creates a webhook, or updates the specified fields of an existing one. Each event is sent as a JSON POST, `{\"type\": kind, \"timestamp\": at, \"data\": AuditEvent}`, signed according to Standard Webhooks. Events are delivered in order, one at a time and at least once. Every delivery of an event has the same `webhook-id`.  If the receiver does not return 2xx within 10 seconds, the event is retried and later events wait. The delay starts at one second and doubles up to an hour. `Retry-After` can extend the delay, also up to an hour. Status 410 pauses the webhook. Redirects are not followed. Any call to this operation cancels the current delay.
+     * Create or update a webhook
      */
     updateWebhook(requestParameters: UpdateWebhookOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Webhook>;
 }

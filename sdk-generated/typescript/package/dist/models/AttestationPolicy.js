@@ -3,7 +3,7 @@
 /* tslint:disable */
 /* eslint-disable */
 /**
- * What a completion of a job of a queue must carry.
+ * The attestation that a queue requires on completions.
  * @export
  */
 export const AttestationPolicy = {

@@ -2,19 +2,19 @@
 
 import type { JobChangeKind } from './JobChangeKind.js';
 /**
- * What to do to which jobs. A job is changed when all that is said of it is so; something must be said.
+ * A bulk action and its filters. At least one filter is required, and a job must match all filters.
  * @export
  * @interface ChangeJobsRequest
  */
 export interface ChangeJobsRequest {
     /**
-     * `cancel` ends queued and claimed jobs, `retry` puts dead and cancelled ones back on their queues, `release` takes claimed ones from their
-     * holders without using up an attempt, `move` gives queued ones the `priority` and the `run_at` of the request.
+     * The action. `cancel` cancels queued and claimed jobs. `retry` requeues dead and cancelled jobs. `release` requeues claimed jobs
+     * without using an attempt. `move` sets the `priority` and `run_at` of queued jobs.
      *
      */
     change: JobChangeKind;
     /**
-     * Only jobs of this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+     * Only jobs in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
      */
     queue?: string;
     /**
@@ -22,8 +22,8 @@ export interface ChangeJobsRequest {
      */
     labels?: Array<string>;
     /**
-     * Only jobs whose `claimed_by` is this worker, so none that was queued again or cancelled since. By the label that it gave, 1 to 128
-     * characters of `A-Z a-z 0-9 . _ : / @ -`.
+     * Only jobs whose `claimed_by` has this worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Jobs that have since been
+     * requeued or cancelled do not match.
      *
      */
     worker?: string;
@@ -32,35 +32,36 @@ export interface ChangeJobsRequest {
      */
     errorReason?: string;
     /**
-     * Only jobs whose summary or last error contains this text, 1 to 256 characters; A to Z in either case.
+     * Only jobs whose summary or last error contains this string, 1 to 256 characters. Matching is case-insensitive for ASCII letters.
+     *
      */
     text?: string;
     /**
-     * Only jobs that were enqueued at this time or later.
+     * Only jobs enqueued at this time or later.
      */
     createdAfter?: Date;
     /**
-     * Only jobs that were enqueued before this time.
+     * Only jobs enqueued before this time.
      */
     createdBefore?: Date;
     /**
-     * The new priority for `move`, -2147483648 to 2147483647. Left as it was when not given.
+     * The new priority for `move`, -2147483648 to 2147483647. Unchanged if omitted.
      */
     priority?: number;
     /**
-     * The new time for `move` before which the jobs are not claimed. Left as it was when not given.
+     * The new earliest claim time for `move`. Unchanged if omitted.
      */
     runAt?: Date;
     /**
-     * True changes nothing and only counts the jobs. Defaults to false.
+     * If true, counts the matching jobs and changes nothing. Defaults to false.
      */
     dryRun?: boolean;
     /**
-     * Makes the call safe to repeat, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+     * An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
      */
     requestId?: string;
     /**
-     * Only jobs in this state, 1 to 16 characters: one of the states that `change` is for, such as `dead` for `retry`.
+     * Only jobs in this state, 1 to 16 characters. Must be a state that `change` applies to, such as `dead` for `retry`.
      */
     state?: string;
 }

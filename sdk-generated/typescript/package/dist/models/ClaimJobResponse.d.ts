@@ -2,7 +2,7 @@
 
 import type { Job } from './Job.js';
 /**
- * What was claimed.
+ * The result of a claim request.
  * @export
  * @interface ClaimJobResponse
  */
@@ -12,8 +12,8 @@ export interface ClaimJobResponse {
      */
     jobs: Array<Job>;
     /**
-     * True: this server checks the `fencing_token` of every call that carries one. Absent from servers before 1.2.0; those of 1.0.0
-     * ignore the token.
+     * True if the server checks every `fencing_token` that it receives. Servers before 1.2.0 omit this field, and 1.0.0 ignores the
+     * token.
      *
      */
     fencingEnforced?: boolean;

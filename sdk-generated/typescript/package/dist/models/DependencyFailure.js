@@ -3,7 +3,7 @@
 /* tslint:disable */
 /* eslint-disable */
 /**
- * What becomes of a job when one that it comes after does not pass.
+ * The action when a job's dependency does not pass.
  * @export
  */
 export const DependencyFailure = {

@@ -2,7 +2,7 @@
 
 import type { EnqueueJobRequest } from './EnqueueJobRequest.js';
 /**
- * Jobs that are stored together or not at all.
+ * A batch of jobs to enqueue atomically.
  * @export
  * @interface EnqueueJobsRequest
  */

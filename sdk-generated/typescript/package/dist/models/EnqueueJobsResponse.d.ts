@@ -8,7 +8,7 @@ import type { Job } from './Job.js';
  */
 export interface EnqueueJobsResponse {
     /**
-     * One job for each request, in its order.
+     * One job per entry, in request order.
      */
     jobs: Array<Job>;
 }

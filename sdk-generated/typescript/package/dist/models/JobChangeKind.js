@@ -3,7 +3,7 @@
 /* tslint:disable */
 /* eslint-disable */
 /**
- * What is done to many jobs.
+ * The action of a bulk operation.
  * @export
  */
 export const JobChangeKind = {

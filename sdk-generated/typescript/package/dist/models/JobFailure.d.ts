@@ -2,17 +2,17 @@
 
 import type { FailJobRequest } from './FailJobRequest.js';
 /**
- * The end of the attempt at one job.
+ * The failure of one job in a batch.
  * @export
  * @interface JobFailure
  */
 export interface JobFailure {
     /**
-     * The `job_id` that claimJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * The `job_id` returned by claimJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      */
     jobId: string;
     /**
-     * What is said of the job.
+     * The request to apply to this job.
      */
     failure: FailJobRequest;
 }

@@ -3,7 +3,7 @@
 /* tslint:disable */
 /* eslint-disable */
 /**
- * What a validation found.
+ * The outcome of a validation.
  * @export
  */
 export const JobOutcome = {

@@ -8,11 +8,11 @@ import type { Queue } from './Queue.js';
  */
 export interface ListQueuesResponse {
     /**
-     * The queues of this page, by name.
+     * The queues on this page, sorted by name.
      */
     queues: Array<Queue>;
     /**
-     * Send it as `page_token` for the next page. Absent on the last page.
+     * Pass this value as `page_token` to get the next page. Absent on the last page.
      */
     nextPageToken?: string;
 }

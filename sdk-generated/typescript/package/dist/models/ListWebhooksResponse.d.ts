@@ -8,11 +8,11 @@ import type { Webhook } from './Webhook.js';
  */
 export interface ListWebhooksResponse {
     /**
-     * The webhooks of this page, by name.
+     * The webhooks on this page, sorted by name.
      */
     webhooks: Array<Webhook>;
     /**
-     * Send it as `page_token` for the next page. Absent on the last page.
+     * Pass this value as `page_token` to get the next page. Absent on the last page.
      */
     nextPageToken?: string;
 }

@@ -3,7 +3,7 @@
 /* tslint:disable */
 /* eslint-disable */
 /**
- * What becomes of runs of a schedule that no server was there for.
+ * The policy for scheduled runs missed while no server was running.
  * @export
  */
 export const MissedRuns = {

@@ -2,7 +2,7 @@
 
 import type { FieldError } from './FieldError.js';
 /**
- * What a `Problem` says, where there is no HTTP answer of its own to say it: in Protobuf, and for one call of many.
+ * The equivalent of `Problem` for Protobuf responses and for individual batch entries.
  *
  * @export
  * @interface ModelError

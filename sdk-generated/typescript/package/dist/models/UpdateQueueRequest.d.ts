@@ -2,110 +2,111 @@
 
 import type { AttestationPolicy } from './AttestationPolicy.js';
 /**
- * What to change of a queue.
+ * The queue settings to update.
  * @export
  * @interface UpdateQueueRequest
  */
 export interface UpdateQueueRequest {
     /**
-     * True stops giving jobs of this queue to claims, false goes on. Left as it was when not given.
+     * True pauses claims on this queue, and false resumes them. Unchanged if omitted.
      */
     paused?: boolean;
     /**
-     * True refuses calls of holders for jobs of this queue that carry no `fencing_token`, false takes them. Left as it was when not
-     * given; false for a new queue.
+     * If true, calls from holders of this queue's jobs are rejected unless they have a `fencing_token`. False for a new queue.
+     * Unchanged if omitted.
      *
      */
     requireFencing?: boolean;
     /**
-     * What completions of jobs of this queue must carry, `none`, `required` or `signed` as in Queue. Left as it was when not given; `none`
-     * for a new queue.
+     * The attestation policy for completions: `none`, `required` or `signed` (see Queue). A new queue has `none`. Unchanged if
+     * omitted.
      *
      */
     attestation?: AttestationPolicy;
     /**
-     * Removes jobs of this queue, with their attestations, so many seconds after they succeeded: 1 to 315360000, or 0 to go back to what the
-     * server is set to. Left as it was when not given.
+     * Deletes jobs and their attestations this many seconds after the jobs succeed, 1 to 315360000. 0 restores the server's setting.
+     * Unchanged if omitted.
      *
      */
     retainSucceededSeconds?: number;
     /**
-     * Removes jobs of this queue, with their attestations, so many seconds after they ended as `dead`: 1 to 315360000, or 0 to go back to
-     * what the server is set to. Left as it was when not given.
+     * Deletes jobs and their attestations this many seconds after the jobs become `dead`, 1 to 315360000. 0 restores the server's
+     * setting. Unchanged if omitted.
      *
      */
     retainDeadSeconds?: number;
     /**
-     * Removes jobs of this queue, with their attestations, so many seconds after they were cancelled: 1 to 315360000, or 0 to go back to
-     * what the server is set to. Left as it was when not given.
+     * Deletes jobs and their attestations this many seconds after the jobs are cancelled, 1 to 315360000. 0 restores the server's
+     * setting. Unchanged if omitted.
      *
      */
     retainCancelledSeconds?: number;
     /**
-     * Removes attestations of this queue so many seconds after their jobs ended, before the jobs or after: 1 to 315360000, or 0 to go back to
-     * what the server is set to. Left as it was when not given.
+     * Deletes attestations this many seconds after their jobs finish, independent of job retention, 1 to 315360000. 0 restores the
+     * server's setting. Unchanged if omitted.
      *
      */
     retainAttestationsSeconds?: number;
     /**
-     * Lets at most so many jobs of this queue be claimed at once, by whomever: 1 to 1000000, or 0 for any number. What is claimed already stays
-     * so, and goes to the next worker when its lease runs out, even above a limit that was lowered. Left as it was when not given.
+     * The maximum number of concurrently claimed jobs across all workers, 1 to 1000000, or 0 for unlimited. Lowering the limit does
+     * not end existing claims, and their jobs can be reclaimed on lease expiry even above the new limit. Unchanged if omitted.
      *
      */
     concurrencyLimit?: number;
     /**
-     * Lets at most so many jobs of this queue with the same `concurrency_key` be claimed at once: 1 to 1000000, or 0 to go back to 1. Left as it
-     * was when not given.
+     * The maximum number of concurrently claimed jobs with the same `concurrency_key`, 1 to 1000000. 0 restores the default of 1.
+     * Unchanged if omitted.
      *
      */
     concurrencyLimitPerKey?: number;
     /**
-     * Lets at most so many jobs of this queue be claimed in any `rate_limit_period_seconds`: 1 to 10000, or 0 for any number. Left as it was when
-     * not given.
+     * The maximum number of jobs claimed in any window of `rate_limit_period_seconds`, 1 to 10000, or 0 for unlimited. Unchanged if
+     * omitted.
      *
      */
     rateLimit?: number;
     /**
-     * How many seconds `rate_limit` is for, 1 to 86400. Left as it was when not given; 1 where it was never given.
+     * The length of the `rate_limit` window in seconds, 1 to 86400. Initially 1. Unchanged if omitted.
      */
     rateLimitPeriodSeconds?: number;
     /**
-     * How many seconds a job of this queue waits for its second attempt when a worker gave the first up without a `retry_delay_seconds`, or let its
-     * lease run out: 1 to 86400, doubled with each further attempt; after a failure less by `retry_jitter_percent`.
-     * With it a claim ends when its lease runs out, and not only when another takes the job; not one that had run out before.
-     * 0 goes back to about a second after a failure, and none after a lease.
-     * Left as it was when not given.
+     * The delay in seconds before a job's second attempt, 1 to 86400. It applies when a worker fails an attempt without its own
+     * `retry_delay_seconds`, or when a lease expires. The delay doubles with each further attempt, and after a failure
+     * `retry_jitter_percent` shortens it. With this setting, a claim ends as soon as its lease expires, not only when another worker
+     * claims the job. Leases that had already expired are not affected. 0 restores the default: about one second after a failure, and
+     * no delay after a lease expires. Unchanged if omitted.
      *
      */
     retryDelaySeconds?: number;
     /**
-     * How many seconds a delay by this queue's `retry_delay_seconds` is at most, the first too: 1 to 86400; the same for both is the same delay
-     * each time. 0 goes back to 3600, or to `retry_delay_seconds` where that is more. Left as it was when not given.
+     * The cap in seconds on every delay derived from this queue's `retry_delay_seconds`, including the first, 1 to 86400. Set both to
+     * the same value for a constant delay. 0 restores the default: 3600 or `retry_delay_seconds`, whichever is greater. Unchanged if
+     * omitted.
      *
      */
     retryDelayMaxSeconds?: number;
     /**
-     * Jobs of this queue that fail for one of these reasons end as `dead` at once: what workers give failJob as `reason`, separated by commas,
-     * at most 4096 characters; empty for none. Left as it was when not given.
+     * Comma-separated failJob `reason` values that make a job `dead` immediately, at most 4096 characters. An empty string means none.
+     * Unchanged if omitted.
      *
      */
     nonRetryableReasons?: string;
     /**
-     * How many attempts jobs have that are enqueued from now on without a `max_attempts` of their own, 1 to 1000000; 0 goes back to 5. Left as
-     * it was when not given.
+     * The default `max_attempts` for jobs enqueued from now on, 1 to 1000000. 0 restores the default of 5. Unchanged if omitted.
      *
      */
     maxAttempts?: number | bigint;
     /**
-     * For each job of this queue that ends as `dead`, a job with the same payload, priority, subject, labels and trace is enqueued on that other
-     * queue, and names it as `dead_letter_of`. The dead job stays and can be retried; a dead letter that dies makes no other. At most 128
-     * characters of `A-Z a-z 0-9 . _ : -`; empty for none. Needs the scope `enqueue` too. Left as it was when not given.
+     * Another queue that receives a copy of each job that becomes `dead`, at most 128 characters of `A-Z a-z 0-9 . _ : -`. An empty
+     * string means none. The copy has the same payload, priority, subject, labels and trace, and refers to the original in
+     * `dead_letter_of`. The original remains and can be retried. A copy that dies is not copied again. Setting this field also
+     * requires the `enqueue` scope. Unchanged if omitted.
      *
      */
     deadLetterQueue?: string;
     /**
-     * By up to how many percent, at random, the delay after a failure is shorter, so that jobs which failed together do not come back together:
-     * 0 to 100; 0 is the exact delay. It is 50 at first, and left as it was when not given.
+     * The maximum percentage by which the retry delay after a failure is randomly shortened, 0 to 100. Jitter spreads out the retries
+     * of jobs that failed together; 0 disables it. Initially 50. Unchanged if omitted.
      *
      */
     retryJitterPercent?: number;

@@ -3,41 +3,42 @@
 import type { EnqueueJobRequest } from './EnqueueJobRequest.js';
 import type { MissedRuns } from './MissedRuns.js';
 /**
- * What to make of a schedule.
+ * The schedule settings to create or update.
  * @export
  * @interface UpdateScheduleRequest
  */
 export interface UpdateScheduleRequest {
     /**
-     * When jobs are enqueued, 1 to 256 characters: minute, hour, day of the month, month and day of the week as cron has them, for example
-     * `30 2 * * 1-5`. Where neither of the two days is `*`, alone or with the step 1, one that fits is enough, also one with a greater step.
-     * Needed for a new schedule, else left as it was when not given.
+     * A cron expression of 1 to 256 characters: minute, hour, day of month, month and day of week, for example `30 2 * * 1-5`. If both
+     * day fields are restricted, a date needs to match only one of them. A day field is unrestricted only if it is `*`, alone or with
+     * a step of 1. Required for a new schedule; otherwise unchanged if omitted.
      *
      */
     cron?: string;
     /**
-     * The time zone in which `cron` is meant, 1 to 64 characters, as the IANA names them, for example `Europe/Berlin`. Where a clock is put
-     * forward over a time, its job is enqueued right after that; where it is put back, the job of a set hour is enqueued once. With `*` for
-     * the hour, jobs come whenever the clock shows one of their times.
-     * Defaults to `UTC`; of a schedule that there is it is left as it was when not given.
+     * The IANA time zone for `cron`, 1 to 64 characters, for example `Europe/Berlin`. If a daylight saving change skips a run time,
+     * the job is enqueued right after the change. If the change repeats a time, a job with a fixed hour is enqueued once. With `*` as
+     * the hour, a job is enqueued whenever the local time matches. Defaults to `UTC`. For an existing schedule, unchanged if omitted.
      *
      */
     timeZone?: string;
     /**
-     * What each of the jobs is; `run_at`, `name` and `after` may not be given. Needed for a new schedule, else left as it was when not given.
+     * The template for each job, which must not set `run_at`, `name` or `after`. Required for a new schedule; otherwise unchanged if
+     * omitted.
+     *
      */
     job?: EnqueueJobRequest;
     /**
-     * What becomes of runs that are more than a minute late, since no server was there: `skip` leaves them out, `one` enqueues one job for all
-     * of them, `all` one for each of the last 24 hours, and one at least. With `all` too there is one job for what was missed before a change
-     * of `cron` or `time_zone`.
-     * Defaults to `one`; of a schedule that there is it is left as it was when not given.
+     * The policy for runs that are over a minute late because no server was running. `skip` drops them. `one` enqueues a single job
+     * for all of them. `all` enqueues a job for each run missed in the last 24 hours, and at least one. Even with `all`, runs missed
+     * before a change to `cron` or `time_zone` produce a single job. Defaults to `one`. For an existing schedule, unchanged if
+     * omitted.
      *
      */
     missedRuns?: MissedRuns;
     /**
-     * True enqueues no jobs for now, false goes on with the next time that comes.
-     * Defaults to false; of a schedule that there is it is left as it was when not given.
+     * True pauses the schedule, and false resumes it at the next scheduled time. Defaults to false. For an existing schedule,
+     * unchanged if omitted.
      *
      */
     paused?: boolean;

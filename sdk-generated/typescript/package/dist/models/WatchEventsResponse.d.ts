@@ -2,17 +2,17 @@
 
 import type { AuditEvent } from './AuditEvent.js';
 /**
- * The next events that were asked for.
+ * The next events that match the filters.
  * @export
  * @interface WatchEventsResponse
  */
 export interface WatchEventsResponse {
     /**
-     * The events by `seq`, 1,000 at most.
+     * Up to 1,000 events, ordered by `seq`.
      */
     events: Array<AuditEvent>;
     /**
-     * How many events of the log were looked at or passed over: send it as `after` to go on.
+     * The log position: how many events have been scanned or skipped. Pass this value as `after` to continue.
      */
     lastSeq: number | bigint;
 }

@@ -22,11 +22,11 @@ import {
 
 export interface ListAuditEventsRequest {
     /**
-     * The `seq` after which to begin, 0 to 9007199254740991. Defaults to 0, the beginning.
+     * Return events after this `seq`, 0 to 9007199254740991. Defaults to 0, the start of the log.
      */
     after?: number;
     /**
-     * How many events to answer at most, 1 to 1000. Defaults to 100.
+     * The maximum number of events to return, 1 to 1000. Defaults to 100.
      */
     limit?: number;
 }
@@ -64,8 +64,8 @@ export class AuditApi extends runtime.BaseAPI {
     }
 
     /**
-     * Answers the last sealed `seq` with its hash, which stands for the whole log up to there, and, where the server has a key for it, a signed checkpoint of the same. Who keeps a checkpoint elsewhere can show that the log was cut or written anew since.
-     * Read how far the audit log is sealed
+     * Returns the last sealed `seq` and its hash, which covers the whole log up to that event. If the server has a signing key, the response includes a signed checkpoint. A checkpoint stored elsewhere lets you prove that the log was later truncated or rewritten.
+     * Get the head of the audit log
      */
     async getAuditHeadRaw(initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<AuditHead>> {
         const requestOptions = await this.getAuditHeadRequestOpts();
@@ -75,8 +75,8 @@ export class AuditApi extends runtime.BaseAPI {
     }
 
     /**
-     * Answers the last sealed `seq` with its hash, which stands for the whole log up to there, and, where the server has a key for it, a signed checkpoint of the same. Who keeps a checkpoint elsewhere can show that the log was cut or written anew since.
-     * Read how far the audit log is sealed
+     * Returns the last sealed `seq` and its hash, which covers the whole log up to that event. If the server has a signing key, the response includes a signed checkpoint. A checkpoint stored elsewhere lets you prove that the log was later truncated or rewritten.
+     * Get the head of the audit log
      */
     async getAuditHead(initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<AuditHead> {
         const response = await this.getAuditHeadRaw(initOverrides);
@@ -119,8 +119,8 @@ export class AuditApi extends runtime.BaseAPI {
     }
 
     /**
-     * Answers sealed events in the order of their `seq`, from the one after `after` on. `seq` has no gap and an event never changes, so a reader goes on with the last `seq` it has, and an empty list means that nothing more is sealed yet. Every accepted change and every refused completion is sealed within 5 seconds. Since 1.7.0 an operator can have old events taken from the log: then the first one that is answered is the oldest there is, and who finds its `seq` further on than the next one asks the operator for the archive.  To check what was read: `leaf_hash` is SHA-256 of a byte 0 and `preimage`; `chain_hash` is SHA-256 of a byte 1, the `chain_hash` before (32 bytes of 0 before the first event), `seq` in 8 bytes, the highest first, and `leaf_hash`. All other fields are read from `preimage`.
-     * Read the audit log in its order
+     * Returns the sealed events that follow `after`, ordered by `seq`. An event is sealed once it is part of the hash chain. `seq` has no gaps and events never change, so resume from the last `seq` that you received. An empty list means that no later event is sealed yet. Every accepted change and every rejected completion is sealed within 5 seconds. Since 1.7.0 an operator can truncate the log, and the response then starts at the oldest retained event. If its `seq` is higher than you expected, ask the operator for the archive.  To verify an event, check two hashes. `leaf_hash` is the SHA-256 of a 0 byte followed by `preimage`. `chain_hash` is the SHA-256 of a 1 byte, the previous `chain_hash` (32 zero bytes for the first event), `seq` as 8 big-endian bytes, and `leaf_hash`. All other fields are decoded from `preimage`.
+     * List audit log events in order
      */
     async listAuditEventsRaw(requestParameters: ListAuditEventsRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<ListAuditEventsResponse>> {
         const requestOptions = await this.listAuditEventsRequestOpts(requestParameters);
@@ -130,8 +130,8 @@ export class AuditApi extends runtime.BaseAPI {
     }
 
     /**
-     * Answers sealed events in the order of their `seq`, from the one after `after` on. `seq` has no gap and an event never changes, so a reader goes on with the last `seq` it has, and an empty list means that nothing more is sealed yet. Every accepted change and every refused completion is sealed within 5 seconds. Since 1.7.0 an operator can have old events taken from the log: then the first one that is answered is the oldest there is, and who finds its `seq` further on than the next one asks the operator for the archive.  To check what was read: `leaf_hash` is SHA-256 of a byte 0 and `preimage`; `chain_hash` is SHA-256 of a byte 1, the `chain_hash` before (32 bytes of 0 before the first event), `seq` in 8 bytes, the highest first, and `leaf_hash`. All other fields are read from `preimage`.
-     * Read the audit log in its order
+     * Returns the sealed events that follow `after`, ordered by `seq`. An event is sealed once it is part of the hash chain. `seq` has no gaps and events never change, so resume from the last `seq` that you received. An empty list means that no later event is sealed yet. Every accepted change and every rejected completion is sealed within 5 seconds. Since 1.7.0 an operator can truncate the log, and the response then starts at the oldest retained event. If its `seq` is higher than you expected, ask the operator for the archive.  To verify an event, check two hashes. `leaf_hash` is the SHA-256 of a 0 byte followed by `preimage`. `chain_hash` is the SHA-256 of a 1 byte, the previous `chain_hash` (32 zero bytes for the first event), `seq` as 8 big-endian bytes, and `leaf_hash`. All other fields are decoded from `preimage`.
+     * List audit log events in order
      */
     async listAuditEvents(requestParameters: ListAuditEventsRequest = {}, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<ListAuditEventsResponse> {
         const response = await this.listAuditEventsRaw(requestParameters, initOverrides);

@@ -27,7 +27,7 @@ import {
 
 export interface GetIntegrationRequest {
     /**
-     * The `integration_id` that integrate answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * The `integration_id` returned by integrate, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      */
     integrationId: string;
 }
@@ -41,15 +41,15 @@ export interface IntegrateOperationRequest {
 
 export interface ListIntegrationsRequest {
     /**
-     * Only integrations of this repo, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. An unknown repo has none.
+     * Only integrations in this repository, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. An unknown repository has none.
      */
     repo: string;
     /**
-     * How many integrations a page holds at most, 1 to 1000; fewer when they have many paths. Defaults to 100.
+     * The maximum number of integrations per page, 1 to 1000. Pages are shorter if the entries have many paths. Defaults to 100.
      */
     pageSize?: number;
     /**
-     * The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
+     * The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
      */
     pageToken?: string;
 }
@@ -95,8 +95,8 @@ export class IntegrationsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Answers the integration with the state that its job gives it now.
-     * Read an integration
+     * Returns the integration, with a state that reflects its validation job.
+     * Get an integration
      */
     async getIntegrationRaw(requestParameters: GetIntegrationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Integration>> {
         const requestOptions = await this.getIntegrationRequestOpts(requestParameters);
@@ -106,8 +106,8 @@ export class IntegrationsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Answers the integration with the state that its job gives it now.
-     * Read an integration
+     * Returns the integration, with a state that reflects its validation job.
+     * Get an integration
      */
     async getIntegration(requestParameters: GetIntegrationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Integration> {
         const response = await this.getIntegrationRaw(requestParameters, initOverrides);
@@ -152,8 +152,8 @@ export class IntegrationsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Records that a change of these paths is part of the repo from now on, as the next number of its `sequence`; all of it or nothing. It is taken in only if each path is covered by a lease whose token is listed: a lease that the caller holds, that has not expired by the database\'s clock, and since which no overlapping one was given. The repo remembers the token of each path it took in: a smaller one is refused for ever for whatever overlaps that path.  With `base` the change is refused when another integration, newer than that one and not rejected, touched an overlapping path.  With `validation` a job is put on its queue in the same step, with the change\'s digest as its `subject_digest`; what becomes of the job is the integration\'s `state`. The credential must then have the scope `enqueue` as well, and be for that queue, as enqueueJob asks.  With `request_id` the call is safe to repeat: the integration that this holder made under the same id is answered again, with status 200, whatever became of its leases and of the `max_attempts` and `fencing_tokens` it was asked with. That holds for as long as the server keeps the integration.
-     * Take a change in while its leases hold
+     * Atomically records a change to these paths and assigns it the repository\'s next `sequence` number. Every path must be covered by a lease whose token is listed. The caller must hold that lease, the lease must be unexpired by the database clock, and no overlapping lease may have been granted since. The repository stores the token of each integrated path and permanently rejects lower tokens for overlapping paths.  With `base`, the call fails if an integration that is newer than `base`, and not rejected, changed an overlapping path.  With `validation`, the same transaction enqueues a job whose `subject_digest` is the digest of the change. That job determines the integration\'s `state`. As with enqueueJob, the credential then also needs the `enqueue` scope and access to the queue.  `request_id` makes the call idempotent for as long as the integration is retained. A retry by the same holder with the same ID returns the original integration with status 200, even if the leases have ended or `max_attempts` and `fencing_tokens` differ.
+     * Record a change if the caller still holds its file leases
      */
     async integrateRaw(requestParameters: IntegrateOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Integration>> {
         const requestOptions = await this.integrateRequestOpts(requestParameters);
@@ -163,8 +163,8 @@ export class IntegrationsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Records that a change of these paths is part of the repo from now on, as the next number of its `sequence`; all of it or nothing. It is taken in only if each path is covered by a lease whose token is listed: a lease that the caller holds, that has not expired by the database\'s clock, and since which no overlapping one was given. The repo remembers the token of each path it took in: a smaller one is refused for ever for whatever overlaps that path.  With `base` the change is refused when another integration, newer than that one and not rejected, touched an overlapping path.  With `validation` a job is put on its queue in the same step, with the change\'s digest as its `subject_digest`; what becomes of the job is the integration\'s `state`. The credential must then have the scope `enqueue` as well, and be for that queue, as enqueueJob asks.  With `request_id` the call is safe to repeat: the integration that this holder made under the same id is answered again, with status 200, whatever became of its leases and of the `max_attempts` and `fencing_tokens` it was asked with. That holds for as long as the server keeps the integration.
-     * Take a change in while its leases hold
+     * Atomically records a change to these paths and assigns it the repository\'s next `sequence` number. Every path must be covered by a lease whose token is listed. The caller must hold that lease, the lease must be unexpired by the database clock, and no overlapping lease may have been granted since. The repository stores the token of each integrated path and permanently rejects lower tokens for overlapping paths.  With `base`, the call fails if an integration that is newer than `base`, and not rejected, changed an overlapping path.  With `validation`, the same transaction enqueues a job whose `subject_digest` is the digest of the change. That job determines the integration\'s `state`. As with enqueueJob, the credential then also needs the `enqueue` scope and access to the queue.  `request_id` makes the call idempotent for as long as the integration is retained. A retry by the same holder with the same ID returns the original integration with status 200, even if the leases have ended or `max_attempts` and `fencing_tokens` differ.
+     * Record a change if the caller still holds its file leases
      */
     async integrate(requestParameters: IntegrateOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Integration> {
         const response = await this.integrateRaw(requestParameters, initOverrides);
@@ -218,8 +218,8 @@ export class IntegrationsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Answers one page, newest first. A page may hold fewer than `page_size`, where their paths are long. Integrations that come while one pages do not move the pages: follow `next_page_token` until it is absent.
-     * List the integrations of a repo, newest first
+     * Returns one page of integrations, newest first. A page can have fewer than `page_size` integrations if their paths are long. Follow `next_page_token` until it is absent; new integrations do not shift the pages.
+     * List the integrations of a repository, newest first
      */
     async listIntegrationsRaw(requestParameters: ListIntegrationsRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<ListIntegrationsResponse>> {
         const requestOptions = await this.listIntegrationsRequestOpts(requestParameters);
@@ -229,8 +229,8 @@ export class IntegrationsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Answers one page, newest first. A page may hold fewer than `page_size`, where their paths are long. Integrations that come while one pages do not move the pages: follow `next_page_token` until it is absent.
-     * List the integrations of a repo, newest first
+     * Returns one page of integrations, newest first. A page can have fewer than `page_size` integrations if their paths are long. Follow `next_page_token` until it is absent; new integrations do not shift the pages.
+     * List the integrations of a repository, newest first
      */
     async listIntegrations(requestParameters: ListIntegrationsRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<ListIntegrationsResponse> {
         const response = await this.listIntegrationsRaw(requestParameters, initOverrides);

@@ -92,7 +92,7 @@ import {
 
 export interface CancelJobRequest {
     /**
-     * The `job_id` that enqueueJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      */
     jobId: string;
 }
@@ -106,7 +106,7 @@ export interface ClaimJobOperationRequest {
 
 export interface CompleteJobOperationRequest {
     /**
-     * The `job_id` that enqueueJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      */
     jobId: string;
     /**
@@ -124,13 +124,13 @@ export interface CompleteJobsOperationRequest {
 
 export interface CountJobsRequest {
     /**
-     * One of `state`, `queue`, `outcome`, `error_reason`, `worker` and `label`, by which a job counts once for each of its labels.
-     * Defaults to state.
+     * The field to group by: `state`, `queue`, `outcome`, `error_reason`, `worker` or `label`. With `label`, a job counts once for
+     * each of its labels. Defaults to state.
      *
      */
     groupBy?: string;
     /**
-     * Only jobs of this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. An unknown queue has no jobs.
+     * Only jobs in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. An unknown queue has no jobs.
      */
     queue?: string;
     /**
@@ -138,21 +138,23 @@ export interface CountJobsRequest {
      */
     state?: string;
     /**
-     * The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
+     * The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
      */
     pageToken?: string;
     /**
-     * Only jobs with all of these labels, 1 to 2063 characters: up to 16, separated by commas, each as EnqueueJobRequest has it.
+     * Only jobs with all of these labels: a comma-separated list of up to 16, 1 to 2063 characters in total. See EnqueueJobRequest for
+     * the label format.
+     *
      */
     labels?: string;
     /**
-     * Only jobs whose `claimed_by` is this worker, so none that was queued again or cancelled since. By the label that it gave, 1 to 128
-     * characters of `A-Z a-z 0-9 . _ : / @ -`.
+     * Only jobs whose `claimed_by` has this worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Jobs that have since been
+     * requeued or cancelled do not match.
      *
      */
     worker?: string;
     /**
-     * Only jobs that were completed with this outcome, `passed` or `failed`.
+     * Only jobs completed with this outcome, `passed` or `failed`.
      */
     outcome?: string;
     /**
@@ -160,15 +162,16 @@ export interface CountJobsRequest {
      */
     errorReason?: string;
     /**
-     * Only jobs whose summary or last error contains this text, 1 to 256 characters; A to Z in either case.
+     * Only jobs whose summary or last error contains this string, 1 to 256 characters. Matching is case-insensitive for ASCII letters.
+     *
      */
     text?: string;
     /**
-     * Only jobs that were enqueued at this time or later.
+     * Only jobs enqueued at this time or later.
      */
     createdAfter?: Date;
     /**
-     * Only jobs that were enqueued before this time.
+     * Only jobs enqueued before this time.
      */
     createdBefore?: Date;
 }
@@ -189,7 +192,7 @@ export interface EnqueueJobsOperationRequest {
 
 export interface FailJobOperationRequest {
     /**
-     * The `job_id` that enqueueJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      */
     jobId: string;
     /**
@@ -207,25 +210,25 @@ export interface FailJobsOperationRequest {
 
 export interface GetAttestationRequest {
     /**
-     * The `job_id` that enqueueJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      */
     jobId: string;
 }
 
 export interface GetJobRequest {
     /**
-     * The `job_id` that enqueueJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      */
     jobId: string;
     /**
-     * Seconds to wait for the job to end, 0 to 60. Defaults to 0, which does not wait.
+     * Seconds to wait for the job to finish, 0 to 60. Defaults to 0, which does not wait.
      */
     waitSeconds?: number;
 }
 
 export interface HeartbeatJobOperationRequest {
     /**
-     * The `job_id` that enqueueJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      */
     jobId: string;
     /**
@@ -243,7 +246,7 @@ export interface HeartbeatJobsOperationRequest {
 
 export interface ListJobsRequest {
     /**
-     * Only jobs of this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. An unknown queue has no jobs.
+     * Only jobs in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. An unknown queue has no jobs.
      */
     queue?: string;
     /**
@@ -251,25 +254,29 @@ export interface ListJobsRequest {
      */
     state?: string;
     /**
-     * How many jobs a page holds at most, 1 to 1000; fewer when their payloads, results or other texts are large. Defaults to 100.
+     * The maximum number of jobs per page, 1 to 1000. Pages are shorter if payloads, results or other strings are large.
+     * Defaults to 100.
+     *
      */
     pageSize?: number;
     /**
-     * The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
+     * The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
      */
     pageToken?: string;
     /**
-     * Only jobs with all of these labels, 1 to 2063 characters: up to 16, separated by commas, each as EnqueueJobRequest has it.
+     * Only jobs with all of these labels: a comma-separated list of up to 16, 1 to 2063 characters in total. See EnqueueJobRequest for
+     * the label format.
+     *
      */
     labels?: string;
     /**
-     * Only jobs whose `claimed_by` is this worker, so none that was queued again or cancelled since. By the label that it gave, 1 to 128
-     * characters of `A-Z a-z 0-9 . _ : / @ -`.
+     * Only jobs whose `claimed_by` has this worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Jobs that have since been
+     * requeued or cancelled do not match.
      *
      */
     worker?: string;
     /**
-     * Only jobs that were completed with this outcome, `passed` or `failed`.
+     * Only jobs completed with this outcome, `passed` or `failed`.
      */
     outcome?: string;
     /**
@@ -277,22 +284,23 @@ export interface ListJobsRequest {
      */
     errorReason?: string;
     /**
-     * Only jobs whose summary or last error contains this text, 1 to 256 characters; A to Z in either case.
+     * Only jobs whose summary or last error contains this string, 1 to 256 characters. Matching is case-insensitive for ASCII letters.
+     *
      */
     text?: string;
     /**
-     * Only jobs that were enqueued at this time or later.
+     * Only jobs enqueued at this time or later.
      */
     createdAfter?: Date;
     /**
-     * Only jobs that were enqueued before this time.
+     * Only jobs enqueued before this time.
      */
     createdBefore?: Date;
 }
 
 export interface ReleaseJobOperationRequest {
     /**
-     * The `job_id` that enqueueJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      */
     jobId: string;
     /**
@@ -303,7 +311,7 @@ export interface ReleaseJobOperationRequest {
 
 export interface RetryJobRequest {
     /**
-     * The `job_id` that enqueueJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      */
     jobId: string;
 }
@@ -349,8 +357,8 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Ends a queued or claimed job at once as `cancelled`; the next call of its holder is refused as a lost claim. Cancelling a cancelled job changes nothing and is answered with the job, so the call is safe to repeat.
-     * End a job without running it
+     * Immediately marks a queued or claimed job `cancelled`. The holder\'s next call is rejected as a lost claim. The call is idempotent: cancelling a cancelled job returns the job unchanged.
+     * Cancel a job
      */
     async cancelJobRaw(requestParameters: CancelJobRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Job>> {
         const requestOptions = await this.cancelJobRequestOpts(requestParameters);
@@ -360,8 +368,8 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Ends a queued or claimed job at once as `cancelled`; the next call of its holder is refused as a lost claim. Cancelling a cancelled job changes nothing and is answered with the job, so the call is safe to repeat.
-     * End a job without running it
+     * Immediately marks a queued or claimed job `cancelled`. The holder\'s next call is rejected as a lost claim. The call is idempotent: cancelling a cancelled job returns the job unchanged.
+     * Cancel a job
      */
     async cancelJob(requestParameters: CancelJobRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Job> {
         const response = await this.cancelJobRaw(requestParameters, initOverrides);
@@ -406,7 +414,7 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Takes up to `max_jobs` claimable jobs of the queues asked for: highest `priority` first, then oldest `run_at`. A job is claimable when it is queued and its `run_at` has come, or when it is claimed and its lease ran out. Each job claimed gets `attempts` raised by one, its holder and a lease; `attempts` is the claim\'s fencing token. No job is ever given to two claims at once, however many servers share the database. Since 1.8.0 an operator can relax the order while the database is under a backup or the like: a job that has just become claimable with an old `run_at` may then be passed over for three seconds.  With `wait_seconds` the call waits (long poll) until a job comes; it is answered with an empty list when none came. Set the client\'s own time-out above that. A paused queue and a queue that does not exist give no jobs.  With `request_id` the call is safe to repeat: while jobs claimed by the same holder under the same id are still held, they are answered again, unchanged.  `fencing_enforced` in the answer tells a server that checks fencing tokens from an older one that ignores them.
+     * Claims up to `max_jobs` jobs from the specified queues, by highest `priority` and then oldest `run_at`. A job is claimable if it is queued and its `run_at` has passed, or if it is claimed and its lease has expired. A claim sets the holder, starts a lease and increments `attempts`, which is the claim\'s fencing token. A job has only one current claim, however many servers share the database. Since 1.8.0 an operator can relax the ordering during long database transactions such as backups. A job that has just become claimable with an old `run_at` may then be skipped for three seconds.  With `wait_seconds`, the call long-polls for a job and returns an empty list if none arrives. Set the client timeout higher than `wait_seconds`. Paused and unknown queues return no jobs.  `request_id` makes the call idempotent. A retry by the same holder with the same ID returns the same jobs, unchanged, while they are still held.  `fencing_enforced` in the response distinguishes a server that checks fencing tokens from an older server that ignores them.
      * Claim jobs for a worker
      */
     async claimJobRaw(requestParameters: ClaimJobOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<ClaimJobResponse>> {
@@ -417,7 +425,7 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Takes up to `max_jobs` claimable jobs of the queues asked for: highest `priority` first, then oldest `run_at`. A job is claimable when it is queued and its `run_at` has come, or when it is claimed and its lease ran out. Each job claimed gets `attempts` raised by one, its holder and a lease; `attempts` is the claim\'s fencing token. No job is ever given to two claims at once, however many servers share the database. Since 1.8.0 an operator can relax the order while the database is under a backup or the like: a job that has just become claimable with an old `run_at` may then be passed over for three seconds.  With `wait_seconds` the call waits (long poll) until a job comes; it is answered with an empty list when none came. Set the client\'s own time-out above that. A paused queue and a queue that does not exist give no jobs.  With `request_id` the call is safe to repeat: while jobs claimed by the same holder under the same id are still held, they are answered again, unchanged.  `fencing_enforced` in the answer tells a server that checks fencing tokens from an older one that ignores them.
+     * Claims up to `max_jobs` jobs from the specified queues, by highest `priority` and then oldest `run_at`. A job is claimable if it is queued and its `run_at` has passed, or if it is claimed and its lease has expired. A claim sets the holder, starts a lease and increments `attempts`, which is the claim\'s fencing token. A job has only one current claim, however many servers share the database. Since 1.8.0 an operator can relax the ordering during long database transactions such as backups. A job that has just become claimable with an old `run_at` may then be skipped for three seconds.  With `wait_seconds`, the call long-polls for a job and returns an empty list if none arrives. Set the client timeout higher than `wait_seconds`. Paused and unknown queues return no jobs.  `request_id` makes the call idempotent. A retry by the same holder with the same ID returns the same jobs, unchanged, while they are still held.  `fencing_enforced` in the response distinguishes a server that checks fencing tokens from an older server that ignores them.
      * Claim jobs for a worker
      */
     async claimJob(requestParameters: ClaimJobOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<ClaimJobResponse> {
@@ -471,8 +479,8 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Ends the job as `succeeded`: the validation ran to its end, whatever it found, and `outcome` says what that was. The attestation is stored in the same transaction, so a refused completion leaves nothing behind. A queue can require one (since 1.4.0), which is refused when it is not what its media type says, or is about something else (`attestation_mismatch`). A queue that requires none takes any, as servers did before 1.4.0 and do again since 1.6.0; `attestation_faults` of the queue tells of it.  With `fencing_token` the call is safe to repeat (since 1.1.0): when this very completion won before, with the same worker, token, outcome and attestation, it is answered with the stored job and changes nothing.
-     * End a job with an outcome
+     * Marks the job `succeeded`, which means that the validation ran to completion. `outcome` records whether it passed or failed. The attestation is stored in the same transaction, so a rejected completion stores nothing. If the queue requires an attestation (since 1.4.0), the server rejects one that does not match its media type or that describes something else (`attestation_mismatch`). Other queues accept any attestation (before 1.4.0 and since 1.6.0) and report invalid ones in `attestation_faults`.  `fencing_token` makes the call idempotent (since 1.1.0). Retrying an accepted completion with the same worker, token, outcome and attestation returns the stored job and changes nothing.
+     * Complete a job with an outcome
      */
     async completeJobRaw(requestParameters: CompleteJobOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Job>> {
         const requestOptions = await this.completeJobRequestOpts(requestParameters);
@@ -482,8 +490,8 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Ends the job as `succeeded`: the validation ran to its end, whatever it found, and `outcome` says what that was. The attestation is stored in the same transaction, so a refused completion leaves nothing behind. A queue can require one (since 1.4.0), which is refused when it is not what its media type says, or is about something else (`attestation_mismatch`). A queue that requires none takes any, as servers did before 1.4.0 and do again since 1.6.0; `attestation_faults` of the queue tells of it.  With `fencing_token` the call is safe to repeat (since 1.1.0): when this very completion won before, with the same worker, token, outcome and attestation, it is answered with the stored job and changes nothing.
-     * End a job with an outcome
+     * Marks the job `succeeded`, which means that the validation ran to completion. `outcome` records whether it passed or failed. The attestation is stored in the same transaction, so a rejected completion stores nothing. If the queue requires an attestation (since 1.4.0), the server rejects one that does not match its media type or that describes something else (`attestation_mismatch`). Other queues accept any attestation (before 1.4.0 and since 1.6.0) and report invalid ones in `attestation_faults`.  `fencing_token` makes the call idempotent (since 1.1.0). Retrying an accepted completion with the same worker, token, outcome and attestation returns the stored job and changes nothing.
+     * Complete a job with an outcome
      */
     async completeJob(requestParameters: CompleteJobOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Job> {
         const response = await this.completeJobRaw(requestParameters, initOverrides);
@@ -528,8 +536,8 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Each completion is applied or refused by itself, as completeJob would; the answer holds one result for each, in their order. A refused one changes nothing and leaves the others alone. Where one of them is malformed, or two name one job, all are refused and none is applied; so too where the queue of one requires an attestation and this one is not what its media type says, or names another job or principal. With a `fencing_token` each is safe to repeat.
-     * End up to 100 jobs with an outcome in one call
+     * Applies or rejects each completion independently, as completeJob does. Returns one result per entry, in request order. A rejected entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch is rejected. The whole batch is also rejected if an attestation that a queue requires does not match its media type, or names another job or principal. A completion with a `fencing_token` is idempotent.
+     * Complete up to 100 jobs
      */
     async completeJobsRaw(requestParameters: CompleteJobsOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<JobResults>> {
         const requestOptions = await this.completeJobsRequestOpts(requestParameters);
@@ -539,8 +547,8 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Each completion is applied or refused by itself, as completeJob would; the answer holds one result for each, in their order. A refused one changes nothing and leaves the others alone. Where one of them is malformed, or two name one job, all are refused and none is applied; so too where the queue of one requires an attestation and this one is not what its media type says, or names another job or principal. With a `fencing_token` each is safe to repeat.
-     * End up to 100 jobs with an outcome in one call
+     * Applies or rejects each completion independently, as completeJob does. Returns one result per entry, in request order. A rejected entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch is rejected. The whole batch is also rejected if an attestation that a queue requires does not match its media type, or names another job or principal. A completion with a `fencing_token` is idempotent.
+     * Complete up to 100 jobs
      */
     async completeJobs(requestParameters: CompleteJobsOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<JobResults> {
         const response = await this.completeJobsRaw(requestParameters, initOverrides);
@@ -619,7 +627,7 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Counts the jobs that listJobs would list, by what `group_by` says. A page looks at about 10,000 jobs, the newest first: follow `next_page_token` and add up the pages to count all. It looks at fewer where they have more than 10,000 different labels. How many jobs a whole queue has in each state getQueue tells at once.
+     * Counts the jobs that listJobs would return, grouped by `group_by`. Each page scans about 10,000 jobs, newest first, or fewer if the jobs have more than 10,000 distinct labels. Follow `next_page_token` and sum the pages to get totals. To count a whole queue by state in one call, use getQueue.
      * Count jobs by group
      */
     async countJobsRaw(requestParameters: CountJobsRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<CountJobsResponse>> {
@@ -630,7 +638,7 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Counts the jobs that listJobs would list, by what `group_by` says. A page looks at about 10,000 jobs, the newest first: follow `next_page_token` and add up the pages to count all. It looks at fewer where they have more than 10,000 different labels. How many jobs a whole queue has in each state getQueue tells at once.
+     * Counts the jobs that listJobs would return, grouped by `group_by`. Each page scans about 10,000 jobs, newest first, or fewer if the jobs have more than 10,000 distinct labels. Follow `next_page_token` and sum the pages to get totals. To count a whole queue by state in one call, use getQueue.
      * Count jobs by group
      */
     async countJobs(requestParameters: CountJobsRequest = {}, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<CountJobsResponse> {
@@ -676,8 +684,8 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Stores the job; it can be claimed as soon as its `run_at` has come. A queue exists from its first job, or from when updateQueue says what calls for its jobs must carry.  With `unique_key` the call is safe to repeat: while a job of the same queue and key has not ended, that job is answered with status 200, whatever else the request says, and nothing is stored.
-     * Put a job on a queue
+     * Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.  `unique_key` makes the call idempotent. If an unfinished job has the same queue and key, the call returns that job with status 200 and stores nothing, regardless of the other fields.
+     * Enqueue a job
      */
     async enqueueJobRaw(requestParameters: EnqueueJobOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Job>> {
         const requestOptions = await this.enqueueJobRequestOpts(requestParameters);
@@ -687,8 +695,8 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Stores the job; it can be claimed as soon as its `run_at` has come. A queue exists from its first job, or from when updateQueue says what calls for its jobs must carry.  With `unique_key` the call is safe to repeat: while a job of the same queue and key has not ended, that job is answered with status 200, whatever else the request says, and nothing is stored.
-     * Put a job on a queue
+     * Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.  `unique_key` makes the call idempotent. If an unfinished job has the same queue and key, the call returns that job with status 200 and stores nothing, regardless of the other fields.
+     * Enqueue a job
      */
     async enqueueJob(requestParameters: EnqueueJobOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Job> {
         const response = await this.enqueueJobRaw(requestParameters, initOverrides);
@@ -733,8 +741,8 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Stores all jobs in one transaction, or none of them. The answer holds one job for each request, in the order of the request. A `unique_key` works as for enqueueJob, also between the jobs of one call. With `name` and `after` the jobs are a graph, in any order and with 10,000 entries of `after` at most (since 1.7.0).
-     * Put up to 1,000 jobs on their queues, all or none
+     * Stores all of the jobs in one transaction, or none. Returns one job per entry, in request order. `unique_key` works as in enqueueJob and also deduplicates within the batch. Use `name` and `after` to define a dependency graph. The jobs can be in any order, with at most 10,000 `after` entries in total (since 1.7.0).
+     * Enqueue up to 1,000 jobs atomically
      */
     async enqueueJobsRaw(requestParameters: EnqueueJobsOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<EnqueueJobsResponse>> {
         const requestOptions = await this.enqueueJobsRequestOpts(requestParameters);
@@ -744,8 +752,8 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Stores all jobs in one transaction, or none of them. The answer holds one job for each request, in the order of the request. A `unique_key` works as for enqueueJob, also between the jobs of one call. With `name` and `after` the jobs are a graph, in any order and with 10,000 entries of `after` at most (since 1.7.0).
-     * Put up to 1,000 jobs on their queues, all or none
+     * Stores all of the jobs in one transaction, or none. Returns one job per entry, in request order. `unique_key` works as in enqueueJob and also deduplicates within the batch. Use `name` and `after` to define a dependency graph. The jobs can be in any order, with at most 10,000 `after` entries in total (since 1.7.0).
+     * Enqueue up to 1,000 jobs atomically
      */
     async enqueueJobs(requestParameters: EnqueueJobsOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<EnqueueJobsResponse> {
         const response = await this.enqueueJobsRaw(requestParameters, initOverrides);
@@ -798,8 +806,8 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Ends the attempt without a verdict. The job is queued again with `run_at` = now + `retry_delay_seconds`, or, when that is not given, after an exponential backoff with jitter. It ends as `dead` when `terminal` is true or `max_attempts` is used up.
-     * Give up an attempt
+     * Ends the attempt without an outcome. The job is requeued with `run_at` set to now plus `retry_delay_seconds`, or plus an exponential backoff with jitter if that field is omitted. The job becomes `dead` if `terminal` is true or `max_attempts` is exhausted.
+     * Fail the current attempt
      */
     async failJobRaw(requestParameters: FailJobOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Job>> {
         const requestOptions = await this.failJobRequestOpts(requestParameters);
@@ -809,8 +817,8 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Ends the attempt without a verdict. The job is queued again with `run_at` = now + `retry_delay_seconds`, or, when that is not given, after an exponential backoff with jitter. It ends as `dead` when `terminal` is true or `max_attempts` is used up.
-     * Give up an attempt
+     * Ends the attempt without an outcome. The job is requeued with `run_at` set to now plus `retry_delay_seconds`, or plus an exponential backoff with jitter if that field is omitted. The job becomes `dead` if `terminal` is true or `max_attempts` is exhausted.
+     * Fail the current attempt
      */
     async failJob(requestParameters: FailJobOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Job> {
         const response = await this.failJobRaw(requestParameters, initOverrides);
@@ -855,8 +863,8 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Each failure is applied or refused by itself, as failJob would; the answer holds one result for each, in their order. A refused one changes nothing and leaves the others alone. Where one of them is malformed, or two name one job, all are refused and none is applied.
-     * Give up up to 100 attempts in one call
+     * Applies or rejects each failure independently, as failJob does. Returns one result per entry, in request order. A rejected entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch is rejected.
+     * Fail up to 100 attempts
      */
     async failJobsRaw(requestParameters: FailJobsOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<JobResults>> {
         const requestOptions = await this.failJobsRequestOpts(requestParameters);
@@ -866,8 +874,8 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Each failure is applied or refused by itself, as failJob would; the answer holds one result for each, in their order. A refused one changes nothing and leaves the others alone. Where one of them is malformed, or two name one job, all are refused and none is applied.
-     * Give up up to 100 attempts in one call
+     * Applies or rejects each failure independently, as failJob does. Returns one result per entry, in request order. A rejected entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch is rejected.
+     * Fail up to 100 attempts
      */
     async failJobs(requestParameters: FailJobsOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<JobResults> {
         const response = await this.failJobsRaw(requestParameters, initOverrides);
@@ -910,8 +918,8 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Answers the attestation of the completion that ended the job, byte for byte as it was received, with the media type it was sent with. Its SHA-256 is the job\'s `attestation_digest`. It may be kept longer than the job, or less long (since 1.7.0).
-     * Read the attestation of a job
+     * Returns the attestation of the accepted completion, byte for byte, with its original media type. Its SHA-256 is the job\'s `attestation_digest`. An attestation can have a longer or shorter retention period than its job (since 1.7.0).
+     * Get the attestation of a job
      */
     async getAttestationRaw(requestParameters: GetAttestationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Blob>> {
         const requestOptions = await this.getAttestationRequestOpts(requestParameters);
@@ -921,8 +929,8 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Answers the attestation of the completion that ended the job, byte for byte as it was received, with the media type it was sent with. Its SHA-256 is the job\'s `attestation_digest`. It may be kept longer than the job, or less long (since 1.7.0).
-     * Read the attestation of a job
+     * Returns the attestation of the accepted completion, byte for byte, with its original media type. Its SHA-256 is the job\'s `attestation_digest`. An attestation can have a longer or shorter retention period than its job (since 1.7.0).
+     * Get the attestation of a job
      */
     async getAttestation(requestParameters: GetAttestationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Blob> {
         const response = await this.getAttestationRaw(requestParameters, initOverrides);
@@ -969,8 +977,8 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Answers the job as it stands. With `wait_seconds` the call waits (long poll) until the job has ended, and is answered with the job as it stands then when it has not. Set the client\'s own time-out above that.
-     * Read a job
+     * Returns the job. With `wait_seconds`, the call long-polls until the job finishes or the time is up, and returns the job in either case. Set the client timeout higher than `wait_seconds`.
+     * Get a job
      */
     async getJobRaw(requestParameters: GetJobRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Job>> {
         const requestOptions = await this.getJobRequestOpts(requestParameters);
@@ -980,8 +988,8 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Answers the job as it stands. With `wait_seconds` the call waits (long poll) until the job has ended, and is answered with the job as it stands then when it has not. Set the client\'s own time-out above that.
-     * Read a job
+     * Returns the job. With `wait_seconds`, the call long-polls until the job finishes or the time is up, and returns the job in either case. Set the client timeout higher than `wait_seconds`.
+     * Get a job
      */
     async getJob(requestParameters: GetJobRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Job> {
         const response = await this.getJobRaw(requestParameters, initOverrides);
@@ -1034,8 +1042,8 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Gives the claim a new lease, counted from the moment this call is applied, and stores progress for whoever watches the job. A claim whose lease ran out, but which nobody else took, is still its holder\'s and is kept; but not that of the last attempt, nor where the job or its queue has a `retry_delay_seconds`: these end with their lease.
-     * Keep a claim
+     * Restarts the claim\'s lease from the moment the call is applied, and stores the job\'s progress. The holder can still extend an expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`.
+     * Extend the lease of a claim
      */
     async heartbeatJobRaw(requestParameters: HeartbeatJobOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Job>> {
         const requestOptions = await this.heartbeatJobRequestOpts(requestParameters);
@@ -1045,8 +1053,8 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Gives the claim a new lease, counted from the moment this call is applied, and stores progress for whoever watches the job. A claim whose lease ran out, but which nobody else took, is still its holder\'s and is kept; but not that of the last attempt, nor where the job or its queue has a `retry_delay_seconds`: these end with their lease.
-     * Keep a claim
+     * Restarts the claim\'s lease from the moment the call is applied, and stores the job\'s progress. The holder can still extend an expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`.
+     * Extend the lease of a claim
      */
     async heartbeatJob(requestParameters: HeartbeatJobOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Job> {
         const response = await this.heartbeatJobRaw(requestParameters, initOverrides);
@@ -1091,8 +1099,8 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Each heartbeat is applied or refused by itself, as heartbeatJob would; the answer holds one result for each, in their order. A refused one changes nothing and leaves the others alone. Where one of them is malformed, or two name one job, all are refused and none is applied.
-     * Keep up to 100 claims in one call
+     * Applies or rejects each heartbeat independently, as heartbeatJob does. Returns one result per entry, in request order. A rejected entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch is rejected.
+     * Extend the leases of up to 100 claims
      */
     async heartbeatJobsRaw(requestParameters: HeartbeatJobsOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<JobResults>> {
         const requestOptions = await this.heartbeatJobsRequestOpts(requestParameters);
@@ -1102,8 +1110,8 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Each heartbeat is applied or refused by itself, as heartbeatJob would; the answer holds one result for each, in their order. A refused one changes nothing and leaves the others alone. Where one of them is malformed, or two name one job, all are refused and none is applied.
-     * Keep up to 100 claims in one call
+     * Applies or rejects each heartbeat independently, as heartbeatJob does. Returns one result per entry, in request order. A rejected entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch is rejected.
+     * Extend the leases of up to 100 claims
      */
     async heartbeatJobs(requestParameters: HeartbeatJobsOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<JobResults> {
         const response = await this.heartbeatJobsRaw(requestParameters, initOverrides);
@@ -1182,7 +1190,7 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Answers one page, newest first. Jobs that are enqueued while one pages do not move the pages: follow `next_page_token` until it is absent. A credential for some queues only must name one of them as `queue`.  A job is listed when all parameters that are given say so. `queue` with `state`, `labels` and the times are looked up, and so are `worker`, `outcome`, `error_reason` and a `text` of 3 characters or more where the operator has had them indexed. Among what the rarest of these leaves, a page looks for the others in 10,000 jobs at most: it may hold few jobs, or none, and still have a `next_page_token`. For a credential that is not for all queues `text` counts all the same, but no index is asked for it (since 1.8.0).
+     * Returns one page of jobs, newest first. Follow `next_page_token` until it is absent; new jobs do not shift the pages. A credential restricted to specific queues must set `queue` to one of them.  A job must match all filters. `queue` with `state`, `labels` and the time filters use indexes. So do `worker`, `outcome`, `error_reason` and a `text` of at least 3 characters, if the operator has enabled those indexes. Each page scans at most 10,000 jobs from the most selective index and applies the other filters to them, so a page can be short or empty and still have a `next_page_token`. For a credential restricted to specific queues, `text` is applied without an index (since 1.8.0).
      * List jobs, newest first
      */
     async listJobsRaw(requestParameters: ListJobsRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<ListJobsResponse>> {
@@ -1193,7 +1201,7 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Answers one page, newest first. Jobs that are enqueued while one pages do not move the pages: follow `next_page_token` until it is absent. A credential for some queues only must name one of them as `queue`.  A job is listed when all parameters that are given say so. `queue` with `state`, `labels` and the times are looked up, and so are `worker`, `outcome`, `error_reason` and a `text` of 3 characters or more where the operator has had them indexed. Among what the rarest of these leaves, a page looks for the others in 10,000 jobs at most: it may hold few jobs, or none, and still have a `next_page_token`. For a credential that is not for all queues `text` counts all the same, but no index is asked for it (since 1.8.0).
+     * Returns one page of jobs, newest first. Follow `next_page_token` until it is absent; new jobs do not shift the pages. A credential restricted to specific queues must set `queue` to one of them.  A job must match all filters. `queue` with `state`, `labels` and the time filters use indexes. So do `worker`, `outcome`, `error_reason` and a `text` of at least 3 characters, if the operator has enabled those indexes. Each page scans at most 10,000 jobs from the most selective index and applies the other filters to them, so a page can be short or empty and still have a `next_page_token`. For a credential restricted to specific queues, `text` is applied without an index (since 1.8.0).
      * List jobs, newest first
      */
     async listJobs(requestParameters: ListJobsRequest = {}, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<ListJobsResponse> {
@@ -1247,8 +1255,8 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Queues the job again at once, for a worker that drains. The attempt does not count against `max_attempts`; `attempts` keeps its value all the same, since it never goes back.
-     * Hand a claim back unused
+     * Requeues the job immediately, for example when a worker shuts down. The attempt does not count against `max_attempts`. `attempts` keeps its value, because it never decreases.
+     * Release a claim without using an attempt
      */
     async releaseJobRaw(requestParameters: ReleaseJobOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Job>> {
         const requestOptions = await this.releaseJobRequestOpts(requestParameters);
@@ -1258,8 +1266,8 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Queues the job again at once, for a worker that drains. The attempt does not count against `max_attempts`; `attempts` keeps its value all the same, since it never goes back.
-     * Hand a claim back unused
+     * Requeues the job immediately, for example when a worker shuts down. The attempt does not count against `max_attempts`. `attempts` keeps its value, because it never decreases.
+     * Release a claim without using an attempt
      */
     async releaseJob(requestParameters: ReleaseJobOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Job> {
         const response = await this.releaseJobRaw(requestParameters, initOverrides);
@@ -1302,8 +1310,8 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Queues the job again at once with at least one more attempt allowed: where `max_attempts` is used up it is raised by one. `attempts` keeps counting.
-     * Put a dead or cancelled job back on its queue
+     * Requeues the job immediately and allows at least one more attempt. If `max_attempts` is exhausted, it is increased by one. `attempts` is not reset.
+     * Retry a dead or cancelled job
      */
     async retryJobRaw(requestParameters: RetryJobRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Job>> {
         const requestOptions = await this.retryJobRequestOpts(requestParameters);
@@ -1313,8 +1321,8 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Queues the job again at once with at least one more attempt allowed: where `max_attempts` is used up it is raised by one. `attempts` keeps counting.
-     * Put a dead or cancelled job back on its queue
+     * Requeues the job immediately and allows at least one more attempt. If `max_attempts` is exhausted, it is increased by one. `attempts` is not reset.
+     * Retry a dead or cancelled job
      */
     async retryJob(requestParameters: RetryJobRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Job> {
         const response = await this.retryJobRaw(requestParameters, initOverrides);

@@ -34,11 +34,11 @@ export interface GetScheduleRequest {
 
 export interface ListSchedulesRequest {
     /**
-     * How many schedules a page holds at most, 1 to 1000; fewer when their payloads are large. Defaults to 100.
+     * The maximum number of schedules per page, 1 to 1000. Pages are shorter if payloads are large. Defaults to 100.
      */
     pageSize?: number;
     /**
-     * The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
+     * The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
      */
     pageToken?: string;
 }
@@ -102,8 +102,8 @@ export class SchedulesApi extends runtime.BaseAPI {
     }
 
     /**
-     * Answers the schedule with its next runs.
-     * Read a schedule
+     * Returns the schedule and its next run times.
+     * Get a schedule
      */
     async getScheduleRaw(requestParameters: GetScheduleRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Schedule>> {
         const requestOptions = await this.getScheduleRequestOpts(requestParameters);
@@ -113,8 +113,8 @@ export class SchedulesApi extends runtime.BaseAPI {
     }
 
     /**
-     * Answers the schedule with its next runs.
-     * Read a schedule
+     * Returns the schedule and its next run times.
+     * Get a schedule
      */
     async getSchedule(requestParameters: GetScheduleRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Schedule> {
         const response = await this.getScheduleRaw(requestParameters, initOverrides);
@@ -157,7 +157,7 @@ export class SchedulesApi extends runtime.BaseAPI {
     }
 
     /**
-     * Answers one page of schedules, in the order of their names; of a credential for some queues only, those of these queues.
+     * Returns one page of schedules, sorted by name. A credential restricted to specific queues sees only the schedules of those queues.
      * List schedules by name
      */
     async listSchedulesRaw(requestParameters: ListSchedulesRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<ListSchedulesResponse>> {
@@ -168,7 +168,7 @@ export class SchedulesApi extends runtime.BaseAPI {
     }
 
     /**
-     * Answers one page of schedules, in the order of their names; of a credential for some queues only, those of these queues.
+     * Returns one page of schedules, sorted by name. A credential restricted to specific queues sees only the schedules of those queues.
      * List schedules by name
      */
     async listSchedules(requestParameters: ListSchedulesRequest = {}, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<ListSchedulesResponse> {
@@ -212,7 +212,7 @@ export class SchedulesApi extends runtime.BaseAPI {
     }
 
     /**
-     * No job is enqueued by it any more; those that were stay. Answers the schedule as it was.
+     * Deletes the schedule and returns its last state. Jobs that were already enqueued are not affected.
      * Remove a schedule
      */
     async removeScheduleRaw(requestParameters: RemoveScheduleRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Schedule>> {
@@ -223,7 +223,7 @@ export class SchedulesApi extends runtime.BaseAPI {
     }
 
     /**
-     * No job is enqueued by it any more; those that were stay. Answers the schedule as it was.
+     * Deletes the schedule and returns its last state. Jobs that were already enqueued are not affected.
      * Remove a schedule
      */
     async removeSchedule(requestParameters: RemoveScheduleRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Schedule> {
@@ -277,8 +277,8 @@ export class SchedulesApi extends runtime.BaseAPI {
     }
 
     /**
-     * Makes a schedule, or changes what the request names of one and leaves the rest. At each time of `cron` one job like `job` is enqueued, once however many servers share the database; its `run_at` is that time. With a `unique_key` in it no job is enqueued while the one before has not ended. A run that is due and not enqueued yet is left out where `job` is changed and the new times do not have it (since 1.8.0).
-     * Enqueue a job at set times
+     * Creates a schedule, or updates the specified fields of an existing one. At each time that matches `cron`, one job is enqueued from the `job` template, however many servers share the database. The job\'s `run_at` is the scheduled time. If the template has a `unique_key`, no job is enqueued while the previous one is unfinished. A run that is due but not yet enqueued is skipped if the update changes `job` and the new times do not include that run (since 1.8.0).
+     * Create or update a cron schedule
      */
     async updateScheduleRaw(requestParameters: UpdateScheduleOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Schedule>> {
         const requestOptions = await this.updateScheduleRequestOpts(requestParameters);
@@ -288,8 +288,8 @@ export class SchedulesApi extends runtime.BaseAPI {
     }
 
     /**
-     * Makes a schedule, or changes what the request names of one and leaves the rest. At each time of `cron` one job like `job` is enqueued, once however many servers share the database; its `run_at` is that time. With a `unique_key` in it no job is enqueued while the one before has not ended. A run that is due and not enqueued yet is left out where `job` is changed and the new times do not have it (since 1.8.0).
-     * Enqueue a job at set times
+     * Creates a schedule, or updates the specified fields of an existing one. At each time that matches `cron`, one job is enqueued from the `job` template, however many servers share the database. The job\'s `run_at` is the scheduled time. If the template has a `unique_key`, no job is enqueued while the previous one is unfinished. A run that is due but not yet enqueued is skipped if the update changes `job` and the new times do not include that run (since 1.8.0).
+     * Create or update a cron schedule
      */
     async updateSchedule(requestParameters: UpdateScheduleOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Schedule> {
         const response = await this.updateScheduleRaw(requestParameters, initOverrides);

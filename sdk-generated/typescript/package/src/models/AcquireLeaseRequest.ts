@@ -5,26 +5,28 @@
 
 import { mapValues } from '../runtime.js';
 /**
- * What is to be leased, by whom and for how long.
+ * The paths to lease, the holder and the lease duration.
  * @export
  * @interface AcquireLeaseRequest
  */
 export interface AcquireLeaseRequest {
     /**
-     * The repo the paths are in, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. It exists from its first lease.
+     * The repository that contains the paths, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. The first lease creates the
+     * repository.
+     *
      */
     repo: string;
     /**
-     * The files, and the folders, which end in `/`, to lease: 1 to 1000, none twice. A path is relative, with `/` between its segments,
-     * in Unicode's form NFC, at most 1024 characters and 1,024 bytes of UTF-8 long and 64 segments deep; no segment is empty, `.` or
-     * `..`, and it holds no backslash and no control character. Each path, and each folder it is in, counts twice its length and 64
-     * more, and all together at most 4 MiB; 1000 paths of 150 characters and 14 segments stay below that.
+     * The files and directories to lease, 1 to 1000, without duplicates. A directory ends in `/`. Each path must be relative, use `/`
+     * as its separator and be in Unicode NFC. It is limited to 1024 characters, 1,024 bytes of UTF-8 and 64 segments. Segments must
+     * not be empty, `.` or `..`, or contain backslashes or control characters. The total size is limited to 4 MiB, counting each path
+     * and each of its parent directories as twice its length plus 64. For example, 1000 paths of 150 characters and 14 segments fit.
      *
      */
     paths: Array<string>;
     /**
-     * The holder's label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Two programs of one principal that run at the same time need
-     * different labels.
+     * The holder label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Concurrent clients with the same principal need different
+     * labels.
      *
      */
     holder: string;
@@ -33,12 +35,12 @@ export interface AcquireLeaseRequest {
      */
     ttlSeconds?: number;
     /**
-     * Seconds to wait for what stands in the way, 0 to 60. Defaults to 0, which does not wait.
+     * Seconds to wait for conflicting leases to end, 0 to 60. Defaults to 0, which does not wait.
      */
     waitSeconds?: number;
     /**
-     * Makes the call safe to repeat: while the lease given to this holder under this id is held, it is answered again. 1 to 128
-     * characters of `A-Z a-z 0-9 . _ : -`; use a new one for each new lease.
+     * An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. A retry by the same holder returns the same lease while it is
+     * held. Use a new ID for each new lease.
      *
      */
     requestId?: string;

@@ -5,7 +5,7 @@
 
 
 /**
- * What a completion of a job of a queue must carry.
+ * The attestation that a queue requires on completions.
  * @export
  */
 export const AttestationPolicy = {

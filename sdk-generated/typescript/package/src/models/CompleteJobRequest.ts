@@ -27,50 +27,49 @@ import {
 } from './Attestation.js';
 
 /**
- * The verdict of the holder.
+ * The outcome reported by the job's holder.
  * @export
  * @interface CompleteJobRequest
  */
 export interface CompleteJobRequest {
     /**
-     * The label the job was claimed with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+     * The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
      */
     worker: string;
     /**
-     * What the validation found, `passed` or `failed`.
+     * The validation outcome, `passed` or `failed`.
      */
     outcome: JobOutcome;
     /**
-     * What to say of it, for people, at most 4096 characters.
+     * A human-readable summary of the outcome, at most 4096 characters.
      */
     summary?: string;
     /**
-     * What was found, for programs: a JSON object, at most 256 KiB as UTF-8 JSON, nested at most 64 deep. In Protobuf the UTF-8
-     * bytes of the JSON object.
+     * The machine-readable result: a JSON object of at most 256 KiB in UTF-8, nested at most 64 levels deep. In Protobuf, this field
+     * contains the UTF-8 bytes of the JSON object.
      *
      */
     result?: { [key: string]: any; };
     /**
-     * The evidence. Stored byte for byte, in the transaction that ends the job. What it is and says matters only where the queue requires
-     * attestations.
+     * The attestation, stored byte for byte in the transaction that completes the job. Its content can cause a rejection only if the
+     * queue requires attestations.
      *
      */
     attestation?: Attestation;
     /**
-     * Where the log is, an `http` or `https` URL of at most 2048 characters. The server never opens it.
+     * The `http` or `https` URL of the job's log, at most 2048 characters. The server never fetches it.
      */
     logUrl?: string;
     /**
-     * The claim this call belongs to: the job's `attempts` as claimJob answered it, 1 to 4294967295. The call is applied only
-     * while that claim is the current one; otherwise it is refused with `failed_precondition`, and changes nothing. Not given, or
-     * 0: only the worker's name is checked, or the call is refused with `failed_precondition` where the token is required. A
-     * decimal string of the number is read as the number.
+     * The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current,
+     * the call returns `failed_precondition` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or
+     * the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
      *
      */
     fencingToken?: number | bigint;
     /**
-     * Claims a job for the same worker in the same transaction, when this call is applied; the answer holds it as `next_job`. Servers before
-     * 1.3.0 ignore this: where `next_job` is absent, claim with claimJob.
+     * If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. Servers
+     * before 1.3.0 ignore this field. If `next_job` is absent, call claimJob.
      *
      */
     claimNext?: ClaimNext;

@@ -13,13 +13,13 @@ import {
 } from './JobCompletion.js';
 
 /**
- * Verdicts of holders.
+ * A batch of completions.
  * @export
  * @interface CompleteJobsRequest
  */
 export interface CompleteJobsRequest {
     /**
-     * The calls, 1 to 100, each for another job.
+     * The entries, 1 to 100, each for a different job.
      */
     completions: Array<JobCompletion>;
 }

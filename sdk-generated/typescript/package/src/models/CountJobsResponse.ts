@@ -13,17 +13,17 @@ import {
 } from './JobGroup.js';
 
 /**
- * How many of the jobs that one page looked at are in each group.
+ * Counts by group for the jobs scanned in one page.
  * @export
  * @interface CountJobsResponse
  */
 export interface CountJobsResponse {
     /**
-     * The groups, the largest first. The next page may have the same again.
+     * The groups, largest first. The same group can appear on several pages.
      */
     groups: Array<JobGroup>;
     /**
-     * Send it as `page_token` to count older jobs. Absent on the last page.
+     * Pass this value as `page_token` to count older jobs. Absent on the last page.
      */
     nextPageToken?: string;
 }

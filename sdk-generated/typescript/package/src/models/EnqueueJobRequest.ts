@@ -13,104 +13,105 @@ import {
 } from './DependencyFailure.js';
 
 /**
- * A job to be done.
+ * A job to enqueue.
  * @export
  * @interface EnqueueJobRequest
  */
 export interface EnqueueJobRequest {
     /**
-     * The queue to put the job on, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+     * The destination queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
      */
     queue: string;
     /**
-     * What the worker is to do: a JSON object, at most 256 KiB as UTF-8 JSON, nested at most 64 deep. Defaults to the empty
-     * object. In Protobuf the UTF-8 bytes of the JSON object.
+     * The input for the worker: a JSON object of at most 256 KiB in UTF-8, nested at most 64 levels deep. Defaults to the empty
+     * object. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
      *
      */
     payload?: { [key: string]: any; };
     /**
-     * Jobs with a higher priority are claimed first, -2147483648 to 2147483647. Defaults to 0.
+     * The priority, -2147483648 to 2147483647. Jobs with a higher priority are claimed first. Defaults to 0.
      */
     priority?: number;
     /**
-     * Not to be claimed before this time, by the database's clock; years 1 to 9999. Defaults to now.
+     * The earliest time at which the job can be claimed, by the database clock, in the years 1 to 9999. Defaults to now.
      */
     runAt?: Date;
     /**
-     * How many attempts may be used up before the job ends as `dead`, 1 to 1000000. Defaults to 5, unless its queue says otherwise.
+     * How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, unless the queue sets another default.
+     *
      */
     maxAttempts?: number | bigint;
     /**
-     * Makes the call safe to repeat: while a job of the same queue and key has not ended, it is answered instead. 1 to 256
-     * characters.
+     * A deduplication key that makes the call idempotent, 1 to 256 characters. If an unfinished job has the same queue and key, that
+     * job is returned instead.
      *
      */
     uniqueKey?: string;
     /**
-     * What is to be validated, as `sha256:` and 64 lower-case hex digits.
+     * The digest of the artifact to validate, as `sha256:` followed by 64 lower-case hex digits.
      */
     subjectDigest?: string;
     /**
-     * Of the jobs of a queue with the same key only one is claimed at a time, or as many as the queue's `concurrency_limit_per_key` says. The
-     * others wait, and hold up no job that stands behind them. 1 to 256 characters.
+     * A key that limits concurrency, 1 to 256 characters. Jobs in the queue that share the key are claimed one at a time, or up to the
+     * queue's `concurrency_limit_per_key`. Jobs that are waiting on their key do not block other jobs.
      *
      */
     concurrencyKey?: string;
     /**
-     * The trace that the job belongs to, in the form of the header `traceparent` of W3C Trace Context. Left out, it is that header of
-     * the call, where there is one; else a server that sends traces gives the job that of the call.
+     * The job's trace, in W3C Trace Context `traceparent` format. If omitted, the request header of that name is used. If the header
+     * is also missing, a server that exports traces uses its own trace of the request.
      *
      */
     traceparent?: string;
     /**
-     * Names to find the job by with listJobs, such as `commit=9f86d08` or `nightly`: up to 16, each of 1 to 128 characters of
+     * Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters of
      * `A-Z a-z 0-9 . _ : / @ = + -`.
      *
      */
     labels?: Array<string>;
     /**
-     * How many seconds the job waits for its second attempt, 1 to 86400, doubled with each further one. Left out, it is as its queue says
-     * (UpdateQueueRequest).
+     * The delay in seconds before the second attempt, 1 to 86400. The delay doubles with each further attempt. If omitted, the queue's
+     * setting applies (see UpdateQueueRequest).
      *
      */
     retryDelaySeconds?: number;
     /**
-     * To how many seconds `retry_delay_seconds`, which must be given too and not be greater, grows at most: 1 to 86400; the same for both is
-     * the same delay each time. Left out, it is an hour, or `retry_delay_seconds` where that is more.
+     * The maximum retry delay in seconds, 1 to 86400. Requires `retry_delay_seconds` and must not be less than it. Set both to the
+     * same value for a constant delay. If omitted, the maximum is one hour or `retry_delay_seconds`, whichever is greater.
      *
      */
     retryDelayMaxSeconds?: number;
     /**
-     * The job ends as `dead` at once when it fails for one of these reasons, separated by commas, at most 4096 characters; empty for none. Left
-     * out, they are those of its queue.
+     * Comma-separated failure reasons that make the job `dead` immediately, at most 4096 characters. An empty string means none. If
+     * omitted, the queue's setting applies.
      *
      */
     nonRetryableReasons?: string;
     /**
-     * What the job is called in a graph: other jobs of the same enqueueJobs name it so in `after`, and none of them may have the same. 1 to 128
-     * characters of `A-Z a-z 0-9 . _ : -`.
+     * The name by which other jobs in the same enqueueJobs call refer to this job in `after`, 1 to 128 characters of
+     * `A-Z a-z 0-9 . _ : -`. Must be unique within the call.
      *
      */
     name?: string;
     /**
-     * The job stays `queued`, and no claim takes it, until all of these have succeeded with the outcome `passed`: up to 100, each the `job_id`
-     * of a stored job or the `name` of one in the same call, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. One that there is not, or a cycle, is
-     * refused.
+     * Up to 100 dependencies. The job stays `queued` and cannot be claimed until all of them have succeeded with the outcome `passed`.
+     * Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters of
+     * `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.
      *
-     * A server before 1.7.0 ignores this and lets the job be claimed at once: the job that it answers has no `after`.
+     * A server before 1.7.0 ignores this field, makes the job claimable immediately and returns it without `after`.
      *
      */
     after?: Array<string>;
     /**
-     * What becomes of the job when one of `after` ends in another way: `cancel` ends it as `cancelled`, with the reason `dependency_failed` in
-     * `last_error`; `keep` lets it wait, as for a retry of that one; `run` lets it be claimed all the same once all have ended. Defaults to
-     * cancel.
+     * The action when a dependency in `after` finishes without passing. `cancel` marks this job `cancelled`, with the reason
+     * `dependency_failed` in `last_error`. `keep` leaves it waiting, so that the dependency can be retried. `run` makes it claimable
+     * once all dependencies have finished. Defaults to cancel.
      *
      */
     onDependencyFailure?: DependencyFailure;
     /**
-     * By up to how many percent, at random, the delay after a failure is shorter, so that jobs which failed together do not come back together:
-     * 0 to 100; 0 is the exact delay. Left out, it is as its queue says.
+     * The maximum percentage by which the retry delay after a failure is randomly shortened, 0 to 100. Jitter spreads out the retries
+     * of jobs that failed together; 0 disables it. If omitted, the queue's setting applies.
      *
      */
     retryJitterPercent?: number;

@@ -13,7 +13,7 @@ import {
 } from './EnqueueJobRequest.js';
 
 /**
- * Jobs that are stored together or not at all.
+ * A batch of jobs to enqueue atomically.
  * @export
  * @interface EnqueueJobsRequest
  */

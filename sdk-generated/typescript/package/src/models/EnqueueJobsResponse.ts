@@ -19,7 +19,7 @@ import {
  */
 export interface EnqueueJobsResponse {
     /**
-     * One job for each request, in its order.
+     * One job per entry, in request order.
      */
     jobs: Array<Job>;
 }

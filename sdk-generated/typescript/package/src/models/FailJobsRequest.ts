@@ -13,13 +13,13 @@ import {
 } from './JobFailure.js';
 
 /**
- * Attempts that holders give up.
+ * A batch of failed attempts.
  * @export
  * @interface FailJobsRequest
  */
 export interface FailJobsRequest {
     /**
-     * The calls, 1 to 100, each for another job.
+     * The entries, 1 to 100, each for a different job.
      */
     failures: Array<JobFailure>;
 }

@@ -5,17 +5,17 @@
 
 import { mapValues } from '../runtime.js';
 /**
- * A field at fault.
+ * A validation error for one field.
  * @export
  * @interface FieldError
  */
 export interface FieldError {
     /**
-     * The field as the request names it, for example `jobs[3].queue`.
+     * The path of the field in the request, for example `jobs[3].queue`.
      */
     field: string;
     /**
-     * What it must be.
+     * The rule that the value violates.
      */
     message: string;
 }

@@ -13,13 +13,13 @@ import {
 } from './JobHeartbeat.js';
 
 /**
- * Signs of life of holders.
+ * A batch of heartbeats.
  * @export
  * @interface HeartbeatJobsRequest
  */
 export interface HeartbeatJobsRequest {
     /**
-     * The calls, 1 to 100, each for another job.
+     * The entries, 1 to 100, each for a different job.
      */
     heartbeats: Array<JobHeartbeat>;
 }

@@ -19,42 +19,42 @@ import {
  */
 export interface IntegrateRequest {
     /**
-     * The repo the change is of, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`.
+     * The repository that the change applies to, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`.
      */
     repo: string;
     /**
-     * The change, as `sha256:` and 64 lower-case hex digits.
+     * The digest of the change, as `sha256:` followed by 64 lower-case hex digits.
      */
     changeDigest: string;
     /**
-     * The files and folders that the change touches, 1 to 1000, each at most 1024 characters, none twice; a folder ends in `/`. The
-     * rules of acquireLease hold for them.
+     * The changed files and directories, 1 to 1000, without duplicates, each at most 1024 characters. A directory ends in `/`. The
+     * path rules of acquireLease apply.
      *
      */
     paths: Array<string>;
     /**
-     * The `fencing_token` of each lease the change relies on: 1 to 1000 numbers, each 1 to 9007199254740991; a decimal string of a
-     * number is read as the number. Together the leases must cover all paths: each by its own name or by that of a folder it is in.
+     * The `fencing_token` of each lease that the change relies on: 1 to 1000 tokens, each 1 to 9007199254740991. Decimal strings are
+     * also accepted. Together, the leases must cover every path, directly or through a parent directory.
      *
      */
     fencingTokens: Array<number>;
     /**
-     * The `integration_id` that the change builds on, 1 to 64 characters of `A-Z a-z 0-9 _ -`: the newest that its author has seen, also
-     * when that one touched other paths. Not given: what came in meanwhile is not looked at.
+     * The `integration_id` that the change is based on, 1 to 64 characters of `A-Z a-z 0-9 _ -`. Use the newest integration that the
+     * author has seen, even if it changed other paths. If omitted, the server does not check for intervening changes.
      *
      */
     base?: string;
     /**
-     * The label the leases were acquired with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+     * The holder label used to acquire the leases, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
      */
     holder: string;
     /**
-     * The job that is to validate the change. Without it the integration is `accepted` and no job is made.
+     * The job that validates the change. If omitted, the integration is `accepted` and no job is created.
      */
     validation?: Validation;
     /**
-     * Makes the call safe to repeat: what this holder has integrated under this id is answered again. 1 to 128 characters of
-     * `A-Z a-z 0-9 . _ : -`; use a new one for each new change.
+     * An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. A retry by the same holder returns the original integration.
+     * Use a new ID for each new change.
      *
      */
     requestId?: string;

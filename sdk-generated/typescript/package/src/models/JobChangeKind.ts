@@ -5,7 +5,7 @@
 
 
 /**
- * What is done to many jobs.
+ * The action of a bulk operation.
  * @export
  */
 export const JobChangeKind = {

@@ -13,17 +13,17 @@ import {
 } from './CompleteJobRequest.js';
 
 /**
- * The verdict on one job.
+ * The completion of one job in a batch.
  * @export
  * @interface JobCompletion
  */
 export interface JobCompletion {
     /**
-     * The `job_id` that claimJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * The `job_id` returned by claimJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      */
     jobId: string;
     /**
-     * What is said of the job.
+     * The request to apply to this job.
      */
     completion: CompleteJobRequest;
 }

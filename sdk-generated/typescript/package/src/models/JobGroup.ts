@@ -5,17 +5,17 @@
 
 import { mapValues } from '../runtime.js';
 /**
- * Jobs that have the same of what they were counted by.
+ * The jobs that share a value of the grouping field.
  * @export
  * @interface JobGroup
  */
 export interface JobGroup {
     /**
-     * What they have in common; empty for those that have none.
+     * The value of the grouping field. Empty for jobs that have no value.
      */
     value: string;
     /**
-     * How many jobs they are.
+     * How many jobs are in the group.
      */
     jobs: number | bigint;
 }

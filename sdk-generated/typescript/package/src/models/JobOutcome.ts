@@ -5,7 +5,7 @@
 
 
 /**
- * What a validation found.
+ * The outcome of a validation.
  * @export
  */
 export const JobOutcome = {

@@ -13,17 +13,17 @@ import {
 } from './Job.js';
 
 /**
- * What came of one call, a `job` or an `error`.
+ * The result of one batch entry, either a `job` or an `error`.
  * @export
  * @interface JobResult
  */
 export interface JobResult {
     /**
-     * The job as it stands after the call. Absent when the call was refused.
+     * The state of the job after the call. Absent if the entry was rejected.
      */
     job?: Job;
     /**
-     * Why the call was refused and changed nothing. Absent when it was applied.
+     * The error, if the entry was rejected. A rejected entry changes nothing.
      */
     error?: Error;
 }

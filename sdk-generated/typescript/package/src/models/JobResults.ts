@@ -13,13 +13,13 @@ import {
 } from './JobResult.js';
 
 /**
- * What came of each call.
+ * The result of each entry in the batch.
  * @export
  * @interface JobResults
  */
 export interface JobResults {
     /**
-     * One result for each call, in their order.
+     * One result per entry, in request order.
      */
     results: Array<JobResult>;
 }

@@ -13,13 +13,13 @@ import {
 } from './AuditEvent.js';
 
 /**
- * Events of the audit log in their order.
+ * Audit log events in order.
  * @export
  * @interface ListAuditEventsResponse
  */
 export interface ListAuditEventsResponse {
     /**
-     * The events, by `seq`.
+     * The events, sorted by `seq`.
      */
     events: Array<AuditEvent>;
 }

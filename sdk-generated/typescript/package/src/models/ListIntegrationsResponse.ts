@@ -19,11 +19,11 @@ import {
  */
 export interface ListIntegrationsResponse {
     /**
-     * The integrations of this page, newest first.
+     * The integrations on this page, newest first.
      */
     integrations: Array<Integration>;
     /**
-     * Send it as `page_token` for the next page. Absent on the last page.
+     * Pass this value as `page_token` to get the next page. Absent on the last page.
      */
     nextPageToken?: string;
 }

@@ -19,11 +19,11 @@ import {
  */
 export interface ListJobsResponse {
     /**
-     * The jobs of this page, newest first.
+     * The jobs on this page, newest first.
      */
     jobs: Array<Job>;
     /**
-     * Send it as `page_token` for the next page. Absent on the last page.
+     * Pass this value as `page_token` to get the next page. Absent on the last page.
      */
     nextPageToken?: string;
 }

@@ -19,11 +19,11 @@ import {
  */
 export interface ListLeasesResponse {
     /**
-     * The leases of this page, newest first.
+     * The leases on this page, newest first.
      */
     leases: Array<Lease>;
     /**
-     * Send it as `page_token` for the next page. Absent on the last page.
+     * Pass this value as `page_token` to get the next page. Absent on the last page.
      */
     nextPageToken?: string;
 }

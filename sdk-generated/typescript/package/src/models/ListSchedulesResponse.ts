@@ -19,11 +19,11 @@ import {
  */
 export interface ListSchedulesResponse {
     /**
-     * The schedules of this page, by name.
+     * The schedules on this page, sorted by name.
      */
     schedules: Array<Schedule>;
     /**
-     * Send it as `page_token` for the next page. Absent on the last page.
+     * Pass this value as `page_token` to get the next page. Absent on the last page.
      */
     nextPageToken?: string;
 }

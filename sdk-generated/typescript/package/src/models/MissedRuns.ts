@@ -5,7 +5,7 @@
 
 
 /**
- * What becomes of runs of a schedule that no server was there for.
+ * The policy for scheduled runs missed while no server was running.
  * @export
  */
 export const MissedRuns = {

@@ -13,7 +13,7 @@ import {
 } from './FieldError.js';
 
 /**
- * What a `Problem` says, where there is no HTTP answer of its own to say it: in Protobuf, and for one call of many.
+ * The equivalent of `Problem` for Protobuf responses and for individual batch entries.
  *
  * @export
  * @interface ModelError

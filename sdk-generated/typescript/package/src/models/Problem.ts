@@ -13,17 +13,17 @@ import {
 } from './FieldError.js';
 
 /**
- * Why a call was refused, as RFC 9457 has it.
+ * An error in RFC 9457 problem details format.
  * @export
  * @interface Problem
  */
 export interface Problem {
     /**
-     * A URI for the kind of problem, `urn:agwp:problem:<code>`.
+     * A URI that identifies the problem type, `urn:agwp:problem:<code>`.
      */
     type: string;
     /**
-     * The kind of problem in a few words.
+     * A short summary of the problem type.
      */
     title: string;
     /**
@@ -31,31 +31,37 @@ export interface Problem {
      */
     status: number;
     /**
-     * What was wrong this time, and what to send instead.
+     * A human-readable explanation of this error and how to fix it.
      */
     detail: string;
     /**
-     * The kind of problem as a word for programs. Later releases may add values.
+     * The machine-readable error code. Later releases may add values.
      */
     code: string;
     /**
-     * The fields at fault, where a field is; of more than 5,000 the first so many.
+     * The invalid fields, if any. Limited to the first 5,000.
      */
     errors?: Array<FieldError>;
     /**
-     * Why a call on a job was refused: `unknown_job` (no job has the id), `not_holder` (the caller does not hold it, or not any more),
-     * `stale_fencing_token` (the caller's name holds it, by a later claim than the one of the token), `fencing_token_required` (the call
-     * carries no token and must), `job_ended` (it is `succeeded` or `dead`), `job_cancelled`. Since 1.4.0 why a completion was refused that
-     * the job's holder sent: `attestation_required` (the queue requires an in-toto Statement and the call carries none),
-     * `attestation_unsigned` (the queue requires a signed one), `attestation_invalid` (no signature is valid by a key of the caller),
-     * `attestation_mismatch` (the queue requires one, and this one is about another subject, job, attempt or principal). Of leases and
-     * integrations (since 1.5.0): `unknown_lease`, `lease_held` (an overlapping one is held, or waited for since before),
-     * `not_holder` (the caller holds no lease that covers the path), `stale_fencing_token` (the token is not that of the lease, or an
-     * overlapping lease was given since), `lease_released`, `lease_expired`, `unknown_integration`, `stale_base` (the path was changed
-     * since `base`, or `base` is no integration of the repo). Of all of them (since 1.7.0): `removed` (there is none any more: it is as old as
-     * those that were removed some time after they ended). Of any call (since 1.8.0): `slow_body` (its body did not come whole in time; nothing
-     * was done, and it may be sent again as it is). Absent where none of them is why. It never tells the current token. Later releases may
-     * add values.
+     * The machine-readable cause. Absent if none of the following values applies. An error never reveals the current fencing token.
+     * Later releases may add values.
+     *
+     * For jobs: `unknown_job` (no job has this ID), `not_holder` (the caller does not currently hold the job), `stale_fencing_token`
+     * (a later claim under the caller's name holds the job), `fencing_token_required` (a required token is missing), `job_ended` (the
+     * job is `succeeded` or `dead`) and `job_cancelled`.
+     *
+     * For completions by the holder (since 1.4.0): `attestation_required` (a required in-toto Statement is missing),
+     * `attestation_unsigned` (the queue requires a signature), `attestation_invalid` (no signature verifies with the caller's keys)
+     * and `attestation_mismatch` (a required attestation names another subject, job, attempt or principal).
+     *
+     * For file leases and integrations (since 1.5.0): `unknown_lease`, `lease_held` (an overlapping lease is held, or an earlier call
+     * is waiting for one), `not_holder` (no lease of the caller covers the path), `stale_fencing_token` (the token does not match the
+     * lease, or an overlapping lease has since been granted), `lease_released`, `lease_expired`, `unknown_integration` and
+     * `stale_base` (the path has changed since `base`, or `base` is not an integration in the repository).
+     *
+     * For any of these records (since 1.7.0): `removed` (the record was not found and is old enough for retention to have deleted it).
+     * For any call (since 1.8.0): `slow_body` (the request body timed out; nothing was applied, so the request can be retried
+     * unchanged).
      *
      */
     reason?: string;

@@ -27,7 +27,7 @@ import {
 } from './UnfencedCalls.js';
 
 /**
- * A queue and how much is on it.
+ * A queue with its settings and job counts.
  * @export
  * @interface Queue
  */
@@ -37,110 +37,111 @@ export interface Queue {
      */
     queue: string;
     /**
-     * True while no job of the queue is given to claims.
+     * True if the queue is paused, so that its jobs cannot be claimed.
      */
     paused: boolean;
     /**
-     * How many jobs of the queue are in each state.
+     * How many jobs in the queue are in each state.
      */
     depth: QueueDepth;
     /**
-     * Whole seconds since the oldest claimable job became claimable. Absent when no job of the queue is claimable. Jobs of a
-     * paused queue count as claimable here.
+     * Seconds since the oldest claimable job became claimable. Absent when no job in the queue is claimable. Jobs in a paused queue
+     * count as claimable here.
      *
      */
     oldestClaimableAgeSeconds?: number | bigint;
     /**
-     * True while calls of holders for jobs of this queue must carry a `fencing_token`. A server started with `--require-fencing` requires
-     * it of every queue, whatever is said here.
+     * True if holders of this queue's jobs must send a `fencing_token`. A server started with `--require-fencing` requires tokens on
+     * every queue, regardless of this setting.
      *
      */
     requireFencing?: boolean;
     /**
-     * Who called heartbeat, complete, fail or release for a job of this queue without a fencing token, and would be refused (or was) where
-     * it is required: the 1000 latest of the last 30 days, latest first. Absent from listQueues, and when there is none.
+     * The workers that called heartbeat, complete, fail or release on this queue without a fencing token. Such calls are rejected when
+     * tokens are required. Lists the 1000 most recent entries from the last 30 days, newest first. Absent if empty, and in listQueues.
      *
      */
     unfencedCalls?: Array<UnfencedCalls>;
     /**
-     * What a completion of a job of this queue must carry: `none` nothing, and any evidence is taken, `required` an in-toto Statement, bare
-     * or in a DSSE envelope, `signed` one in an envelope with a valid signature by a key of the caller that is not revoked. Later
-     * releases may add values.
+     * The attestation policy for completions. `none` accepts any attestation or none. `required` needs an in-toto Statement, bare or
+     * in a DSSE envelope. `signed` needs a Statement in an envelope with a valid signature from one of the caller's unrevoked keys.
+     * Later releases may add values.
      *
      */
     attestation?: string;
     /**
-     * Whose completions of jobs of this queue were taken with evidence that would be refused where attestations are required, and why:
-     * the 1000 latest of the last 30 days, latest first. Completions without any evidence are not among them. Absent from listQueues,
-     * and when there is none.
+     * The workers whose attestations were accepted but would be rejected if this queue required attestations, with the cause. Lists
+     * the 1000 most recent entries from the last 30 days, newest first. Completions without an attestation are not included. Absent if
+     * empty, and in listQueues.
      *
      */
     attestationFaults?: Array<AttestationFaults>;
     /**
-     * How many seconds jobs of this queue are kept after they succeeded. Then they are removed with their attestations; one that validates
-     * an integration stays. Absent where updateQueue did not say it: then the server's `--retain-succeeded` holds, and without that they are
-     * kept for ever.
+     * The retention period for succeeded jobs, in seconds. After this period, jobs are deleted with their attestations, except jobs
+     * that validate an integration. Absent if not set by updateQueue. The server's `--retain-succeeded` then applies, and without that
+     * option the jobs are kept indefinitely.
      *
      */
     retainSucceededSeconds?: number;
     /**
-     * How many seconds jobs of this queue are kept after they ended as `dead`, as `retain_succeeded_seconds` says it of those that
-     * succeeded. Absent where updateQueue did not say it: then the server's `--retain-dead` holds.
+     * The retention period for `dead` jobs, in seconds; see `retain_succeeded_seconds`. Absent if not set by updateQueue, in which
+     * case the server's `--retain-dead` applies.
      *
      */
     retainDeadSeconds?: number;
     /**
-     * How many seconds jobs of this queue are kept after they were cancelled, as `retain_succeeded_seconds` says it of those that
-     * succeeded. Absent where updateQueue did not say it: then the server's `--retain-cancelled` holds.
+     * The retention period for cancelled jobs, in seconds; see `retain_succeeded_seconds`. Absent if not set by updateQueue, in which
+     * case the server's `--retain-cancelled` applies.
      *
      */
     retainCancelledSeconds?: number;
     /**
-     * How many seconds attestations of this queue are kept after their jobs ended, be the jobs kept longer or not. Absent where updateQueue did
-     * not say it: then the server's `--retain-attestations` holds, and without that they are kept as long as their jobs.
+     * The retention period for attestations, in seconds after the job finishes, independent of job retention. Absent if not set by
+     * updateQueue. The server's `--retain-attestations` then applies, and without that option attestations are kept as long as their
+     * jobs.
      *
      */
     retainAttestationsSeconds?: number;
     /**
-     * How many jobs of this queue may be claimed at once; a claim whose lease ran out counts until the job is given to somebody else or has ended.
-     * Absent for any number.
+     * How many jobs in this queue can be claimed concurrently. An expired claim counts until the job is claimed again or finishes.
+     * Absent if unlimited.
      *
      */
     concurrencyLimit?: number;
     /**
-     * How many jobs of this queue with the same `concurrency_key` may be claimed at once. Absent for 1.
+     * How many jobs with the same `concurrency_key` can be claimed concurrently. If absent, the limit is 1.
      */
     concurrencyLimitPerKey?: number;
     /**
-     * How many jobs of this queue may be claimed in any `rate_limit_period_seconds`. Absent for any number.
+     * How many jobs can be claimed in any window of `rate_limit_period_seconds`. Absent if unlimited.
      */
     rateLimit?: number;
     /**
-     * How many seconds `rate_limit` is for. Absent where that is.
+     * The length of the `rate_limit` window in seconds. Absent if the queue has no rate limit.
      */
     rateLimitPeriodSeconds?: number;
     /**
-     * How many seconds a job waits for its second attempt, doubled with each further one. Absent where that was not set.
+     * The delay in seconds before a job's second attempt. The delay doubles with each further attempt. Absent if not set.
      */
     retryDelaySeconds?: number;
     /**
-     * To how many seconds that grows at most. Absent where that was not set.
+     * The maximum retry delay in seconds. Absent if not set.
      */
     retryDelayMaxSeconds?: number;
     /**
-     * For which reasons of a failure a job ends as `dead` at once, separated by commas. Absent for none.
+     * Comma-separated failure reasons that make a job `dead` immediately. Absent if there are none.
      */
     nonRetryableReasons?: string;
     /**
-     * How many attempts new jobs have that do not say it themselves. Absent where that was not set.
+     * How many attempts a new job is allowed by default. Absent if not set.
      */
     maxAttempts?: number | bigint;
     /**
-     * Where a job is enqueued for each one that ends as `dead`. Absent for nowhere.
+     * The queue that receives a copy of each job that becomes `dead`. Absent if not set.
      */
     deadLetterQueue?: string;
     /**
-     * By up to how many percent, at random, the delay after a failure is shorter. Absent for 50.
+     * The maximum percentage by which the retry delay after a failure is randomly shortened. If absent, the value is 50.
      */
     retryJitterPercent?: number;
 }

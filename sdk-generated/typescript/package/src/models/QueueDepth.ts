@@ -5,17 +5,17 @@
 
 import { mapValues } from '../runtime.js';
 /**
- * Jobs by state.
+ * Job counts by state.
  * @export
  * @interface QueueDepth
  */
 export interface QueueDepth {
     /**
-     * How many jobs wait, those whose `run_at` has not come included.
+     * How many jobs are queued, including jobs whose `run_at` is in the future.
      */
     queued: number | bigint;
     /**
-     * How many jobs have a holder, those whose lease ran out included.
+     * How many jobs are claimed, including jobs whose lease has expired.
      */
     claimed: number | bigint;
     /**
@@ -23,7 +23,7 @@ export interface QueueDepth {
      */
     succeeded: number | bigint;
     /**
-     * How many jobs ended without a verdict.
+     * How many jobs failed permanently, without an outcome.
      */
     dead: number | bigint;
     /**

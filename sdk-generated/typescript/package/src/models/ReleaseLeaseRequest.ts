@@ -5,18 +5,17 @@
 
 import { mapValues } from '../runtime.js';
 /**
- * The holder gives its lease back.
+ * A holder's request to release its lease.
  * @export
  * @interface ReleaseLeaseRequest
  */
 export interface ReleaseLeaseRequest {
     /**
-     * The label the lease was acquired with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+     * The holder label used to acquire the lease, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
      */
     holder: string;
     /**
-     * The lease's `fencing_token` as acquireLease answered it, 1 to 9007199254740991. A decimal string of the number is read as the
-     * number.
+     * The `fencing_token` returned by acquireLease, 1 to 9007199254740991. A decimal string is also accepted.
      *
      */
     fencingToken: number | bigint;

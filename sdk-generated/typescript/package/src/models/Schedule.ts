@@ -13,7 +13,7 @@ import {
 } from './ScheduledJob.js';
 
 /**
- * Jobs that are enqueued at set times.
+ * A cron schedule that enqueues jobs.
  * @export
  * @interface Schedule
  */
@@ -23,7 +23,7 @@ export interface Schedule {
      */
     schedule: string;
     /**
-     * When jobs are enqueued, as UpdateScheduleRequest has it.
+     * The cron expression; see UpdateScheduleRequest.
      */
     cron: string;
     /**
@@ -31,27 +31,27 @@ export interface Schedule {
      */
     timeZone: string;
     /**
-     * What each of the jobs is.
+     * The template for each job.
      */
     job: ScheduledJob;
     /**
-     * What becomes of runs that no server was there for, as UpdateScheduleRequest has it. Later releases may add values.
+     * The policy for runs missed while no server was running; see UpdateScheduleRequest. Later releases may add values.
      */
     missedRuns: string;
     /**
-     * Whether no jobs are enqueued for now.
+     * True if the schedule is paused and enqueues no jobs.
      */
     paused: boolean;
     /**
-     * When the next jobs are enqueued, five at most. Absent while the schedule is paused, and when no time will come any more.
+     * Up to five upcoming run times. Absent if the schedule is paused or has no future runs.
      */
     nextRuns?: Array<Date>;
     /**
-     * For which time a job was enqueued last. Absent before the first.
+     * The scheduled time of the most recently enqueued job. Absent before the first run.
      */
     lastRunAt?: Date;
     /**
-     * The job that was enqueued last, which may no longer be kept. Absent before the first.
+     * The ID of the most recently enqueued job, which retention may have deleted. Absent before the first run.
      */
     lastJobId?: string;
 }

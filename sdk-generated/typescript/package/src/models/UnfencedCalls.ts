@@ -5,7 +5,7 @@
 
 import { mapValues, parseDate, parseDateTime, serializeDate, serializeDateTime } from '../runtime.js';
 /**
- * The calls without a fencing token of one worker for the jobs of one queue.
+ * The calls that one worker made on one queue without a fencing token.
  * @export
  * @interface UnfencedCalls
  */
@@ -15,17 +15,16 @@ export interface UnfencedCalls {
      */
     principal: string;
     /**
-     * The worker label the calls named.
+     * The worker label in the calls.
      */
     worker: string;
     /**
-     * How many there were: those that were applied, and those refused because a token is required. Calls refused for another reason do
-     * not count.
+     * How many calls were applied, or were rejected because a token is required. Calls rejected for other reasons are not counted.
      *
      */
     calls: number | bigint;
     /**
-     * When the latest was, by the database's clock.
+     * The time of the most recent occurrence, by the database clock.
      */
     lastAt: Date;
 }

@@ -5,23 +5,24 @@
 
 import { mapValues } from '../runtime.js';
 /**
- * The job that is to validate a change.
+ * The job that validates a change.
  * @export
  * @interface Validation
  */
 export interface Validation {
     /**
-     * The queue to put the job on, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+     * The destination queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
      */
     queue: string;
     /**
-     * What the worker is to do: a JSON object, at most 256 KiB as UTF-8 JSON, nested at most 64 deep. Defaults to the empty
-     * object. In Protobuf the UTF-8 bytes of the JSON object.
+     * The input for the worker: a JSON object of at most 256 KiB in UTF-8, nested at most 64 levels deep. Defaults to the empty
+     * object. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
      *
      */
     payload?: { [key: string]: any; };
     /**
-     * How many attempts may be used up before the job ends as `dead`, 1 to 1000000. Defaults to 5, unless its queue says otherwise.
+     * How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, unless the queue sets another default.
+     *
      */
     maxAttempts?: number | bigint;
 }

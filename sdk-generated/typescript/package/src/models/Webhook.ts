@@ -5,7 +5,7 @@
 
 import { mapValues, parseDate, parseDateTime, serializeDate, serializeDateTime } from '../runtime.js';
 /**
- * An address to which events are sent. Its secret is never answered.
+ * An endpoint that receives events. The secret is never returned.
  * @export
  * @interface Webhook
  */
@@ -15,35 +15,35 @@ export interface Webhook {
      */
     webhook: string;
     /**
-     * Where events are sent.
+     * The URL that receives events.
      */
     url: string;
     /**
-     * Whose events are sent. Absent for all events.
+     * The queue whose events are sent. Absent if events are not filtered by queue.
      */
     queue?: string;
     /**
-     * Which kinds of events are sent, separated by commas. Absent for all but `job_heartbeat`.
+     * The comma-separated event kinds to send. If absent, all kinds except `job_heartbeat` are sent.
      */
     kinds?: string;
     /**
-     * Whether events wait until it is resumed.
+     * True if delivery is paused. Events wait until the webhook is resumed.
      */
     paused: boolean;
     /**
-     * How many events of the audit log it is done with: the next is the one behind this `seq`.
+     * The delivery position: how many audit log events have been processed. Delivery continues after this `seq`.
      */
     after: number | bigint;
     /**
-     * How many times the next event was tried in vain.
+     * How many times delivery of the next event has failed.
      */
     failures: number;
     /**
-     * Why that failed last. Absent while all is well.
+     * The most recent delivery error. Absent while deliveries succeed.
      */
     lastError?: string;
     /**
-     * When it is tried again at the latest. Absent while all is well, and while it is paused.
+     * The latest time at which delivery will be retried. Absent while deliveries succeed or the webhook is paused.
      */
     nextAttemptAt?: Date;
 }

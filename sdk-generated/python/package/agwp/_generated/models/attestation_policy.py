@@ -7,7 +7,7 @@ import json
 
 
 class AttestationPolicy(str, Enum):
-    r"""What a completion of a job of a queue must carry.
+    r"""The attestation that a queue requires on completions.
     """
 
     NONE = 'none'

@@ -6,23 +6,23 @@ from agwp._generated.models import *
 
 
 class AuditHead(Answer):
-    r"""How far the audit log is sealed.
+    r"""The last sealed position of the audit log.
     """
 
     seq: Annotated[int, Field(strict=True)]
-    r"""How many events are sealed, which is the `seq` of the last, 0 to 9007199254740991.
+    r"""The `seq` of the last sealed event, which equals the number of sealed events, 0 to 9007199254740991.
     """
     chain_hash: Annotated[str, Field(strict=True)]
-    r"""The `chain_hash` of the last event, `sha256:<hex>`; 32 bytes of 0 while there is none.
+    r"""The `chain_hash` of the last event, as `sha256:<hex>`. The hash is 32 zero bytes if the log is empty.
     """
     sealed_at: Optional[datetime] = None
-    r"""When the last event was sealed, by the database's clock. Absent while there is none.
+    r"""When the last event was sealed, by the database clock. Absent if the log is empty.
     """
     unsealed_age_seconds: Optional[Annotated[int, Field(strict=True)]] = None
-    r"""Whole seconds since the oldest event that is not sealed yet was written. Absent when every event is sealed.
+    r"""The age of the oldest unsealed event in seconds. Absent if every event is sealed.
     """
     checkpoint: Optional[Annotated[str, Field(strict=True)]] = None
-    r"""The head as a checkpoint of C2SP, a note signed with Ed25519: the lines origin, `seq`, hash in base64, none, signature.
-    Absent when the server has no key to sign it.
+    r"""The head as a C2SP checkpoint, a note signed with Ed25519. Its lines are the origin, `seq`, the base64 hash, a blank line and
+    the signature. Absent if the server has no signing key.
 
     """

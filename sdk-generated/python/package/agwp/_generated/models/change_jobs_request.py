@@ -7,50 +7,51 @@ from agwp._generated.models.job_change_kind import JobChangeKind
 
 
 class ChangeJobsRequest(Message):
-    r"""What to do to which jobs. A job is changed when all that is said of it is so; something must be said.
+    r"""A bulk action and its filters. At least one filter is required, and a job must match all filters.
     """
 
     change: JobChangeKind
-    r"""`cancel` ends queued and claimed jobs, `retry` puts dead and cancelled ones back on their queues, `release` takes claimed ones from their
-    holders without using up an attempt, `move` gives queued ones the `priority` and the `run_at` of the request.
+    r"""The action. `cancel` cancels queued and claimed jobs. `retry` requeues dead and cancelled jobs. `release` requeues claimed jobs
+    without using an attempt. `move` sets the `priority` and `run_at` of queued jobs.
 
     """
     queue: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]] = None
-    r"""Only jobs of this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+    r"""Only jobs in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
     """
     labels: Optional[Annotated[List[Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:\/@=+-]+$")]], Field(max_length=16)]] = None
     r"""Only jobs with all of these labels, 16 at most, each 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ = + -`.
     """
     worker: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:\/@-]+$")]] = None
-    r"""Only jobs whose `claimed_by` is this worker, so none that was queued again or cancelled since. By the label that it gave, 1 to 128
-    characters of `A-Z a-z 0-9 . _ : / @ -`.
+    r"""Only jobs whose `claimed_by` has this worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Jobs that have since been
+    requeued or cancelled do not match.
 
     """
     error_reason: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=256)]] = None
     r"""Only jobs whose `last_error` has this reason, 1 to 256 characters.
     """
     text: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=256)]] = None
-    r"""Only jobs whose summary or last error contains this text, 1 to 256 characters; A to Z in either case.
+    r"""Only jobs whose summary or last error contains this string, 1 to 256 characters. Matching is case-insensitive for ASCII letters.
+
     """
     created_after: Optional[datetime] = None
-    r"""Only jobs that were enqueued at this time or later.
+    r"""Only jobs enqueued at this time or later.
     """
     created_before: Optional[datetime] = None
-    r"""Only jobs that were enqueued before this time.
+    r"""Only jobs enqueued before this time.
     """
     priority: Optional[Annotated[int, Field(strict=True, ge=-2147483648, le=2147483647)]] = None
-    r"""The new priority for `move`, -2147483648 to 2147483647. Left as it was when not given.
+    r"""The new priority for `move`, -2147483648 to 2147483647. Unchanged if omitted.
     """
     run_at: Optional[datetime] = None
-    r"""The new time for `move` before which the jobs are not claimed. Left as it was when not given.
+    r"""The new earliest claim time for `move`. Unchanged if omitted.
     """
     dry_run: Optional[StrictBool] = None
-    r"""True changes nothing and only counts the jobs. Defaults to false.
+    r"""If true, counts the matching jobs and changes nothing. Defaults to false.
     """
     request_id: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]] = None
-    r"""Makes the call safe to repeat, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+    r"""An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
     """
     _made_by_client = "request_id"
     state: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=16)]] = None
-    r"""Only jobs in this state, 1 to 16 characters: one of the states that `change` is for, such as `dead` for `retry`.
+    r"""Only jobs in this state, 1 to 16 characters. Must be a state that `change` applies to, such as `dead` for `retry`.
     """

@@ -6,7 +6,7 @@ from agwp._generated.models import *
 
 
 class ClaimJobRequest(Message):
-    r"""What a worker is ready to do.
+    r"""A worker's request for jobs.
     """
 
     queues: Annotated[List[Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]], Field(min_length=1, max_length=32)]
@@ -14,26 +14,26 @@ class ClaimJobRequest(Message):
 
     """
     worker: Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:\/@-]+$")]
-    r"""The worker's label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Two workers of one principal that run at the same
-    time need different labels.
+    r"""The worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Concurrent workers with the same principal need different
+    labels.
 
     """
     lease_seconds: Optional[Annotated[int, Field(strict=True, ge=1, le=86400)]] = None
-    r"""Seconds the claim is held unless a heartbeat renews it, 1 to 86400. Defaults to 60.
+    r"""The lease duration in seconds, 1 to 86400. Heartbeats extend the lease. Defaults to 60.
     """
     wait_seconds: Optional[Annotated[int, Field(strict=True, ge=0, le=60)]] = None
     r"""Seconds to wait for a job when none is claimable, 0 to 60. Defaults to 0, which does not wait.
     """
     max_jobs: Optional[Annotated[int, Field(strict=True, ge=1, le=100)]] = None
-    r"""How many jobs to claim at most, 1 to 100; fewer are given once their payloads take 8 MiB together, or less while the server is short of
-    memory, and where jobs with one `concurrency_key` follow each other. Defaults to 1.
+    r"""The maximum number of jobs to claim, 1 to 100. Fewer are returned once their payloads total 8 MiB (less if the server is low on
+    memory), or if consecutive jobs share a `concurrency_key`. Defaults to 1.
 
     """
     request_id: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]] = None
-    r"""Makes the call safe to repeat: while jobs claimed by this holder under this id are held, they are answered again. 1 to
-    128 characters of `A-Z a-z 0-9 . _ : -`; use a new one for each new claim. Since 1.8.0 a repeat that says `wait_seconds` 0 also ends
-    the wait of the first: send one when you give up a claim that waits, since a proxy may hide that you have hung up. A repeat that
-    comes before the first is committed may find no job; those of the first then stay claimed until their leases run out.
+    r"""An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder
+    returns the same jobs while they are still held. Since 1.8.0 a retry with `wait_seconds` 0 also ends the original call's wait.
+    Send one when you abandon a long poll, because a proxy can hide the disconnect. A retry that arrives before the original call
+    commits may return no jobs; the original call's jobs then stay claimed until their leases expire.
 
     """
     _made_by_client = "request_id"

@@ -7,14 +7,14 @@ from agwp._generated.models.job import Job
 
 
 class ClaimJobResponse(Answer):
-    r"""What was claimed.
+    r"""The result of a claim request.
     """
 
     jobs: List[Job]
     r"""The claimed jobs in claim order, at most `max_jobs`; empty when nothing was claimable.
     """
     fencing_enforced: Optional[StrictBool] = None
-    r"""True: this server checks the `fencing_token` of every call that carries one. Absent from servers before 1.2.0; those of 1.0.0
-    ignore the token.
+    r"""True if the server checks every `fencing_token` that it receives. Servers before 1.2.0 omit this field, and 1.0.0 ignores the
+    token.
 
     """

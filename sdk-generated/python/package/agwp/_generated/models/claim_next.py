@@ -6,7 +6,7 @@ from agwp._generated.models import *
 
 
 class ClaimNext(Message):
-    r"""What a worker is ready to do next.
+    r"""A request to claim the worker's next job.
     """
 
     queues: Annotated[List[Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]], Field(min_length=1, max_length=32)]
@@ -14,13 +14,13 @@ class ClaimNext(Message):
 
     """
     lease_seconds: Optional[Annotated[int, Field(strict=True, ge=1, le=86400)]] = None
-    r"""Seconds the claim is held unless a heartbeat renews it, 1 to 86400. Defaults to 60.
+    r"""The lease duration in seconds, 1 to 86400. Heartbeats extend the lease. Defaults to 60.
     """
     request_id: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]] = None
-    r"""Names the claim, so that its job is found when the answer was lost: a completion that is repeated is answered with it while it is held,
-    and so is claimJob with the same worker and this id, which is the way after a lost answer of failJob. A repeat without an id, or with
-    another one, claims nothing. 1 to 128 characters of `A-Z a-z 0-9 . _ : -`; use a new one for each new claim, also within one
-    batch: two with the same id are given the same job.
+    r"""An idempotency key for recovering the claimed job if the response is lost, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. While
+    the job is held, a retried completion returns it again. So does claimJob with the same worker and ID, which is how to recover
+    from a lost failJob response. A retry with no ID or a different ID claims nothing. Use a new ID for each new claim, even within
+    a batch, because entries with the same ID receive the same job.
 
     """
     _made_by_client = "request_id"

@@ -9,40 +9,39 @@ from agwp._generated.models.job_outcome import JobOutcome
 
 
 class CompleteJobRequest(Message):
-    r"""The verdict of the holder.
+    r"""The outcome reported by the job's holder.
     """
 
     worker: Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:\/@-]+$")]
-    r"""The label the job was claimed with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+    r"""The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
     """
     outcome: JobOutcome
-    r"""What the validation found, `passed` or `failed`.
+    r"""The validation outcome, `passed` or `failed`.
     """
     summary: Optional[Annotated[str, Field(strict=True, max_length=4096)]] = None
-    r"""What to say of it, for people, at most 4096 characters.
+    r"""A human-readable summary of the outcome, at most 4096 characters.
     """
     result: Optional[Dict[str, Any]] = None
-    r"""What was found, for programs: a JSON object, at most 256 KiB as UTF-8 JSON, nested at most 64 deep. In Protobuf the UTF-8
-    bytes of the JSON object.
+    r"""The machine-readable result: a JSON object of at most 256 KiB in UTF-8, nested at most 64 levels deep. In Protobuf, this field
+    contains the UTF-8 bytes of the JSON object.
 
     """
     attestation: Optional[Attestation] = None
-    r"""The evidence. Stored byte for byte, in the transaction that ends the job. What it is and says matters only where the queue requires
-    attestations.
+    r"""The attestation, stored byte for byte in the transaction that completes the job. Its content can cause a rejection only if the
+    queue requires attestations.
 
     """
     log_url: Optional[Annotated[str, Field(strict=True, max_length=2048, pattern=r"^https?:\/\/\S+$")]] = None
-    r"""Where the log is, an `http` or `https` URL of at most 2048 characters. The server never opens it.
+    r"""The `http` or `https` URL of the job's log, at most 2048 characters. The server never fetches it.
     """
     fencing_token: Optional[Annotated[int, Field(strict=True, ge=0, le=4294967295)]] = None
-    r"""The claim this call belongs to: the job's `attempts` as claimJob answered it, 1 to 4294967295. The call is applied only
-    while that claim is the current one; otherwise it is refused with `failed_precondition`, and changes nothing. Not given, or
-    0: only the worker's name is checked, or the call is refused with `failed_precondition` where the token is required. A
-    decimal string of the number is read as the number.
+    r"""The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current,
+    the call returns `failed_precondition` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or
+    the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
 
     """
     claim_next: Optional[ClaimNext] = None
-    r"""Claims a job for the same worker in the same transaction, when this call is applied; the answer holds it as `next_job`. Servers before
-    1.3.0 ignore this: where `next_job` is absent, claim with claimJob.
+    r"""If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. Servers
+    before 1.3.0 ignore this field. If `next_job` is absent, call claimJob.
 
     """

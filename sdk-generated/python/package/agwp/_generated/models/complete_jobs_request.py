@@ -7,9 +7,9 @@ from agwp._generated.models.job_completion import JobCompletion
 
 
 class CompleteJobsRequest(Message):
-    r"""Verdicts of holders.
+    r"""A batch of completions.
     """
 
     completions: Annotated[List[JobCompletion], Field(min_length=1, max_length=100)]
-    r"""The calls, 1 to 100, each for another job.
+    r"""The entries, 1 to 100, each for a different job.
     """

@@ -7,18 +7,18 @@ from agwp._generated.models.job_group import JobGroup
 
 
 class CountJobsResponse(Page):
-    r"""How many of the jobs that one page looked at are in each group.
+    r"""Counts by group for the jobs scanned in one page.
     """
 
     groups: List[JobGroup]
-    r"""The groups, the largest first. The next page may have the same again.
+    r"""The groups, largest first. The same group can appear on several pages.
     """
     next_page_token: Optional[Annotated[str, Field(strict=True)]] = None
-    r"""Send it as `page_token` to count older jobs. Absent on the last page.
+    r"""Pass this value as `page_token` to count older jobs. Absent on the last page.
     """
 
     _page = ("groups", "next_page_token", "page_token")
 
     def __iter__(self) -> Iterator[JobGroup]:  # type: ignore[override]  # Other models give their fields.
-        """Every item of this page and of those after it, which are asked for on the way."""
+        """Yields the items of this page and all later pages, which are fetched on demand."""
         return every_item(self)

@@ -7,7 +7,7 @@ import json
 
 
 class DependencyFailure(str, Enum):
-    r"""What becomes of a job when one that it comes after does not pass.
+    r"""The action when a job's dependency does not pass.
     """
 
     CANCEL = 'cancel'

@@ -7,7 +7,7 @@ from agwp._generated.models.enqueue_job_request import EnqueueJobRequest
 
 
 class EnqueueJobsRequest(Message):
-    r"""Jobs that are stored together or not at all.
+    r"""A batch of jobs to enqueue atomically.
     """
 
     jobs: Annotated[List[EnqueueJobRequest], Field(min_length=1, max_length=1000)]

@@ -11,5 +11,5 @@ class EnqueueJobsResponse(Answer):
     """
 
     jobs: List[Job]
-    r"""One job for each request, in its order.
+    r"""One job per entry, in request order.
     """

@@ -7,9 +7,9 @@ from agwp._generated.models.job_failure import JobFailure
 
 
 class FailJobsRequest(Message):
-    r"""Attempts that holders give up.
+    r"""A batch of failed attempts.
     """
 
     failures: Annotated[List[JobFailure], Field(min_length=1, max_length=100)]
-    r"""The calls, 1 to 100, each for another job.
+    r"""The entries, 1 to 100, each for a different job.
     """

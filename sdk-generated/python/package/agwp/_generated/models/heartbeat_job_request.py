@@ -6,30 +6,29 @@ from agwp._generated.models import *
 
 
 class HeartbeatJobRequest(Message):
-    r"""A sign of life of the holder.
+    r"""A heartbeat from the job's holder.
     """
 
     worker: Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:\/@-]+$")]
-    r"""The label the job was claimed with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+    r"""The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
     """
     lease_seconds: Optional[Annotated[int, Field(strict=True, ge=1, le=86400)]] = None
-    r"""Seconds the claim is held from now on, 1 to 86400. Defaults to 60.
+    r"""The new lease duration in seconds from now, 1 to 86400. Defaults to 60.
     """
     progress: Optional[Annotated[int, Field(strict=True, ge=0, le=100)]] = None
-    r"""Percent done, 0 to 100. Left as it was when not given.
+    r"""Percent complete, 0 to 100. Unchanged if omitted.
     """
     status_message: Optional[Annotated[str, Field(strict=True, max_length=4096)]] = None
-    r"""What the worker is doing, for people, at most 4096 characters. Left as it was when not given.
+    r"""A human-readable status, at most 4096 characters. Unchanged if omitted.
     """
     fencing_token: Optional[Annotated[int, Field(strict=True, ge=0, le=4294967295)]] = None
-    r"""The claim this call belongs to: the job's `attempts` as claimJob answered it, 1 to 4294967295. The call is applied only
-    while that claim is the current one; otherwise it is refused with `not_found`, and changes nothing. Not given, or 0: only
-    the worker's name is checked, or the call is refused with `failed_precondition` where the token is required. A decimal
-    string of the number is read as the number.
+    r"""The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current,
+    the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call
+    returns `failed_precondition` if tokens are required. A decimal string is also accepted.
 
     """
     omit_payload: Optional[StrictBool] = None
-    r"""True leaves `payload` out of the job that is answered: its holder has it, and it may be 256 KiB. Defaults to false. An older
-    server answers it all the same.
+    r"""If true, the response omits `payload`, which the holder already has and which can be 256 KiB. Defaults to false. Older servers
+    always return the payload.
 
     """

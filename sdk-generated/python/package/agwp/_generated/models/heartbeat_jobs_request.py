@@ -7,9 +7,9 @@ from agwp._generated.models.job_heartbeat import JobHeartbeat
 
 
 class HeartbeatJobsRequest(Message):
-    r"""Signs of life of holders.
+    r"""A batch of heartbeats.
     """
 
     heartbeats: Annotated[List[JobHeartbeat], Field(min_length=1, max_length=100)]
-    r"""The calls, 1 to 100, each for another job.
+    r"""The entries, 1 to 100, each for a different job.
     """

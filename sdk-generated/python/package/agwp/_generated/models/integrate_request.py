@@ -11,35 +11,35 @@ class IntegrateRequest(Message):
     """
 
     repo: Annotated[str, Field(strict=True, min_length=1, max_length=256, pattern=r"^[A-Za-z0-9._:\/@-]+$")]
-    r"""The repo the change is of, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`.
+    r"""The repository that the change applies to, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`.
     """
     change_digest: Annotated[str, Field(strict=True, pattern=r"^sha256:[0-9a-f]{64}$")]
-    r"""The change, as `sha256:` and 64 lower-case hex digits.
+    r"""The digest of the change, as `sha256:` followed by 64 lower-case hex digits.
     """
     paths: Annotated[List[Annotated[str, Field(strict=True, min_length=1, max_length=1024)]], Field(min_length=1, max_length=1000)]
-    r"""The files and folders that the change touches, 1 to 1000, each at most 1024 characters, none twice; a folder ends in `/`. The
-    rules of acquireLease hold for them.
+    r"""The changed files and directories, 1 to 1000, without duplicates, each at most 1024 characters. A directory ends in `/`. The
+    path rules of acquireLease apply.
 
     """
     fencing_tokens: Annotated[List[Annotated[int, Field(strict=True, ge=1, le=9007199254740991)]], Field(min_length=1, max_length=1000)]
-    r"""The `fencing_token` of each lease the change relies on: 1 to 1000 numbers, each 1 to 9007199254740991; a decimal string of a
-    number is read as the number. Together the leases must cover all paths: each by its own name or by that of a folder it is in.
+    r"""The `fencing_token` of each lease that the change relies on: 1 to 1000 tokens, each 1 to 9007199254740991. Decimal strings are
+    also accepted. Together, the leases must cover every path, directly or through a parent directory.
 
     """
     base: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=64, pattern=r"^[A-Za-z0-9_-]+$")]] = None
-    r"""The `integration_id` that the change builds on, 1 to 64 characters of `A-Z a-z 0-9 _ -`: the newest that its author has seen, also
-    when that one touched other paths. Not given: what came in meanwhile is not looked at.
+    r"""The `integration_id` that the change is based on, 1 to 64 characters of `A-Z a-z 0-9 _ -`. Use the newest integration that the
+    author has seen, even if it changed other paths. If omitted, the server does not check for intervening changes.
 
     """
     holder: Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:\/@-]+$")]
-    r"""The label the leases were acquired with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+    r"""The holder label used to acquire the leases, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
     """
     validation: Optional[Validation] = None
-    r"""The job that is to validate the change. Without it the integration is `accepted` and no job is made.
+    r"""The job that validates the change. If omitted, the integration is `accepted` and no job is created.
     """
     request_id: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]] = None
-    r"""Makes the call safe to repeat: what this holder has integrated under this id is answered again. 1 to 128 characters of
-    `A-Z a-z 0-9 . _ : -`; use a new one for each new change.
+    r"""An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. A retry by the same holder returns the original integration.
+    Use a new ID for each new change.
 
     """
     _made_by_client = "request_id"

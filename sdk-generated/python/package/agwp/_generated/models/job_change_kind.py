@@ -7,7 +7,7 @@ import json
 
 
 class JobChangeKind(str, Enum):
-    r"""What is done to many jobs.
+    r"""The action of a bulk operation.
     """
 
     CANCEL = 'cancel'

@@ -7,12 +7,12 @@ from agwp._generated.models.complete_job_request import CompleteJobRequest
 
 
 class JobCompletion(Message):
-    r"""The verdict on one job.
+    r"""The completion of one job in a batch.
     """
 
     job_id: Annotated[str, Field(strict=True, min_length=1, max_length=64, pattern=r"^[A-Za-z0-9_-]+$")]
-    r"""The `job_id` that claimJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+    r"""The `job_id` returned by claimJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
     """
     completion: CompleteJobRequest
-    r"""What is said of the job.
+    r"""The request to apply to this job.
     """

@@ -6,17 +6,17 @@ from agwp._generated.models import *
 
 
 class JobError(Answer):
-    r"""Why an attempt ended without a verdict.
+    r"""The error that ended an attempt without an outcome.
     """
 
     reason: Annotated[str, Field(strict=True)]
-    r"""A word for programs: what the worker gave to failJob (`failed` where it gave none), `lease_expired` when the lease of the
-    last allowed attempt ran out. Since 1.7.0 also `no_claims_left` when the job was given the last number that a claim can have, and
-    `dependency_failed` when one of its `after` did not pass.
+    r"""A machine-readable reason: the value that the worker sent to failJob (`failed` by default), or `lease_expired` if the lease of
+    the last allowed attempt expired. Since 1.7.0 it can also be `no_claims_left` if the job reached the highest possible fencing
+    token, or `dependency_failed` if a dependency in `after` did not pass.
 
     """
     message: Optional[Annotated[str, Field(strict=True)]] = None
-    r"""A sentence for people.
+    r"""A human-readable error message.
     """
     at: datetime
     r"""When the attempt ended.

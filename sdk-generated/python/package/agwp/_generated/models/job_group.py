@@ -6,12 +6,12 @@ from agwp._generated.models import *
 
 
 class JobGroup(Answer):
-    r"""Jobs that have the same of what they were counted by.
+    r"""The jobs that share a value of the grouping field.
     """
 
     value: Annotated[str, Field(strict=True)]
-    r"""What they have in common; empty for those that have none.
+    r"""The value of the grouping field. Empty for jobs that have no value.
     """
     jobs: Annotated[int, Field(strict=True)]
-    r"""How many jobs they are.
+    r"""How many jobs are in the group.
     """

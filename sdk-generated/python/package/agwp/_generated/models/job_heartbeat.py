@@ -7,12 +7,12 @@ from agwp._generated.models.heartbeat_job_request import HeartbeatJobRequest
 
 
 class JobHeartbeat(Message):
-    r"""A sign of life for one job.
+    r"""The heartbeat for one job in a batch.
     """
 
     job_id: Annotated[str, Field(strict=True, min_length=1, max_length=64, pattern=r"^[A-Za-z0-9_-]+$")]
-    r"""The `job_id` that claimJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+    r"""The `job_id` returned by claimJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
     """
     heartbeat: HeartbeatJobRequest
-    r"""What is said of the job.
+    r"""The request to apply to this job.
     """

@@ -7,7 +7,7 @@ import json
 
 
 class JobOutcome(str, Enum):
-    r"""What a validation found.
+    r"""The outcome of a validation.
     """
 
     PASSED = 'passed'

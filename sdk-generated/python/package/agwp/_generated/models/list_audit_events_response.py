@@ -7,15 +7,15 @@ from agwp._generated.models.audit_event import AuditEvent
 
 
 class ListAuditEventsResponse(Page):
-    r"""Events of the audit log in their order.
+    r"""Audit log events in order.
     """
 
     events: List[AuditEvent]
-    r"""The events, by `seq`.
+    r"""The events, sorted by `seq`.
     """
 
     _page = ("events", "events.seq", "after")
 
     def __iter__(self) -> Iterator[AuditEvent]:  # type: ignore[override]  # Other models give their fields.
-        """Every item of this page and of those after it, which are asked for on the way."""
+        """Yields the items of this page and all later pages, which are fetched on demand."""
         return every_item(self)

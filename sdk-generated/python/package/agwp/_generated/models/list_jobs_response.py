@@ -11,14 +11,14 @@ class ListJobsResponse(Page):
     """
 
     jobs: List[Job]
-    r"""The jobs of this page, newest first.
+    r"""The jobs on this page, newest first.
     """
     next_page_token: Optional[Annotated[str, Field(strict=True)]] = None
-    r"""Send it as `page_token` for the next page. Absent on the last page.
+    r"""Pass this value as `page_token` to get the next page. Absent on the last page.
     """
 
     _page = ("jobs", "next_page_token", "page_token")
 
     def __iter__(self) -> Iterator[Job]:  # type: ignore[override]  # Other models give their fields.
-        """Every item of this page and of those after it, which are asked for on the way."""
+        """Yields the items of this page and all later pages, which are fetched on demand."""
         return every_item(self)

@@ -7,7 +7,7 @@ import json
 
 
 class MissedRuns(str, Enum):
-    r"""What becomes of runs of a schedule that no server was there for.
+    r"""The policy for scheduled runs missed while no server was running.
     """
 
     SKIP = 'skip'

@@ -6,20 +6,20 @@ from agwp._generated.models import *
 
 
 class QueueDepth(Answer):
-    r"""Jobs by state.
+    r"""Job counts by state.
     """
 
     queued: Annotated[int, Field(strict=True)]
-    r"""How many jobs wait, those whose `run_at` has not come included.
+    r"""How many jobs are queued, including jobs whose `run_at` is in the future.
     """
     claimed: Annotated[int, Field(strict=True)]
-    r"""How many jobs have a holder, those whose lease ran out included.
+    r"""How many jobs are claimed, including jobs whose lease has expired.
     """
     succeeded: Annotated[int, Field(strict=True)]
     r"""How many jobs were completed.
     """
     dead: Annotated[int, Field(strict=True)]
-    r"""How many jobs ended without a verdict.
+    r"""How many jobs failed permanently, without an outcome.
     """
     cancelled: Annotated[int, Field(strict=True)]
     r"""How many jobs were cancelled.

@@ -6,16 +6,15 @@ from agwp._generated.models import *
 
 
 class ReleaseJobRequest(Message):
-    r"""The holder hands its claim back.
+    r"""A holder's request to release its claim.
     """
 
     worker: Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:\/@-]+$")]
-    r"""The label the job was claimed with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+    r"""The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
     """
     fencing_token: Optional[Annotated[int, Field(strict=True, ge=0, le=4294967295)]] = None
-    r"""The claim this call belongs to: the job's `attempts` as claimJob answered it, 1 to 4294967295. The call is applied only
-    while that claim is the current one; otherwise it is refused with `not_found`, and changes nothing. Not given, or 0: only
-    the worker's name is checked, or the call is refused with `failed_precondition` where the token is required. A decimal
-    string of the number is read as the number.
+    r"""The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current,
+    the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call
+    returns `failed_precondition` if tokens are required. A decimal string is also accepted.
 
     """

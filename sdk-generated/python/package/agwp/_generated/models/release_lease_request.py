@@ -6,14 +6,13 @@ from agwp._generated.models import *
 
 
 class ReleaseLeaseRequest(Message):
-    r"""The holder gives its lease back.
+    r"""A holder's request to release its lease.
     """
 
     holder: Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:\/@-]+$")]
-    r"""The label the lease was acquired with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+    r"""The holder label used to acquire the lease, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
     """
     fencing_token: Annotated[int, Field(strict=True, ge=1, le=9007199254740991)]
-    r"""The lease's `fencing_token` as acquireLease answered it, 1 to 9007199254740991. A decimal string of the number is read as the
-    number.
+    r"""The `fencing_token` returned by acquireLease, 1 to 9007199254740991. A decimal string is also accepted.
 
     """

@@ -7,33 +7,33 @@ from agwp._generated.models.scheduled_job import ScheduledJob
 
 
 class Schedule(Answer):
-    r"""Jobs that are enqueued at set times.
+    r"""A cron schedule that enqueues jobs.
     """
 
     schedule: Annotated[str, Field(strict=True)]
     r"""The name of the schedule.
     """
     cron: Annotated[str, Field(strict=True)]
-    r"""When jobs are enqueued, as UpdateScheduleRequest has it.
+    r"""The cron expression; see UpdateScheduleRequest.
     """
     time_zone: Annotated[str, Field(strict=True)]
     r"""The time zone of `cron`.
     """
     job: ScheduledJob
-    r"""What each of the jobs is.
+    r"""The template for each job.
     """
     missed_runs: Annotated[str, Field(strict=True)]
-    r"""What becomes of runs that no server was there for, as UpdateScheduleRequest has it. Later releases may add values.
+    r"""The policy for runs missed while no server was running; see UpdateScheduleRequest. Later releases may add values.
     """
     paused: StrictBool
-    r"""Whether no jobs are enqueued for now.
+    r"""True if the schedule is paused and enqueues no jobs.
     """
     next_runs: Optional[List[datetime]] = None
-    r"""When the next jobs are enqueued, five at most. Absent while the schedule is paused, and when no time will come any more.
+    r"""Up to five upcoming run times. Absent if the schedule is paused or has no future runs.
     """
     last_run_at: Optional[datetime] = None
-    r"""For which time a job was enqueued last. Absent before the first.
+    r"""The scheduled time of the most recently enqueued job. Absent before the first run.
     """
     last_job_id: Optional[Annotated[str, Field(strict=True)]] = None
-    r"""The job that was enqueued last, which may no longer be kept. Absent before the first.
+    r"""The ID of the most recently enqueued job, which retention may have deleted. Absent before the first run.
     """

@@ -6,42 +6,42 @@ from agwp._generated.models import *
 
 
 class ScheduledJob(Answer):
-    r"""What the jobs of a schedule are, as it was said; what is absent is as enqueueJob has it.
+    r"""The job template of a schedule, as submitted. Absent fields use the enqueueJob defaults.
     """
 
     queue: Annotated[str, Field(strict=True)]
-    r"""The queue that they are put on.
+    r"""The destination queue.
     """
     payload: Optional[Dict[str, Any]] = None
-    r"""What the worker is to do. In Protobuf the UTF-8 bytes of the JSON object.
+    r"""The input for the worker. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
     """
     priority: Optional[Annotated[int, Field(strict=True)]] = None
-    r"""Jobs with a higher priority are claimed first, -2147483648 to 2147483647.
+    r"""The priority, -2147483648 to 2147483647. Jobs with a higher priority are claimed first.
     """
     max_attempts: Optional[Annotated[int, Field(strict=True)]] = None
-    r"""How many attempts may be used up before a job ends as `dead`.
+    r"""How many attempts are allowed before a job becomes `dead`.
     """
     unique_key: Optional[Annotated[str, Field(strict=True)]] = None
-    r"""While a job of the queue with this key has not ended, none is enqueued.
+    r"""The deduplication key. No job is enqueued while an unfinished job in the queue has this key.
     """
     subject_digest: Optional[Annotated[str, Field(strict=True)]] = None
-    r"""What is to be validated, as `sha256:<64 lower-case hex digits>`.
+    r"""The digest of the artifact to validate, as `sha256:<64 lower-case hex digits>`.
     """
     concurrency_key: Optional[Annotated[str, Field(strict=True)]] = None
-    r"""Jobs of the queue with the same key are claimed one at a time, or as many as the queue lets.
+    r"""Jobs in the queue that share this key are claimed one at a time, or up to the queue's per-key limit.
     """
     labels: Optional[List[Annotated[str, Field(strict=True)]]] = None
-    r"""Names to find the jobs by.
+    r"""Labels for filtering the jobs.
     """
     retry_delay_seconds: Optional[Annotated[int, Field(strict=True)]] = None
-    r"""How many seconds the job waits for its second attempt. Absent where its queue decides.
+    r"""The delay in seconds before the second attempt. Absent if the queue's setting applies.
     """
     retry_delay_max_seconds: Optional[Annotated[int, Field(strict=True)]] = None
-    r"""To how many seconds that grows at most. Absent where the producer did not say.
+    r"""The maximum retry delay in seconds. Absent if the producer did not set it.
     """
     non_retryable_reasons: Optional[Annotated[str, Field(strict=True)]] = None
-    r"""For which reasons of a failure the job ends as `dead` at once, separated by commas. Absent where its queue decides.
+    r"""Comma-separated failure reasons that make the job `dead` immediately. Absent if the queue's setting applies.
     """
     retry_jitter_percent: Optional[Annotated[int, Field(strict=True)]] = None
-    r"""By up to how many percent, at random, the delay after a failure is shorter. Absent where its queue decides.
+    r"""The maximum percentage by which the retry delay after a failure is randomly shortened. Absent if the queue's setting applies.
     """

@@ -6,20 +6,19 @@ from agwp._generated.models import *
 
 
 class UnfencedCalls(Answer):
-    r"""The calls without a fencing token of one worker for the jobs of one queue.
+    r"""The calls that one worker made on one queue without a fencing token.
     """
 
     principal: Annotated[str, Field(strict=True)]
     r"""The principal of the caller.
     """
     worker: Annotated[str, Field(strict=True)]
-    r"""The worker label the calls named.
+    r"""The worker label in the calls.
     """
     calls: Annotated[int, Field(strict=True)]
-    r"""How many there were: those that were applied, and those refused because a token is required. Calls refused for another reason do
-    not count.
+    r"""How many calls were applied, or were rejected because a token is required. Calls rejected for other reasons are not counted.
 
     """
     last_at: datetime
-    r"""When the latest was, by the database's clock.
+    r"""The time of the most recent occurrence, by the database clock.
     """

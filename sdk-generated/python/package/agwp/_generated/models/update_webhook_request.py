@@ -6,32 +6,34 @@ from agwp._generated.models import *
 
 
 class UpdateWebhookRequest(Message):
-    r"""What to set of a webhook. What is not given is left as it was.
+    r"""The webhook settings to update. Omitted fields are unchanged.
     """
 
     url: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=2048)]] = None
-    r"""Where to send events, 1 to 2048 characters: an https address without a user, on a host that the server was started with as
-    `--webhook-host`. Private addresses, and http, only within its `--webhook-network`.
+    r"""The https URL that receives events, 1 to 2048 characters, without user information. The server must allow the host with
+    `--webhook-host`. Private addresses and plain http are allowed only within a `--webhook-network`.
 
     """
     secret: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=256)]] = None
-    r"""What deliveries are signed with, 1 to 256 characters: `whsec_` and 24 to 64 random bytes in base64. After a change they carry the
-    signature of the one before too, for 24 hours.
+    r"""The signing secret, 1 to 256 characters: `whsec_` followed by 24 to 64 random bytes in base64. For 24 hours after a rotation,
+    deliveries are also signed with the previous secret.
 
     """
     queue: Optional[Annotated[str, Field(strict=True, max_length=128, pattern=r"^[A-Za-z0-9._:-]*$")]] = None
-    r"""Only events of this queue, at most 128 characters of `A-Z a-z 0-9 . _ : -`; empty for all events, as a new webhook has it.
+    r"""Only events in this queue, at most 128 characters of `A-Z a-z 0-9 . _ : -`. An empty string, the initial value, selects all
+    events.
+
     """
     kinds: Optional[Annotated[str, Field(strict=True, max_length=1024)]] = None
-    r"""Only events of these kinds (AuditEvent), separated by commas, at most 1024 characters; empty for all but `job_heartbeat`, as a new webhook
-    has it.
+    r"""Only events of these kinds (see AuditEvent), comma-separated, at most 1024 characters. An empty string, the initial value,
+    selects all kinds except `job_heartbeat`.
 
     """
     paused: Optional[StrictBool] = None
-    r"""True lets events wait, false sends them from where it had stopped.
+    r"""True pauses delivery, and false resumes it where it stopped.
     """
     after: Optional[Annotated[int, Field(strict=True, ge=0, le=9007199254740991)]] = None
-    r"""The `seq` after which to go on, 0 to 9007199254740991: an earlier one replays events, 0 all that are kept, and a later one skips. A new
-    webhook begins now.
+    r"""Continue delivery after this `seq`, 0 to 9007199254740991. A lower value replays events, 0 replays all retained events, and a
+    higher value skips events. By default, a new webhook starts at the current end of the log.
 
     """

@@ -6,17 +6,18 @@ from agwp._generated.models import *
 
 
 class Validation(Message):
-    r"""The job that is to validate a change.
+    r"""The job that validates a change.
     """
 
     queue: Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]
-    r"""The queue to put the job on, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+    r"""The destination queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
     """
     payload: Optional[Dict[str, Any]] = None
-    r"""What the worker is to do: a JSON object, at most 256 KiB as UTF-8 JSON, nested at most 64 deep. Defaults to the empty
-    object. In Protobuf the UTF-8 bytes of the JSON object.
+    r"""The input for the worker: a JSON object of at most 256 KiB in UTF-8, nested at most 64 levels deep. Defaults to the empty
+    object. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
 
     """
     max_attempts: Optional[Annotated[int, Field(strict=True, ge=1, le=1000000)]] = None
-    r"""How many attempts may be used up before the job ends as `dead`, 1 to 1000000. Defaults to 5, unless its queue says otherwise.
+    r"""How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, unless the queue sets another default.
+
     """

@@ -7,12 +7,12 @@ from agwp._generated.models.audit_event import AuditEvent
 
 
 class WatchEventsResponse(Answer):
-    r"""The next events that were asked for.
+    r"""The next events that match the filters.
     """
 
     events: List[AuditEvent]
-    r"""The events by `seq`, 1,000 at most.
+    r"""Up to 1,000 events, ordered by `seq`.
     """
     last_seq: Annotated[int, Field(strict=True)]
-    r"""How many events of the log were looked at or passed over: send it as `after` to go on.
+    r"""The log position: how many events have been scanned or skipped. Pass this value as `after` to continue.
     """

@@ -6,33 +6,33 @@ from agwp._generated.models import *
 
 
 class Webhook(Answer):
-    r"""An address to which events are sent. Its secret is never answered.
+    r"""An endpoint that receives events. The secret is never returned.
     """
 
     webhook: Annotated[str, Field(strict=True)]
     r"""The name of the webhook.
     """
     url: Annotated[str, Field(strict=True)]
-    r"""Where events are sent.
+    r"""The URL that receives events.
     """
     queue: Optional[Annotated[str, Field(strict=True)]] = None
-    r"""Whose events are sent. Absent for all events.
+    r"""The queue whose events are sent. Absent if events are not filtered by queue.
     """
     kinds: Optional[Annotated[str, Field(strict=True)]] = None
-    r"""Which kinds of events are sent, separated by commas. Absent for all but `job_heartbeat`.
+    r"""The comma-separated event kinds to send. If absent, all kinds except `job_heartbeat` are sent.
     """
     paused: StrictBool
-    r"""Whether events wait until it is resumed.
+    r"""True if delivery is paused. Events wait until the webhook is resumed.
     """
     after: Annotated[int, Field(strict=True)]
-    r"""How many events of the audit log it is done with: the next is the one behind this `seq`.
+    r"""The delivery position: how many audit log events have been processed. Delivery continues after this `seq`.
     """
     failures: Annotated[int, Field(strict=True)]
-    r"""How many times the next event was tried in vain.
+    r"""How many times delivery of the next event has failed.
     """
     last_error: Optional[Annotated[str, Field(strict=True)]] = None
-    r"""Why that failed last. Absent while all is well.
+    r"""The most recent delivery error. Absent while deliveries succeed.
     """
     next_attempt_at: Optional[datetime] = None
-    r"""When it is tried again at the latest. Absent while all is well, and while it is paused.
+    r"""The latest time at which delivery will be retried. Absent while deliveries succeed or the webhook is paused.
     """

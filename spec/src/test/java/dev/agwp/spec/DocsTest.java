@@ -51,7 +51,7 @@ final class DocsTest {
   void every_link_between_pages_leads_somewhere() {
     List<String> broken = new ArrayList<>();
     for (Path page : Repository.files(".md")) {
-      Matcher link = LINK.matcher(Repository.read(page));
+      Matcher link = LINK.matcher(Repository.read(page).replaceAll("(?s)```.*?```", ""));
       while (link.find()) {
         Path target = Repository.ROOT.resolve(link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1)));
         if (!Files.exists(target) || link.group(2) != null && !anchors(target).contains(link.group(2))) {

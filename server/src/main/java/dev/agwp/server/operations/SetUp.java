@@ -42,7 +42,7 @@ public record SetUp(boolean readOnly, String encoding, boolean commitsWait, bool
   static List<String> ofFile(Path file, Path mounts) {
     try {
       String place = file.toRealPath().toString().replace(" ", "\\040");
-      String warning = " is mounted by itself, so the last writes, which are in a file beside it, are lost with this container. Mount its folder.";
+      String warning = " is mounted as a single file, so recent writes in its write-ahead log are lost with this container. Mount its directory.";
       return Files.readAllLines(mounts).stream().anyMatch(mount -> mount.split(" ")[1].equals(place)) ? List.of(file + warning) : List.of();
     } catch (IOException cannotTell) {
       return List.of();
@@ -52,30 +52,30 @@ public record SetUp(boolean readOnly, String encoding, boolean commitsWait, bool
   private List<String> warnings() {
     List<String> warnings = new ArrayList<>();
     if (readOnly) {
-      warnings.add("the database is read-only, so no job can be enqueued or claimed. Name the primary, or all hosts with targetServerType=primary.");
+      warnings.add("the database is read-only, so no job can be enqueued or claimed. Use the primary, or all hosts with targetServerType=primary.");
     }
     // The second stores bytes as they come.
     if (!List.of("UTF8", "SQL_ASCII").contains(encoding)) {
-      warnings.add("the database is in " + encoding + ", and a call fails that has other characters. Move to one that was created with UTF8.");
+      warnings.add("the database is in " + encoding + ", so requests with other characters fail. Move to a database created with UTF8.");
     }
     if (!commitsWait) {
-      warnings.add("synchronous_commit is off, so a crash of the database undoes the last calls and can give a fencing token twice. Switch it on.");
+      warnings.add("synchronous_commit is off, so a database crash loses recent writes and can issue a fencing token twice. Switch it on.");
     }
     if (passesStandby) {
-      warnings.add("synchronous_commit is local, so a standby that takes over lacks the last calls and can give a fencing token twice. Set it on.");
+      warnings.add("synchronous_commit is local, so a failover loses recent writes and can issue a fencing token twice. Switch it on.");
     }
     if (!vacuums) {
       warnings.add("autovacuum or track_counts is off, so tables grow and claims get slower with each job. Switch both on.");
     }
     if (countsArePublished) {
-      warnings.add("a publication keeps counts from being added up, so they grow. Run: alter table job_ended_change replica identity full");
+      warnings.add("a publication prevents job counters from being compacted. Run: alter table job_ended_change replica identity full");
     }
     if (notGranted != null) {
-      warnings.add("this role lacks rights to " + notGranted + ", so calls of a server that has it fail. "
+      warnings.add("this role lacks rights to " + notGranted + ", so calls fail on a server that uses it. "
           + "See \"Privileges\" in postgresql.md for the grants.");
     }
     if (withRowSecurity != null) {
-      warnings.add("row level security is on for " + withRowSecurity + ". What it hides counts as not there: jobs, tokens, evidence for the archive. "
+      warnings.add("row level security is on for " + withRowSecurity + ". Hidden jobs, tokens and attestations are treated as missing. "
           + "Disable it, or give the role bypassrls.");
     }
     return warnings;

@@ -301,7 +301,8 @@ final class LeaseWaitTest {
     Function<List<String>, String> refusal = paths -> leases.acquire("alice", paths).json().get("detail").asText();
 
     assertThat(refusal.apply(List.of("free", "src/", "lock"))).startsWith("paths[1] src/ overlaps src/c, which local|carol holds until");
-    assertThat(refusal.apply(List.of("src/a", "docs/x/y", "lock"))).startsWith("paths[1] docs/x/y overlaps docs/, which local|bob is already waiting for");
+    assertThat(refusal.apply(List.of("src/a", "docs/x/y", "lock")))
+        .startsWith("paths[1] docs/x/y overlaps docs/, which local|bob is already waiting for");
     assertThat(refusal.apply(List.of("lock", "src/"))).startsWith("paths[0] lock overlaps lock, which local|erin holds until");
   }
 

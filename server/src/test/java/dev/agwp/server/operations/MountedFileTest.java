@@ -23,6 +23,6 @@ final class MountedFileTest {
     assertThat(SetUp.ofFile(file, mounts)).isEmpty();
 
     Files.writeString(mounts, "overlay / overlay rw 0 0\n/dev/sda1 " + folder.toRealPath() + "/our\\040jobs.db ext4 rw 0 0\n");
-    assertThat(SetUp.ofFile(file, mounts)).singleElement().asString().contains("Mount its folder");
+    assertThat(SetUp.ofFile(file, mounts)).singleElement().asString().contains("Mount its directory");
   }
 }

@@ -6,18 +6,18 @@ import dev.agwp.kotlin.models.*
 import dev.agwp.sdk.Call
 import kotlinx.coroutines.flow.Flow
 
-/** A function for each operation of the contract; [AgwpClient] has them all. */
+/** A function for each API operation; [AgwpClient] provides all of them. */
 open class Operations internal constructor(internal val transport: Transport) {
 
   /**
-   * Read how far the audit log is sealed.
+   * Get the head of the audit log.
    *
-   * Answers the last sealed `seq` with its hash, which stands for the whole log up to there, and, where the server has a key for it, a signed checkpoint of the same. Who keeps a checkpoint elsewhere can show that the log was cut or written anew since.
+   * Returns the last sealed `seq` and its hash, which covers the whole log up to that event. If the server has a signing key, the response includes a signed checkpoint. A checkpoint stored elsewhere lets you prove that the log was later truncated or rewritten.
    *
-   * Servers before release 1.4.0 do not have it.
+   * Requires server 1.4.0 or later.
    *
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `unavailable`:
@@ -26,16 +26,16 @@ open class Operations internal constructor(internal val transport: Transport) {
     transport.carry(Call(AuditHead::class.java, "GET", "/v1/audit/head"))
 
   /**
-   * Read the audit log in its order.
+   * List audit log events in order.
    *
-   * Answers sealed events in the order of their `seq`, from the one after `after` on. `seq` has no gap and an event never changes, so a reader goes on with the last `seq` it has, and an empty list means that nothing more is sealed yet. Every accepted change and every refused completion is sealed within 5 seconds. Since 1.7.0 an operator can have old events taken from the log: then the first one that is answered is the oldest there is, and who finds its `seq` further on than the next one asks the operator for the archive.  To check what was read: `leaf_hash` is SHA-256 of a byte 0 and `preimage`; `chain_hash` is SHA-256 of a byte 1, the `chain_hash` before (32 bytes of 0 before the first event), `seq` in 8 bytes, the highest first, and `leaf_hash`. All other fields are read from `preimage`.
+   * Returns the sealed events that follow `after`, ordered by `seq`. An event is sealed once it is part of the hash chain. `seq` has no gaps and events never change, so resume from the last `seq` that you received. An empty list means that no later event is sealed yet. Every accepted change and every rejected completion is sealed within 5 seconds. Since 1.7.0 an operator can truncate the log, and the response then starts at the oldest retained event. If its `seq` is higher than you expected, ask the operator for the archive.  To verify an event, check two hashes. `leaf_hash` is the SHA-256 of a 0 byte followed by `preimage`. `chain_hash` is the SHA-256 of a 1 byte, the previous `chain_hash` (32 zero bytes for the first event), `seq` as 8 big-endian bytes, and `leaf_hash`. All other fields are decoded from `preimage`.
    *
-   * Servers before release 1.4.0 do not have it.
+   * Requires server 1.4.0 or later.
    *
-   * @param after The `seq` after which to begin, 0 to 9007199254740991. Defaults to 0, the beginning.
-   * @param limit How many events to answer at most, 1 to 1000. Defaults to 100.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @param after Return events after this `seq`, 0 to 9007199254740991. Defaults to 0, the start of the log.
+   * @param limit The maximum number of events to return, 1 to 1000. Defaults to 100.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -44,25 +44,25 @@ open class Operations internal constructor(internal val transport: Transport) {
     transport.carry(Call(ListAuditEventsResponse::class.java, "GET", "/v1/audit/events")
       .query(given("after" to after, "limit" to limit, )))
 
-  /** Every item of [listAuditEvents], page after page. Each collection begins anew, and asks for a page when its first item is needed. */
+  /** Emits all items of [listAuditEvents] as a cold flow that fetches pages on demand. */
   fun listAuditEventsAll(after: kotlin.Long? = null, limit: kotlin.Int? = null, ): Flow<AuditEvent> =
     transport.items(Call(ListAuditEventsResponse::class.java, "GET", "/v1/audit/events")
       .query(given("after" to after, "limit" to limit, )), "events.seq", "after") { it.events }
 
   /**
-   * Follow what happens to a job or a queue.
+   * Watch job and queue events.
    *
-   * Answers the next events of the audit log that the parameters ask for, in their order, as soon as there are some (long poll). Send `last_seq` of the answer as `after` of the next call, to whichever replica, and none is missed or told twice. A credential for some queues only is told of those. A database that was restored from a backup gives the places since then to other events: its operator says from where to go on.  With `Accept: text/event-stream` the answer is a stream of server-sent events that stays open: each has its `seq` as `id` and an AuditEvent in JSON as `data`. The header `Last-Event-ID` goes before `after`. A comment is sent whenever nothing else was for `wait_seconds`, or for 15 seconds where that is 0. A reader gets no more until it has taken what it was sent, and is cut off when that takes a minute. The stream ends with its credential, and when the server stops or loses its database: connect again. Give an EventSource `after` from the start: some, as that of Firefox, keep no id before their first event, and would miss what happens while they are away.
+   * Long-polls for the next audit log events that match the filters, and returns them in order. Pass `last_seq` from the response as `after` in the next call, to any replica, to receive each event exactly once. A credential restricted to specific queues receives only their events. After a restore from backup, later sequence numbers are reused for new events, so ask the operator where to resume.  With `Accept: text/event-stream`, the response is an open stream of Server-Sent Events. Each event has its `seq` as `id` and a JSON AuditEvent as `data`. The `Last-Event-ID` header overrides `after`. The server sends a keep-alive comment after `wait_seconds` of inactivity, or after 15 seconds if that is 0. It sends no more until the client has read the pending data, and disconnects a client that takes a minute to do so. The stream also closes when the credential becomes invalid, or the server stops or loses its database; reconnect to continue. Always set `after` for an EventSource. Some implementations, including Firefox, store no ID before their first event and would miss events while disconnected.
    *
-   * Servers before release 1.7.0 do not have it.
+   * Requires server 1.7.0 or later.
    *
-   * @param queue Only events of this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+   * @param queue Only events in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
    * @param jobId Only events of this job, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
-   * @param kinds Only events of these kinds (AuditEvent), separated by commas, 1 to 1024 characters. Without it all but `job_heartbeat`.
-   * @param after The `seq` after which to begin, 0 to 9007199254740991; 0 is before the oldest that is kept. Without it a job is told of from when it was enqueued, as far as that is kept, and all else from now on. A call that is repeated has a later now: to miss nothing, begin with one that does not wait, and go on from its `last_seq`. Without `after` the first event of a job is looked for by its time, which can miss where the clock of the database was set back or many commits were slow.
+   * @param kinds Only events of these kinds (see AuditEvent), comma-separated, 1 to 1024 characters. If omitted, all kinds except `job_heartbeat`.
+   * @param after Return events after this `seq`, 0 to 9007199254740991; 0 starts at the oldest retained event. If omitted, a watch on a job starts at the job's oldest retained event, and any other watch starts now. A retry would then start later, so to miss nothing, first make a call that does not wait and continue from its `last_seq`. Without `after`, a job's first event is located by timestamp, which can miss events if the database clock was set back or many commits were slow.
    * @param waitSeconds Seconds to wait for an event, 0 to 60. Defaults to 0, which does not wait.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -75,15 +75,15 @@ open class Operations internal constructor(internal val transport: Transport) {
       .waits(waitSeconds))
 
   /**
-   * Read an integration.
+   * Get an integration.
    *
-   * Answers the integration with the state that its job gives it now.
+   * Returns the integration, with a state that reflects its validation job.
    *
-   * Servers before release 1.5.0 do not have it.
+   * Requires server 1.5.0 or later.
    *
-   * @param integrationId The `integration_id` that integrate answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @param integrationId The `integration_id` returned by integrate, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -93,24 +93,24 @@ open class Operations internal constructor(internal val transport: Transport) {
     transport.carry(Call(Integration::class.java, "GET", "/v1/integrations/{integration_id}", integrationId))
 
   /**
-   * Take a change in while its leases hold.
+   * Record a change if the caller still holds its file leases.
    *
-   * Records that a change of these paths is part of the repo from now on, as the next number of its `sequence`; all of it or nothing. It is taken in only if each path is covered by a lease whose token is listed: a lease that the caller holds, that has not expired by the database's clock, and since which no overlapping one was given. The repo remembers the token of each path it took in: a smaller one is refused for ever for whatever overlaps that path.  With `base` the change is refused when another integration, newer than that one and not rejected, touched an overlapping path.  With `validation` a job is put on its queue in the same step, with the change's digest as its `subject_digest`; what becomes of the job is the integration's `state`. The credential must then have the scope `enqueue` as well, and be for that queue, as enqueueJob asks.  With `request_id` the call is safe to repeat: the integration that this holder made under the same id is answered again, with status 200, whatever became of its leases and of the `max_attempts` and `fencing_tokens` it was asked with. That holds for as long as the server keeps the integration.
+   * Atomically records a change to these paths and assigns it the repository's next `sequence` number. Every path must be covered by a lease whose token is listed. The caller must hold that lease, the lease must be unexpired by the database clock, and no overlapping lease may have been granted since. The repository stores the token of each integrated path and permanently rejects lower tokens for overlapping paths.  With `base`, the call fails if an integration that is newer than `base`, and not rejected, changed an overlapping path.  With `validation`, the same transaction enqueues a job whose `subject_digest` is the digest of the change. That job determines the integration's `state`. As with enqueueJob, the credential then also needs the `enqueue` scope and access to the queue.  `request_id` makes the call idempotent for as long as the integration is retained. A retry by the same holder with the same ID returns the original integration with status 200, even if the leases have ended or `max_attempts` and `fencing_tokens` differ.
    *
-   * After a lost answer the call is repeated by itself.
+   * If the response is lost, the request is retried automatically.
    *
-   * Servers before release 1.5.0 do not have it.
+   * Requires server 1.5.0 or later.
    *
-   * @param repo The repo the change is of, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`.
-   * @param changeDigest The change, as `sha256:` and 64 lower-case hex digits.
-   * @param paths The files and folders that the change touches, 1 to 1000, each at most 1024 characters, none twice; a folder ends in `/`. The rules of acquireLease hold for them.
-   * @param fencingTokens The `fencing_token` of each lease the change relies on: 1 to 1000 numbers, each 1 to 9007199254740991; a decimal string of a number is read as the number. Together the leases must cover all paths: each by its own name or by that of a folder it is in.
-   * @param base The `integration_id` that the change builds on, 1 to 64 characters of `A-Z a-z 0-9 _ -`: the newest that its author has seen, also when that one touched other paths. Not given: what came in meanwhile is not looked at.
-   * @param holder The label the leases were acquired with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
-   * @param validation The job that is to validate the change. Without it the integration is `accepted` and no job is made.
-   * @param requestId Makes the call safe to repeat: what this holder has integrated under this id is answered again. 1 to 128 characters of `A-Z a-z 0-9 . _ : -`; use a new one for each new change.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @param repo The repository that the change applies to, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`.
+   * @param changeDigest The digest of the change, as `sha256:` followed by 64 lower-case hex digits.
+   * @param paths The changed files and directories, 1 to 1000, without duplicates, each at most 1024 characters. A directory ends in `/`. The path rules of acquireLease apply.
+   * @param fencingTokens The `fencing_token` of each lease that the change relies on: 1 to 1000 tokens, each 1 to 9007199254740991. Decimal strings are also accepted. Together, the leases must cover every path, directly or through a parent directory.
+   * @param base The `integration_id` that the change is based on, 1 to 64 characters of `A-Z a-z 0-9 _ -`. Use the newest integration that the author has seen, even if it changed other paths. If omitted, the server does not check for intervening changes.
+   * @param holder The holder label used to acquire the leases, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+   * @param validation The job that validates the change. If omitted, the integration is `accepted` and no job is created.
+   * @param requestId An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. A retry by the same holder returns the original integration. Use a new ID for each new change.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -120,24 +120,24 @@ open class Operations internal constructor(internal val transport: Transport) {
   suspend fun integrate(repo: kotlin.String, changeDigest: kotlin.String, paths: kotlin.collections.List<kotlin.String>, fencingTokens: kotlin.collections.List<kotlin.Long>, holder: kotlin.String, base: kotlin.String? = null, validation: Validation? = null, requestId: kotlin.String? = null, ): Integration =
     integrate(IntegrateRequest(repo = repo, changeDigest = changeDigest, paths = paths, fencingTokens = fencingTokens, base = base, holder = holder, validation = validation, requestId = requestId, ))
 
-  /** Take a change in while its leases hold, with the fields of the request as one message. */
+  /** Record a change if the caller still holds its file leases, using a request object. */
   suspend fun integrate(request: IntegrateRequest): Integration =
     transport.carry(Call(Integration::class.java, "POST", "/v1/integrations")
       .body(filled(request))
       .repeatAlways())
 
   /**
-   * List the integrations of a repo, newest first.
+   * List the integrations of a repository, newest first.
    *
-   * Answers one page, newest first. A page may hold fewer than `page_size`, where their paths are long. Integrations that come while one pages do not move the pages: follow `next_page_token` until it is absent.
+   * Returns one page of integrations, newest first. A page can have fewer than `page_size` integrations if their paths are long. Follow `next_page_token` until it is absent; new integrations do not shift the pages.
    *
-   * Servers before release 1.5.0 do not have it.
+   * Requires server 1.5.0 or later.
    *
-   * @param repo Only integrations of this repo, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. An unknown repo has none.
-   * @param pageSize How many integrations a page holds at most, 1 to 1000; fewer when they have many paths. Defaults to 100.
-   * @param pageToken The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @param repo Only integrations in this repository, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. An unknown repository has none.
+   * @param pageSize The maximum number of integrations per page, 1 to 1000. Pages are shorter if the entries have many paths. Defaults to 100.
+   * @param pageToken The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -146,35 +146,35 @@ open class Operations internal constructor(internal val transport: Transport) {
     transport.carry(Call(ListIntegrationsResponse::class.java, "GET", "/v1/integrations")
       .query(given("repo" to repo, "page_size" to pageSize, "page_token" to pageToken, )))
 
-  /** Every item of [listIntegrations], page after page. Each collection begins anew, and asks for a page when its first item is needed. */
+  /** Emits all items of [listIntegrations] as a cold flow that fetches pages on demand. */
   fun listIntegrationsAll(repo: kotlin.String, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): Flow<Integration> =
     transport.items(Call(ListIntegrationsResponse::class.java, "GET", "/v1/integrations")
       .query(given("repo" to repo, "page_size" to pageSize, "page_token" to pageToken, )), "next_page_token", "page_token") { it.integrations }
 
   /**
-   * Cancel, retry, release or move many jobs.
+   * Cancel, retry, release or move jobs in bulk.
    *
-   * Does the same to all jobs that the request describes and that were there when it came, in the background: the answer comes at once, and getJobChange tells how far it is. With `dry_run` it only counts them. It goes on when its server stops. Several changes run side by side: wait for the end of one before you begin another of the same jobs.  Unlike other operations it refuses a JSON field that it does not know: a filter that is ignored would change more jobs than were meant.  With `request_id` the call is safe to repeat: the change that the same principal began under this id is answered.
+   * Starts a background bulk operation on all jobs that match the filters and existed when the request arrived. The call returns immediately; use getJobChange to track progress. With `dry_run`, the jobs are only counted. A bulk operation survives the shutdown of the server that started it. Bulk operations run concurrently, so wait for one to finish before you start another on the same jobs.  Unlike other operations, changeJobs rejects unknown JSON fields, because an ignored filter would change more jobs than intended.  `request_id` makes the call idempotent. A retry by the same principal with the same ID returns the original bulk operation.
    *
-   * After a lost answer the call is repeated by itself only with `request_id`.
+   * If the response is lost, the request is retried only if it sets `request_id`.
    *
-   * Servers before release 1.7.0 do not have it.
+   * Requires server 1.7.0 or later.
    *
-   * @param change `cancel` ends queued and claimed jobs, `retry` puts dead and cancelled ones back on their queues, `release` takes claimed ones from their holders without using up an attempt, `move` gives queued ones the `priority` and the `run_at` of the request.
-   * @param queue Only jobs of this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+   * @param change The action. `cancel` cancels queued and claimed jobs. `retry` requeues dead and cancelled jobs. `release` requeues claimed jobs without using an attempt. `move` sets the `priority` and `run_at` of queued jobs.
+   * @param queue Only jobs in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
    * @param labels Only jobs with all of these labels, 16 at most, each 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ = + -`.
-   * @param worker Only jobs whose `claimed_by` is this worker, so none that was queued again or cancelled since. By the label that it gave, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+   * @param worker Only jobs whose `claimed_by` has this worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Jobs that have since been requeued or cancelled do not match.
    * @param errorReason Only jobs whose `last_error` has this reason, 1 to 256 characters.
-   * @param text Only jobs whose summary or last error contains this text, 1 to 256 characters; A to Z in either case.
-   * @param createdAfter Only jobs that were enqueued at this time or later.
-   * @param createdBefore Only jobs that were enqueued before this time.
-   * @param priority The new priority for `move`, -2147483648 to 2147483647. Left as it was when not given.
-   * @param runAt The new time for `move` before which the jobs are not claimed. Left as it was when not given.
-   * @param dryRun True changes nothing and only counts the jobs. Defaults to false.
-   * @param requestId Makes the call safe to repeat, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
-   * @param state Only jobs in this state, 1 to 16 characters: one of the states that `change` is for, such as `dead` for `retry`.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @param text Only jobs whose summary or last error contains this string, 1 to 256 characters. Matching is case-insensitive for ASCII letters.
+   * @param createdAfter Only jobs enqueued at this time or later.
+   * @param createdBefore Only jobs enqueued before this time.
+   * @param priority The new priority for `move`, -2147483648 to 2147483647. Unchanged if omitted.
+   * @param runAt The new earliest claim time for `move`. Unchanged if omitted.
+   * @param dryRun If true, counts the matching jobs and changes nothing. Defaults to false.
+   * @param requestId An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+   * @param state Only jobs in this state, 1 to 16 characters. Must be a state that `change` applies to, such as `dead` for `retry`.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -183,22 +183,22 @@ open class Operations internal constructor(internal val transport: Transport) {
   suspend fun changeJobs(change: JobChangeKind, queue: kotlin.String? = null, labels: kotlin.collections.List<kotlin.String>? = null, worker: kotlin.String? = null, errorReason: kotlin.String? = null, text: kotlin.String? = null, createdAfter: java.time.OffsetDateTime? = null, createdBefore: java.time.OffsetDateTime? = null, priority: kotlin.Int? = null, runAt: java.time.OffsetDateTime? = null, dryRun: kotlin.Boolean? = null, requestId: kotlin.String? = null, state: kotlin.String? = null, ): JobChange =
     changeJobs(ChangeJobsRequest(change = change, queue = queue, labels = labels, worker = worker, errorReason = errorReason, text = text, createdAfter = createdAfter, createdBefore = createdBefore, priority = priority, runAt = runAt, dryRun = dryRun, requestId = requestId, state = state, ))
 
-  /** Cancel, retry, release or move many jobs, with the fields of the request as one message. */
+  /** Cancel, retry, release or move jobs in bulk, using a request object. */
   suspend fun changeJobs(request: ChangeJobsRequest): JobChange =
     transport.carry(Call(JobChange::class.java, "POST", "/v1/job-changes")
       .body(filled(request))
       .repeatWith("request_id"))
 
   /**
-   * Read how far a change of many jobs is.
+   * Get the progress of a bulk operation.
    *
-   * Answers how many jobs were found and changed so far.
+   * Returns the number of jobs found and changed so far.
    *
-   * Servers before release 1.7.0 do not have it.
+   * Requires server 1.7.0 or later.
    *
-   * @param jobChangeId The `job_change_id` that changeJobs answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @param jobChangeId The `job_change_id` returned by changeJobs, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -208,17 +208,17 @@ open class Operations internal constructor(internal val transport: Transport) {
     transport.carry(Call(JobChange::class.java, "GET", "/v1/job-changes/{job_change_id}", jobChangeId))
 
   /**
-   * Stop a change of many jobs.
+   * Stop a bulk operation.
    *
-   * No more jobs are changed; those that were stay as they are.
+   * Stops the bulk operation. Changes already made are not rolled back.
    *
-   * After a lost answer the call is repeated by itself.
+   * If the response is lost, the request is retried automatically.
    *
-   * Servers before release 1.7.0 do not have it.
+   * Requires server 1.7.0 or later.
    *
-   * @param jobChangeId The `job_change_id` that changeJobs answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @param jobChangeId The `job_change_id` returned by changeJobs, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -229,15 +229,15 @@ open class Operations internal constructor(internal val transport: Transport) {
       .repeatAlways())
 
   /**
-   * End a job without running it.
+   * Cancel a job.
    *
-   * Ends a queued or claimed job at once as `cancelled`; the next call of its holder is refused as a lost claim. Cancelling a cancelled job changes nothing and is answered with the job, so the call is safe to repeat.
+   * Immediately marks a queued or claimed job `cancelled`. The holder's next call is rejected as a lost claim. The call is idempotent: cancelling a cancelled job returns the job unchanged.
    *
-   * After a lost answer the call is repeated by itself.
+   * If the response is lost, the request is retried automatically.
    *
-   * @param jobId The `job_id` that enqueueJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -251,18 +251,18 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * Claim jobs for a worker.
    *
-   * Takes up to `max_jobs` claimable jobs of the queues asked for: highest `priority` first, then oldest `run_at`. A job is claimable when it is queued and its `run_at` has come, or when it is claimed and its lease ran out. Each job claimed gets `attempts` raised by one, its holder and a lease; `attempts` is the claim's fencing token. No job is ever given to two claims at once, however many servers share the database. Since 1.8.0 an operator can relax the order while the database is under a backup or the like: a job that has just become claimable with an old `run_at` may then be passed over for three seconds.  With `wait_seconds` the call waits (long poll) until a job comes; it is answered with an empty list when none came. Set the client's own time-out above that. A paused queue and a queue that does not exist give no jobs.  With `request_id` the call is safe to repeat: while jobs claimed by the same holder under the same id are still held, they are answered again, unchanged.  `fencing_enforced` in the answer tells a server that checks fencing tokens from an older one that ignores them.
+   * Claims up to `max_jobs` jobs from the specified queues, by highest `priority` and then oldest `run_at`. A job is claimable if it is queued and its `run_at` has passed, or if it is claimed and its lease has expired. A claim sets the holder, starts a lease and increments `attempts`, which is the claim's fencing token. A job has only one current claim, however many servers share the database. Since 1.8.0 an operator can relax the ordering during long database transactions such as backups. A job that has just become claimable with an old `run_at` may then be skipped for three seconds.  With `wait_seconds`, the call long-polls for a job and returns an empty list if none arrives. Set the client timeout higher than `wait_seconds`. Paused and unknown queues return no jobs.  `request_id` makes the call idempotent. A retry by the same holder with the same ID returns the same jobs, unchanged, while they are still held.  `fencing_enforced` in the response distinguishes a server that checks fencing tokens from an older server that ignores them.
    *
-   * After a lost answer the call is repeated by itself.
+   * If the response is lost, the request is retried automatically.
    *
    * @param queues The queues to claim from: 1 to 32 names, each 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Their order does not matter.
-   * @param worker The worker's label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Two workers of one principal that run at the same time need different labels.
-   * @param leaseSeconds Seconds the claim is held unless a heartbeat renews it, 1 to 86400. Defaults to 60.
+   * @param worker The worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Concurrent workers with the same principal need different labels.
+   * @param leaseSeconds The lease duration in seconds, 1 to 86400. Heartbeats extend the lease. Defaults to 60.
    * @param waitSeconds Seconds to wait for a job when none is claimable, 0 to 60. Defaults to 0, which does not wait.
-   * @param maxJobs How many jobs to claim at most, 1 to 100; fewer are given once their payloads take 8 MiB together, or less while the server is short of memory, and where jobs with one `concurrency_key` follow each other. Defaults to 1.
-   * @param requestId Makes the call safe to repeat: while jobs claimed by this holder under this id are held, they are answered again. 1 to 128 characters of `A-Z a-z 0-9 . _ : -`; use a new one for each new claim. Since 1.8.0 a repeat that says `wait_seconds` 0 also ends the wait of the first: send one when you give up a claim that waits, since a proxy may hide that you have hung up. A repeat that comes before the first is committed may find no job; those of the first then stay claimed until their leases run out.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @param maxJobs The maximum number of jobs to claim, 1 to 100. Fewer are returned once their payloads total 8 MiB (less if the server is low on memory), or if consecutive jobs share a `concurrency_key`. Defaults to 1.
+   * @param requestId An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder returns the same jobs while they are still held. Since 1.8.0 a retry with `wait_seconds` 0 also ends the original call's wait. Send one when you abandon a long poll, because a proxy can hide the disconnect. A retry that arrives before the original call commits may return no jobs; the original call's jobs then stay claimed until their leases expire.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -270,7 +270,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   suspend fun claimJob(queues: kotlin.collections.List<kotlin.String>, worker: kotlin.String, leaseSeconds: kotlin.Int? = null, waitSeconds: kotlin.Int? = null, maxJobs: kotlin.Int? = null, requestId: kotlin.String? = null, ): ClaimJobResponse =
     claimJob(ClaimJobRequest(queues = queues, worker = worker, leaseSeconds = leaseSeconds, waitSeconds = waitSeconds, maxJobs = maxJobs, requestId = requestId, ))
 
-  /** Claim jobs for a worker, with the fields of the request as one message. */
+  /** Claim jobs for a worker, using a request object. */
   suspend fun claimJob(request: ClaimJobRequest): ClaimJobResponse =
     transport.carry(Call(ClaimJobResponse::class.java, "POST", "/v1/jobs/claim")
       .body(filled(request))
@@ -278,24 +278,24 @@ open class Operations internal constructor(internal val transport: Transport) {
       .waits(request.waitSeconds))
 
   /**
-   * End a job with an outcome.
+   * Complete a job with an outcome.
    *
-   * Ends the job as `succeeded`: the validation ran to its end, whatever it found, and `outcome` says what that was. The attestation is stored in the same transaction, so a refused completion leaves nothing behind. A queue can require one (since 1.4.0), which is refused when it is not what its media type says, or is about something else (`attestation_mismatch`). A queue that requires none takes any, as servers did before 1.4.0 and do again since 1.6.0; `attestation_faults` of the queue tells of it.  With `fencing_token` the call is safe to repeat (since 1.1.0): when this very completion won before, with the same worker, token, outcome and attestation, it is answered with the stored job and changes nothing.
+   * Marks the job `succeeded`, which means that the validation ran to completion. `outcome` records whether it passed or failed. The attestation is stored in the same transaction, so a rejected completion stores nothing. If the queue requires an attestation (since 1.4.0), the server rejects one that does not match its media type or that describes something else (`attestation_mismatch`). Other queues accept any attestation (before 1.4.0 and since 1.6.0) and report invalid ones in `attestation_faults`.  `fencing_token` makes the call idempotent (since 1.1.0). Retrying an accepted completion with the same worker, token, outcome and attestation returns the stored job and changes nothing.
    *
-   * After a lost answer the call is repeated by itself only with `fencing_token`.
+   * If the response is lost, the request is retried only if it sets `fencing_token`.
    *
-   * @param jobId The `job_id` that enqueueJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
-   * @param worker The label the job was claimed with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
-   * @param outcome What the validation found, `passed` or `failed`.
-   * @param summary What to say of it, for people, at most 4096 characters.
-   * @param result What was found, for programs: a JSON object, at most 256 KiB as UTF-8 JSON, nested at most 64 deep. In Protobuf the UTF-8 bytes of the JSON object.
-   * @param attestation The evidence. Stored byte for byte, in the transaction that ends the job. What it is and says matters only where the queue requires attestations.
-   * @param logUrl Where the log is, an `http` or `https` URL of at most 2048 characters. The server never opens it.
-   * @param fencingToken The claim this call belongs to: the job's `attempts` as claimJob answered it, 1 to 4294967295. The call is applied only while that claim is the current one; otherwise it is refused with `failed_precondition`, and changes nothing. Not given, or 0: only the worker's name is checked, or the call is refused with `failed_precondition` where the token is required. A decimal string of the number is read as the number.
-   * @param claimNext Claims a job for the same worker in the same transaction, when this call is applied; the answer holds it as `next_job`. Servers before 1.3.0 ignore this: where `next_job` is absent, claim with claimJob.
-   * @throws LostClaimException when the caller does not hold the job (any more)
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+   * @param worker The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+   * @param outcome The validation outcome, `passed` or `failed`.
+   * @param summary A human-readable summary of the outcome, at most 4096 characters.
+   * @param result The machine-readable result: a JSON object of at most 256 KiB in UTF-8, nested at most 64 levels deep. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
+   * @param attestation The attestation, stored byte for byte in the transaction that completes the job. Its content can cause a rejection only if the queue requires attestations.
+   * @param logUrl The `http` or `https` URL of the job's log, at most 2048 characters. The server never fetches it.
+   * @param fencingToken The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `failed_precondition` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
+   * @param claimNext If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. Servers before 1.3.0 ignore this field. If `next_job` is absent, call claimJob.
+   * @throws LostClaimException when the caller does not hold the job
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -306,7 +306,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   suspend fun completeJob(jobId: String, worker: kotlin.String, outcome: JobOutcome, summary: kotlin.String? = null, result: Map<String, Any?>? = null, attestation: Attestation? = null, logUrl: kotlin.String? = null, fencingToken: kotlin.Long? = null, claimNext: ClaimNext? = null, ): Job =
     completeJob(jobId, CompleteJobRequest(worker = worker, outcome = outcome, summary = summary, result = result?.withItsNulls(), attestation = attestation, logUrl = logUrl, fencingToken = fencingToken, claimNext = claimNext, ))
 
-  /** End a job with an outcome, with the fields of the request as one message. */
+  /** Complete a job with an outcome, using a request object. */
   suspend fun completeJob(jobId: String, request: CompleteJobRequest): Job =
     transport.carry(Call(Job::class.java, "POST", "/v1/jobs/{job_id}/complete", jobId)
       .body(filled(request))
@@ -314,17 +314,17 @@ open class Operations internal constructor(internal val transport: Transport) {
       .ofHolder())
 
   /**
-   * End up to 100 jobs with an outcome in one call.
+   * Complete up to 100 jobs.
    *
-   * Each completion is applied or refused by itself, as completeJob would; the answer holds one result for each, in their order. A refused one changes nothing and leaves the others alone. Where one of them is malformed, or two name one job, all are refused and none is applied; so too where the queue of one requires an attestation and this one is not what its media type says, or names another job or principal. With a `fencing_token` each is safe to repeat.
+   * Applies or rejects each completion independently, as completeJob does. Returns one result per entry, in request order. A rejected entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch is rejected. The whole batch is also rejected if an attestation that a queue requires does not match its media type, or names another job or principal. A completion with a `fencing_token` is idempotent.
    *
-   * After a lost answer the call is repeated by itself only with `completions.completion.fencing_token`.
+   * If the response is lost, the request is retried only if it sets `completions.completion.fencing_token`.
    *
-   * Servers before release 1.3.0 do not have it.
+   * Requires server 1.3.0 or later.
    *
-   * @param completions The calls, 1 to 100, each for another job.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @param completions The entries, 1 to 100, each for a different job.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -333,7 +333,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   suspend fun completeJobs(completions: kotlin.collections.List<JobCompletion>, ): JobResults =
     completeJobs(CompleteJobsRequest(completions = completions, ))
 
-  /** End up to 100 jobs with an outcome in one call, with the fields of the request as one message. */
+  /** Complete up to 100 jobs, using a request object. */
   suspend fun completeJobs(request: CompleteJobsRequest): JobResults =
     transport.carry(Call(JobResults::class.java, "POST", "/v1/jobs/complete")
       .body(filled(request))
@@ -342,23 +342,23 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * Count jobs by group.
    *
-   * Counts the jobs that listJobs would list, by what `group_by` says. A page looks at about 10,000 jobs, the newest first: follow `next_page_token` and add up the pages to count all. It looks at fewer where they have more than 10,000 different labels. How many jobs a whole queue has in each state getQueue tells at once.
+   * Counts the jobs that listJobs would return, grouped by `group_by`. Each page scans about 10,000 jobs, newest first, or fewer if the jobs have more than 10,000 distinct labels. Follow `next_page_token` and sum the pages to get totals. To count a whole queue by state in one call, use getQueue.
    *
-   * Servers before release 1.7.0 do not have it.
+   * Requires server 1.7.0 or later.
    *
-   * @param groupBy One of `state`, `queue`, `outcome`, `error_reason`, `worker` and `label`, by which a job counts once for each of its labels. Defaults to state.
-   * @param queue Only jobs of this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. An unknown queue has no jobs.
+   * @param groupBy The field to group by: `state`, `queue`, `outcome`, `error_reason`, `worker` or `label`. With `label`, a job counts once for each of its labels. Defaults to state.
+   * @param queue Only jobs in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. An unknown queue has no jobs.
    * @param state Only jobs in this state, one of `queued`, `claimed`, `succeeded`, `dead`, `cancelled`.
-   * @param pageToken The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
-   * @param labels Only jobs with all of these labels, 1 to 2063 characters: up to 16, separated by commas, each as EnqueueJobRequest has it.
-   * @param worker Only jobs whose `claimed_by` is this worker, so none that was queued again or cancelled since. By the label that it gave, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
-   * @param outcome Only jobs that were completed with this outcome, `passed` or `failed`.
+   * @param pageToken The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
+   * @param labels Only jobs with all of these labels: a comma-separated list of up to 16, 1 to 2063 characters in total. See EnqueueJobRequest for the label format.
+   * @param worker Only jobs whose `claimed_by` has this worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Jobs that have since been requeued or cancelled do not match.
+   * @param outcome Only jobs completed with this outcome, `passed` or `failed`.
    * @param errorReason Only jobs whose `last_error` has this reason, 1 to 256 characters.
-   * @param text Only jobs whose summary or last error contains this text, 1 to 256 characters; A to Z in either case.
-   * @param createdAfter Only jobs that were enqueued at this time or later.
-   * @param createdBefore Only jobs that were enqueued before this time.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @param text Only jobs whose summary or last error contains this string, 1 to 256 characters. Matching is case-insensitive for ASCII letters.
+   * @param createdAfter Only jobs enqueued at this time or later.
+   * @param createdBefore Only jobs enqueued before this time.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -367,37 +367,37 @@ open class Operations internal constructor(internal val transport: Transport) {
     transport.carry(Call(CountJobsResponse::class.java, "GET", "/v1/job-counts")
       .query(given("group_by" to groupBy, "queue" to queue, "state" to state, "page_token" to pageToken, "labels" to labels, "worker" to worker, "outcome" to outcome, "error_reason" to errorReason, "text" to text, "created_after" to createdAfter, "created_before" to createdBefore, )))
 
-  /** Every item of [countJobs], page after page. Each collection begins anew, and asks for a page when its first item is needed. */
+  /** Emits all items of [countJobs] as a cold flow that fetches pages on demand. */
   fun countJobsAll(groupBy: kotlin.String? = null, queue: kotlin.String? = null, state: kotlin.String? = null, pageToken: kotlin.String? = null, labels: kotlin.String? = null, worker: kotlin.String? = null, outcome: kotlin.String? = null, errorReason: kotlin.String? = null, text: kotlin.String? = null, createdAfter: java.time.OffsetDateTime? = null, createdBefore: java.time.OffsetDateTime? = null, ): Flow<JobGroup> =
     transport.items(Call(CountJobsResponse::class.java, "GET", "/v1/job-counts")
       .query(given("group_by" to groupBy, "queue" to queue, "state" to state, "page_token" to pageToken, "labels" to labels, "worker" to worker, "outcome" to outcome, "error_reason" to errorReason, "text" to text, "created_after" to createdAfter, "created_before" to createdBefore, )), "next_page_token", "page_token") { it.groups }
 
   /**
-   * Put a job on a queue.
+   * Enqueue a job.
    *
-   * Stores the job; it can be claimed as soon as its `run_at` has come. A queue exists from its first job, or from when updateQueue says what calls for its jobs must carry.  With `unique_key` the call is safe to repeat: while a job of the same queue and key has not ended, that job is answered with status 200, whatever else the request says, and nothing is stored.
+   * Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.  `unique_key` makes the call idempotent. If an unfinished job has the same queue and key, the call returns that job with status 200 and stores nothing, regardless of the other fields.
    *
-   * After a lost answer the call is repeated by itself only with `unique_key`.
+   * If the response is lost, the request is retried only if it sets `unique_key`.
    *
-   * @param queue The queue to put the job on, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
-   * @param payload What the worker is to do: a JSON object, at most 256 KiB as UTF-8 JSON, nested at most 64 deep. Defaults to the empty object. In Protobuf the UTF-8 bytes of the JSON object.
-   * @param priority Jobs with a higher priority are claimed first, -2147483648 to 2147483647. Defaults to 0.
-   * @param runAt Not to be claimed before this time, by the database's clock; years 1 to 9999. Defaults to now.
-   * @param maxAttempts How many attempts may be used up before the job ends as `dead`, 1 to 1000000. Defaults to 5, unless its queue says otherwise.
-   * @param uniqueKey Makes the call safe to repeat: while a job of the same queue and key has not ended, it is answered instead. 1 to 256 characters.
-   * @param subjectDigest What is to be validated, as `sha256:` and 64 lower-case hex digits.
-   * @param concurrencyKey Of the jobs of a queue with the same key only one is claimed at a time, or as many as the queue's `concurrency_limit_per_key` says. The others wait, and hold up no job that stands behind them. 1 to 256 characters.
-   * @param traceparent The trace that the job belongs to, in the form of the header `traceparent` of W3C Trace Context. Left out, it is that header of the call, where there is one; else a server that sends traces gives the job that of the call.
-   * @param labels Names to find the job by with listJobs, such as `commit=9f86d08` or `nightly`: up to 16, each of 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ = + -`.
-   * @param retryDelaySeconds How many seconds the job waits for its second attempt, 1 to 86400, doubled with each further one. Left out, it is as its queue says (UpdateQueueRequest).
-   * @param retryDelayMaxSeconds To how many seconds `retry_delay_seconds`, which must be given too and not be greater, grows at most: 1 to 86400; the same for both is the same delay each time. Left out, it is an hour, or `retry_delay_seconds` where that is more.
-   * @param nonRetryableReasons The job ends as `dead` at once when it fails for one of these reasons, separated by commas, at most 4096 characters; empty for none. Left out, they are those of its queue.
-   * @param name What the job is called in a graph: other jobs of the same enqueueJobs name it so in `after`, and none of them may have the same. 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
-   * @param after The job stays `queued`, and no claim takes it, until all of these have succeeded with the outcome `passed`: up to 100, each the `job_id` of a stored job or the `name` of one in the same call, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. One that there is not, or a cycle, is refused.  A server before 1.7.0 ignores this and lets the job be claimed at once: the job that it answers has no `after`.
-   * @param onDependencyFailure What becomes of the job when one of `after` ends in another way: `cancel` ends it as `cancelled`, with the reason `dependency_failed` in `last_error`; `keep` lets it wait, as for a retry of that one; `run` lets it be claimed all the same once all have ended. Defaults to cancel.
-   * @param retryJitterPercent By up to how many percent, at random, the delay after a failure is shorter, so that jobs which failed together do not come back together: 0 to 100; 0 is the exact delay. Left out, it is as its queue says.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @param queue The destination queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+   * @param payload The input for the worker: a JSON object of at most 256 KiB in UTF-8, nested at most 64 levels deep. Defaults to the empty object. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
+   * @param priority The priority, -2147483648 to 2147483647. Jobs with a higher priority are claimed first. Defaults to 0.
+   * @param runAt The earliest time at which the job can be claimed, by the database clock, in the years 1 to 9999. Defaults to now.
+   * @param maxAttempts How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, unless the queue sets another default.
+   * @param uniqueKey A deduplication key that makes the call idempotent, 1 to 256 characters. If an unfinished job has the same queue and key, that job is returned instead.
+   * @param subjectDigest The digest of the artifact to validate, as `sha256:` followed by 64 lower-case hex digits.
+   * @param concurrencyKey A key that limits concurrency, 1 to 256 characters. Jobs in the queue that share the key are claimed one at a time, or up to the queue's `concurrency_limit_per_key`. Jobs that are waiting on their key do not block other jobs.
+   * @param traceparent The job's trace, in W3C Trace Context `traceparent` format. If omitted, the request header of that name is used. If the header is also missing, a server that exports traces uses its own trace of the request.
+   * @param labels Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ = + -`.
+   * @param retryDelaySeconds The delay in seconds before the second attempt, 1 to 86400. The delay doubles with each further attempt. If omitted, the queue's setting applies (see UpdateQueueRequest).
+   * @param retryDelayMaxSeconds The maximum retry delay in seconds, 1 to 86400. Requires `retry_delay_seconds` and must not be less than it. Set both to the same value for a constant delay. If omitted, the maximum is one hour or `retry_delay_seconds`, whichever is greater.
+   * @param nonRetryableReasons Comma-separated failure reasons that make the job `dead` immediately, at most 4096 characters. An empty string means none. If omitted, the queue's setting applies.
+   * @param name The name by which other jobs in the same enqueueJobs call refer to this job in `after`, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Must be unique within the call.
+   * @param after Up to 100 dependencies. The job stays `queued` and cannot be claimed until all of them have succeeded with the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.  A server before 1.7.0 ignores this field, makes the job claimable immediately and returns it without `after`.
+   * @param onDependencyFailure The action when a dependency in `after` finishes without passing. `cancel` marks this job `cancelled`, with the reason `dependency_failed` in `last_error`. `keep` leaves it waiting, so that the dependency can be retried. `run` makes it claimable once all dependencies have finished. Defaults to cancel.
+   * @param retryJitterPercent The maximum percentage by which the retry delay after a failure is randomly shortened, 0 to 100. Jitter spreads out the retries of jobs that failed together; 0 disables it. If omitted, the queue's setting applies.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -406,22 +406,22 @@ open class Operations internal constructor(internal val transport: Transport) {
   suspend fun enqueueJob(queue: kotlin.String, payload: Map<String, Any?>? = null, priority: kotlin.Int? = null, runAt: java.time.OffsetDateTime? = null, maxAttempts: kotlin.Long? = null, uniqueKey: kotlin.String? = null, subjectDigest: kotlin.String? = null, concurrencyKey: kotlin.String? = null, traceparent: kotlin.String? = null, labels: kotlin.collections.List<kotlin.String>? = null, retryDelaySeconds: kotlin.Int? = null, retryDelayMaxSeconds: kotlin.Int? = null, nonRetryableReasons: kotlin.String? = null, name: kotlin.String? = null, after: kotlin.collections.List<kotlin.String>? = null, onDependencyFailure: DependencyFailure? = null, retryJitterPercent: kotlin.Int? = null, ): Job =
     enqueueJob(EnqueueJobRequest(queue = queue, payload = payload?.withItsNulls(), priority = priority, runAt = runAt, maxAttempts = maxAttempts, uniqueKey = uniqueKey, subjectDigest = subjectDigest, concurrencyKey = concurrencyKey, traceparent = traceparent, labels = labels, retryDelaySeconds = retryDelaySeconds, retryDelayMaxSeconds = retryDelayMaxSeconds, nonRetryableReasons = nonRetryableReasons, name = name, after = after, onDependencyFailure = onDependencyFailure, retryJitterPercent = retryJitterPercent, ))
 
-  /** Put a job on a queue, with the fields of the request as one message. */
+  /** Enqueue a job, using a request object. */
   suspend fun enqueueJob(request: EnqueueJobRequest): Job =
     transport.carry(Call(Job::class.java, "POST", "/v1/jobs")
       .body(filled(request))
       .repeatWith("unique_key"))
 
   /**
-   * Put up to 1,000 jobs on their queues, all or none.
+   * Enqueue up to 1,000 jobs atomically.
    *
-   * Stores all jobs in one transaction, or none of them. The answer holds one job for each request, in the order of the request. A `unique_key` works as for enqueueJob, also between the jobs of one call. With `name` and `after` the jobs are a graph, in any order and with 10,000 entries of `after` at most (since 1.7.0).
+   * Stores all of the jobs in one transaction, or none. Returns one job per entry, in request order. `unique_key` works as in enqueueJob and also deduplicates within the batch. Use `name` and `after` to define a dependency graph. The jobs can be in any order, with at most 10,000 `after` entries in total (since 1.7.0).
    *
-   * After a lost answer the call is repeated by itself only with `jobs.unique_key`.
+   * If the response is lost, the request is retried only if it sets `jobs.unique_key`.
    *
    * @param jobs The jobs, 1 to 1000.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -430,30 +430,30 @@ open class Operations internal constructor(internal val transport: Transport) {
   suspend fun enqueueJobs(jobs: kotlin.collections.List<EnqueueJobRequest>, ): EnqueueJobsResponse =
     enqueueJobs(EnqueueJobsRequest(jobs = jobs, ))
 
-  /** Put up to 1,000 jobs on their queues, all or none, with the fields of the request as one message. */
+  /** Enqueue up to 1,000 jobs atomically, using a request object. */
   suspend fun enqueueJobs(request: EnqueueJobsRequest): EnqueueJobsResponse =
     transport.carry(Call(EnqueueJobsResponse::class.java, "POST", "/v1/jobs/batch")
       .body(filled(request))
       .repeatWith("jobs.unique_key"))
 
   /**
-   * Give up an attempt.
+   * Fail the current attempt.
    *
-   * Ends the attempt without a verdict. The job is queued again with `run_at` = now + `retry_delay_seconds`, or, when that is not given, after an exponential backoff with jitter. It ends as `dead` when `terminal` is true or `max_attempts` is used up.
+   * Ends the attempt without an outcome. The job is requeued with `run_at` set to now plus `retry_delay_seconds`, or plus an exponential backoff with jitter if that field is omitted. The job becomes `dead` if `terminal` is true or `max_attempts` is exhausted.
    *
-   * After a lost answer the call is not repeated: read what became of it.
+   * If the response is lost, the request is not retried; read the current state to see whether it took effect.
    *
-   * @param jobId The `job_id` that enqueueJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
-   * @param worker The label the job was claimed with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
-   * @param reason A word for programs, 1 to 256 characters, shown in `last_error`. Defaults to `failed`.
-   * @param message A sentence for people, at most 4096 characters, shown in `last_error`.
-   * @param retryDelaySeconds Seconds before the job may be claimed again, 0 to 31536000 (a year). When not given, the server doubles a delay of 1 second with each used attempt up to 1 hour and takes a random time between half of it and all of it.
-   * @param terminal True ends the job as `dead`, whatever attempts are left. Defaults to false.
-   * @param fencingToken The claim this call belongs to: the job's `attempts` as claimJob answered it, 1 to 4294967295. The call is applied only while that claim is the current one; otherwise it is refused with `not_found`, and changes nothing. Not given, or 0: only the worker's name is checked, or the call is refused with `failed_precondition` where the token is required. A decimal string of the number is read as the number.
-   * @param claimNext Claims a job for the same worker in the same transaction, when this call is applied; the answer holds it as `next_job`. Servers before 1.3.0 ignore this: where `next_job` is absent, claim with claimJob.
-   * @throws LostClaimException when the caller does not hold the job (any more)
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+   * @param worker The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+   * @param reason A machine-readable reason, 1 to 256 characters, stored in `last_error`. Defaults to `failed`.
+   * @param message A human-readable message, at most 4096 characters, stored in `last_error`.
+   * @param retryDelaySeconds Seconds before the job can be claimed again, 0 to 31536000 (one year). If omitted, the retry settings of the job or queue apply. By default, the backoff starts at 1 second and doubles with each used attempt up to 1 hour, and jitter shortens it by up to half.
+   * @param terminal If true, the job becomes `dead` even if attempts remain. Defaults to false.
+   * @param fencingToken The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
+   * @param claimNext If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. Servers before 1.3.0 ignore this field. If `next_job` is absent, call claimJob.
+   * @throws LostClaimException when the caller does not hold the job
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -463,24 +463,24 @@ open class Operations internal constructor(internal val transport: Transport) {
   suspend fun failJob(jobId: String, worker: kotlin.String, reason: kotlin.String? = null, message: kotlin.String? = null, retryDelaySeconds: kotlin.Int? = null, terminal: kotlin.Boolean? = null, fencingToken: kotlin.Long? = null, claimNext: ClaimNext? = null, ): Job =
     failJob(jobId, FailJobRequest(worker = worker, reason = reason, message = message, retryDelaySeconds = retryDelaySeconds, terminal = terminal, fencingToken = fencingToken, claimNext = claimNext, ))
 
-  /** Give up an attempt, with the fields of the request as one message. */
+  /** Fail the current attempt, using a request object. */
   suspend fun failJob(jobId: String, request: FailJobRequest): Job =
     transport.carry(Call(Job::class.java, "POST", "/v1/jobs/{job_id}/fail", jobId)
       .body(filled(request))
       .ofHolder())
 
   /**
-   * Give up up to 100 attempts in one call.
+   * Fail up to 100 attempts.
    *
-   * Each failure is applied or refused by itself, as failJob would; the answer holds one result for each, in their order. A refused one changes nothing and leaves the others alone. Where one of them is malformed, or two name one job, all are refused and none is applied.
+   * Applies or rejects each failure independently, as failJob does. Returns one result per entry, in request order. A rejected entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch is rejected.
    *
-   * After a lost answer the call is not repeated: read what became of it.
+   * If the response is lost, the request is not retried; read the current state to see whether it took effect.
    *
-   * Servers before release 1.3.0 do not have it.
+   * Requires server 1.3.0 or later.
    *
-   * @param failures The calls, 1 to 100, each for another job.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @param failures The entries, 1 to 100, each for a different job.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -488,19 +488,19 @@ open class Operations internal constructor(internal val transport: Transport) {
   suspend fun failJobs(failures: kotlin.collections.List<JobFailure>, ): JobResults =
     failJobs(FailJobsRequest(failures = failures, ))
 
-  /** Give up up to 100 attempts in one call, with the fields of the request as one message. */
+  /** Fail up to 100 attempts, using a request object. */
   suspend fun failJobs(request: FailJobsRequest): JobResults =
     transport.carry(Call(JobResults::class.java, "POST", "/v1/jobs/fail")
       .body(filled(request)))
 
   /**
-   * Read the attestation of a job.
+   * Get the attestation of a job.
    *
-   * Answers the attestation of the completion that ended the job, byte for byte as it was received, with the media type it was sent with. Its SHA-256 is the job's `attestation_digest`. It may be kept longer than the job, or less long (since 1.7.0).
+   * Returns the attestation of the accepted completion, byte for byte, with its original media type. Its SHA-256 is the job's `attestation_digest`. An attestation can have a longer or shorter retention period than its job (since 1.7.0).
    *
-   * @param jobId The `job_id` that enqueueJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -510,14 +510,14 @@ open class Operations internal constructor(internal val transport: Transport) {
     transport.carry(Call(ByteArray::class.java, "GET", "/v1/jobs/{job_id}/attestation", jobId))
 
   /**
-   * Read a job.
+   * Get a job.
    *
-   * Answers the job as it stands. With `wait_seconds` the call waits (long poll) until the job has ended, and is answered with the job as it stands then when it has not. Set the client's own time-out above that.
+   * Returns the job. With `wait_seconds`, the call long-polls until the job finishes or the time is up, and returns the job in either case. Set the client timeout higher than `wait_seconds`.
    *
-   * @param jobId The `job_id` that enqueueJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
-   * @param waitSeconds Seconds to wait for the job to end, 0 to 60. Defaults to 0, which does not wait.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+   * @param waitSeconds Seconds to wait for the job to finish, 0 to 60. Defaults to 0, which does not wait.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -530,22 +530,22 @@ open class Operations internal constructor(internal val transport: Transport) {
       .waits(waitSeconds))
 
   /**
-   * Keep a claim.
+   * Extend the lease of a claim.
    *
-   * Gives the claim a new lease, counted from the moment this call is applied, and stores progress for whoever watches the job. A claim whose lease ran out, but which nobody else took, is still its holder's and is kept; but not that of the last attempt, nor where the job or its queue has a `retry_delay_seconds`: these end with their lease.
+   * Restarts the claim's lease from the moment the call is applied, and stores the job's progress. The holder can still extend an expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`.
    *
-   * After a lost answer the call is repeated by itself.
+   * If the response is lost, the request is retried automatically.
    *
-   * @param jobId The `job_id` that enqueueJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
-   * @param worker The label the job was claimed with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
-   * @param leaseSeconds Seconds the claim is held from now on, 1 to 86400. Defaults to 60.
-   * @param progress Percent done, 0 to 100. Left as it was when not given.
-   * @param statusMessage What the worker is doing, for people, at most 4096 characters. Left as it was when not given.
-   * @param fencingToken The claim this call belongs to: the job's `attempts` as claimJob answered it, 1 to 4294967295. The call is applied only while that claim is the current one; otherwise it is refused with `not_found`, and changes nothing. Not given, or 0: only the worker's name is checked, or the call is refused with `failed_precondition` where the token is required. A decimal string of the number is read as the number.
-   * @param omitPayload True leaves `payload` out of the job that is answered: its holder has it, and it may be 256 KiB. Defaults to false. An older server answers it all the same.
-   * @throws LostClaimException when the caller does not hold the job (any more)
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+   * @param worker The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+   * @param leaseSeconds The new lease duration in seconds from now, 1 to 86400. Defaults to 60.
+   * @param progress Percent complete, 0 to 100. Unchanged if omitted.
+   * @param statusMessage A human-readable status, at most 4096 characters. Unchanged if omitted.
+   * @param fencingToken The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
+   * @param omitPayload If true, the response omits `payload`, which the holder already has and which can be 256 KiB. Defaults to false. Older servers always return the payload.
+   * @throws LostClaimException when the caller does not hold the job
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -555,7 +555,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   suspend fun heartbeatJob(jobId: String, worker: kotlin.String, leaseSeconds: kotlin.Int? = null, progress: kotlin.Int? = null, statusMessage: kotlin.String? = null, fencingToken: kotlin.Long? = null, omitPayload: kotlin.Boolean? = null, ): Job =
     heartbeatJob(jobId, HeartbeatJobRequest(worker = worker, leaseSeconds = leaseSeconds, progress = progress, statusMessage = statusMessage, fencingToken = fencingToken, omitPayload = omitPayload, ))
 
-  /** Keep a claim, with the fields of the request as one message. */
+  /** Extend the lease of a claim, using a request object. */
   suspend fun heartbeatJob(jobId: String, request: HeartbeatJobRequest): Job =
     transport.carry(Call(Job::class.java, "POST", "/v1/jobs/{job_id}/heartbeat", jobId)
       .body(filled(request))
@@ -563,17 +563,17 @@ open class Operations internal constructor(internal val transport: Transport) {
       .ofHolder())
 
   /**
-   * Keep up to 100 claims in one call.
+   * Extend the leases of up to 100 claims.
    *
-   * Each heartbeat is applied or refused by itself, as heartbeatJob would; the answer holds one result for each, in their order. A refused one changes nothing and leaves the others alone. Where one of them is malformed, or two name one job, all are refused and none is applied.
+   * Applies or rejects each heartbeat independently, as heartbeatJob does. Returns one result per entry, in request order. A rejected entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch is rejected.
    *
-   * After a lost answer the call is repeated by itself.
+   * If the response is lost, the request is retried automatically.
    *
-   * Servers before release 1.3.0 do not have it.
+   * Requires server 1.3.0 or later.
    *
-   * @param heartbeats The calls, 1 to 100, each for another job.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @param heartbeats The entries, 1 to 100, each for a different job.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -581,7 +581,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   suspend fun heartbeatJobs(heartbeats: kotlin.collections.List<JobHeartbeat>, ): JobResults =
     heartbeatJobs(HeartbeatJobsRequest(heartbeats = heartbeats, ))
 
-  /** Keep up to 100 claims in one call, with the fields of the request as one message. */
+  /** Extend the leases of up to 100 claims, using a request object. */
   suspend fun heartbeatJobs(request: HeartbeatJobsRequest): JobResults =
     transport.carry(Call(JobResults::class.java, "POST", "/v1/jobs/heartbeat")
       .body(filled(request))
@@ -590,21 +590,21 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * List jobs, newest first.
    *
-   * Answers one page, newest first. Jobs that are enqueued while one pages do not move the pages: follow `next_page_token` until it is absent. A credential for some queues only must name one of them as `queue`.  A job is listed when all parameters that are given say so. `queue` with `state`, `labels` and the times are looked up, and so are `worker`, `outcome`, `error_reason` and a `text` of 3 characters or more where the operator has had them indexed. Among what the rarest of these leaves, a page looks for the others in 10,000 jobs at most: it may hold few jobs, or none, and still have a `next_page_token`. For a credential that is not for all queues `text` counts all the same, but no index is asked for it (since 1.8.0).
+   * Returns one page of jobs, newest first. Follow `next_page_token` until it is absent; new jobs do not shift the pages. A credential restricted to specific queues must set `queue` to one of them.  A job must match all filters. `queue` with `state`, `labels` and the time filters use indexes. So do `worker`, `outcome`, `error_reason` and a `text` of at least 3 characters, if the operator has enabled those indexes. Each page scans at most 10,000 jobs from the most selective index and applies the other filters to them, so a page can be short or empty and still have a `next_page_token`. For a credential restricted to specific queues, `text` is applied without an index (since 1.8.0).
    *
-   * @param queue Only jobs of this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. An unknown queue has no jobs.
+   * @param queue Only jobs in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. An unknown queue has no jobs.
    * @param state Only jobs in this state, one of `queued`, `claimed`, `succeeded`, `dead`, `cancelled`.
-   * @param pageSize How many jobs a page holds at most, 1 to 1000; fewer when their payloads, results or other texts are large. Defaults to 100.
-   * @param pageToken The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
-   * @param labels Only jobs with all of these labels, 1 to 2063 characters: up to 16, separated by commas, each as EnqueueJobRequest has it.
-   * @param worker Only jobs whose `claimed_by` is this worker, so none that was queued again or cancelled since. By the label that it gave, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
-   * @param outcome Only jobs that were completed with this outcome, `passed` or `failed`.
+   * @param pageSize The maximum number of jobs per page, 1 to 1000. Pages are shorter if payloads, results or other strings are large. Defaults to 100.
+   * @param pageToken The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
+   * @param labels Only jobs with all of these labels: a comma-separated list of up to 16, 1 to 2063 characters in total. See EnqueueJobRequest for the label format.
+   * @param worker Only jobs whose `claimed_by` has this worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Jobs that have since been requeued or cancelled do not match.
+   * @param outcome Only jobs completed with this outcome, `passed` or `failed`.
    * @param errorReason Only jobs whose `last_error` has this reason, 1 to 256 characters.
-   * @param text Only jobs whose summary or last error contains this text, 1 to 256 characters; A to Z in either case.
-   * @param createdAfter Only jobs that were enqueued at this time or later.
-   * @param createdBefore Only jobs that were enqueued before this time.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @param text Only jobs whose summary or last error contains this string, 1 to 256 characters. Matching is case-insensitive for ASCII letters.
+   * @param createdAfter Only jobs enqueued at this time or later.
+   * @param createdBefore Only jobs enqueued before this time.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -613,24 +613,24 @@ open class Operations internal constructor(internal val transport: Transport) {
     transport.carry(Call(ListJobsResponse::class.java, "GET", "/v1/jobs")
       .query(given("queue" to queue, "state" to state, "page_size" to pageSize, "page_token" to pageToken, "labels" to labels, "worker" to worker, "outcome" to outcome, "error_reason" to errorReason, "text" to text, "created_after" to createdAfter, "created_before" to createdBefore, )))
 
-  /** Every item of [listJobs], page after page. Each collection begins anew, and asks for a page when its first item is needed. */
+  /** Emits all items of [listJobs] as a cold flow that fetches pages on demand. */
   fun listJobsAll(queue: kotlin.String? = null, state: kotlin.String? = null, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, labels: kotlin.String? = null, worker: kotlin.String? = null, outcome: kotlin.String? = null, errorReason: kotlin.String? = null, text: kotlin.String? = null, createdAfter: java.time.OffsetDateTime? = null, createdBefore: java.time.OffsetDateTime? = null, ): Flow<Job> =
     transport.items(Call(ListJobsResponse::class.java, "GET", "/v1/jobs")
       .query(given("queue" to queue, "state" to state, "page_size" to pageSize, "page_token" to pageToken, "labels" to labels, "worker" to worker, "outcome" to outcome, "error_reason" to errorReason, "text" to text, "created_after" to createdAfter, "created_before" to createdBefore, )), "next_page_token", "page_token") { it.jobs }
 
   /**
-   * Hand a claim back unused.
+   * Release a claim without using an attempt.
    *
-   * Queues the job again at once, for a worker that drains. The attempt does not count against `max_attempts`; `attempts` keeps its value all the same, since it never goes back.
+   * Requeues the job immediately, for example when a worker shuts down. The attempt does not count against `max_attempts`. `attempts` keeps its value, because it never decreases.
    *
-   * After a lost answer the call is not repeated: read what became of it.
+   * If the response is lost, the request is not retried; read the current state to see whether it took effect.
    *
-   * @param jobId The `job_id` that enqueueJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
-   * @param worker The label the job was claimed with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
-   * @param fencingToken The claim this call belongs to: the job's `attempts` as claimJob answered it, 1 to 4294967295. The call is applied only while that claim is the current one; otherwise it is refused with `not_found`, and changes nothing. Not given, or 0: only the worker's name is checked, or the call is refused with `failed_precondition` where the token is required. A decimal string of the number is read as the number.
-   * @throws LostClaimException when the caller does not hold the job (any more)
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+   * @param worker The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+   * @param fencingToken The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
+   * @throws LostClaimException when the caller does not hold the job
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -640,22 +640,22 @@ open class Operations internal constructor(internal val transport: Transport) {
   suspend fun releaseJob(jobId: String, worker: kotlin.String, fencingToken: kotlin.Long? = null, ): Job =
     releaseJob(jobId, ReleaseJobRequest(worker = worker, fencingToken = fencingToken, ))
 
-  /** Hand a claim back unused, with the fields of the request as one message. */
+  /** Release a claim without using an attempt, using a request object. */
   suspend fun releaseJob(jobId: String, request: ReleaseJobRequest): Job =
     transport.carry(Call(Job::class.java, "POST", "/v1/jobs/{job_id}/release", jobId)
       .body(filled(request))
       .ofHolder())
 
   /**
-   * Put a dead or cancelled job back on its queue.
+   * Retry a dead or cancelled job.
    *
-   * Queues the job again at once with at least one more attempt allowed: where `max_attempts` is used up it is raised by one. `attempts` keeps counting.
+   * Requeues the job immediately and allows at least one more attempt. If `max_attempts` is exhausted, it is increased by one. `attempts` is not reset.
    *
-   * After a lost answer the call is not repeated: read what became of it.
+   * If the response is lost, the request is not retried; read the current state to see whether it took effect.
    *
-   * @param jobId The `job_id` that enqueueJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -667,22 +667,22 @@ open class Operations internal constructor(internal val transport: Transport) {
     transport.carry(Call(Job::class.java, "POST", "/v1/jobs/{job_id}/retry", jobId))
 
   /**
-   * Lease paths exclusively.
+   * Acquire an exclusive lease on paths.
    *
-   * Leases all of the paths or none. Two leases of one repo overlap when they name the same path, or one names a folder that the other's path is in. While a lease is held and has not expired no overlapping one is given, not even to its own holder.  With `wait_seconds` the call waits for what stands in its way. Waiting calls are served in the order in which they came: nobody, waiting or not, gets a path that an earlier one still waits for. Set the client's own time-out above `wait_seconds`. A client that closes its connection waits no longer.  With `request_id` the call is safe to repeat: while the lease that this holder got under the same id is held, it is answered again, unchanged, with status 200.
+   * Leases all of the paths, or none. Two leases in a repository overlap if they share a path, or if one has a directory that contains a path of the other. While a lease is held and unexpired, no overlapping lease is granted, even to the same holder.  With `wait_seconds`, the call waits for conflicting leases to end. Waiting calls are served in arrival order: no call is granted a path that an earlier call is still waiting for. Set the client timeout higher than `wait_seconds`. Closing the connection cancels the wait.  `request_id` makes the call idempotent. A retry by the same holder with the same ID returns the same lease, unchanged and with status 200, while the lease is held.
    *
-   * After a lost answer the call is repeated by itself.
+   * If the response is lost, the request is retried automatically.
    *
-   * Servers before release 1.5.0 do not have it.
+   * Requires server 1.5.0 or later.
    *
-   * @param repo The repo the paths are in, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. It exists from its first lease.
-   * @param paths The files, and the folders, which end in `/`, to lease: 1 to 1000, none twice. A path is relative, with `/` between its segments, in Unicode's form NFC, at most 1024 characters and 1,024 bytes of UTF-8 long and 64 segments deep; no segment is empty, `.` or `..`, and it holds no backslash and no control character. Each path, and each folder it is in, counts twice its length and 64 more, and all together at most 4 MiB; 1000 paths of 150 characters and 14 segments stay below that.
-   * @param holder The holder's label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Two programs of one principal that run at the same time need different labels.
+   * @param repo The repository that contains the paths, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. The first lease creates the repository.
+   * @param paths The files and directories to lease, 1 to 1000, without duplicates. A directory ends in `/`. Each path must be relative, use `/` as its separator and be in Unicode NFC. It is limited to 1024 characters, 1,024 bytes of UTF-8 and 64 segments. Segments must not be empty, `.` or `..`, or contain backslashes or control characters. The total size is limited to 4 MiB, counting each path and each of its parent directories as twice its length plus 64. For example, 1000 paths of 150 characters and 14 segments fit.
+   * @param holder The holder label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Concurrent clients with the same principal need different labels.
    * @param ttlSeconds Seconds until the lease expires unless it is renewed, 1 to 86400. Defaults to 60.
-   * @param waitSeconds Seconds to wait for what stands in the way, 0 to 60. Defaults to 0, which does not wait.
-   * @param requestId Makes the call safe to repeat: while the lease given to this holder under this id is held, it is answered again. 1 to 128 characters of `A-Z a-z 0-9 . _ : -`; use a new one for each new lease.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @param waitSeconds Seconds to wait for conflicting leases to end, 0 to 60. Defaults to 0, which does not wait.
+   * @param requestId An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. A retry by the same holder returns the same lease while it is held. Use a new ID for each new lease.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -693,7 +693,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   suspend fun acquireLease(repo: kotlin.String, paths: kotlin.collections.List<kotlin.String>, holder: kotlin.String, ttlSeconds: kotlin.Int? = null, waitSeconds: kotlin.Int? = null, requestId: kotlin.String? = null, ): Lease =
     acquireLease(AcquireLeaseRequest(repo = repo, paths = paths, holder = holder, ttlSeconds = ttlSeconds, waitSeconds = waitSeconds, requestId = requestId, ))
 
-  /** Lease paths exclusively, with the fields of the request as one message. */
+  /** Acquire an exclusive lease on paths, using a request object. */
   suspend fun acquireLease(request: AcquireLeaseRequest): Lease =
     transport.carry(Call(Lease::class.java, "POST", "/v1/leases")
       .body(filled(request))
@@ -701,17 +701,17 @@ open class Operations internal constructor(internal val transport: Transport) {
       .waits(request.waitSeconds))
 
   /**
-   * List the leases of a repo, newest first.
+   * List the leases of a repository, newest first.
    *
-   * Answers one page, newest first: those that are held and those that ended. A page may hold fewer than `page_size`, where their paths are long. Leases that are given while one pages do not move the pages: follow `next_page_token` until it is absent.
+   * Returns one page of current and past leases, newest first. A page can have fewer than `page_size` leases if their paths are long. Follow `next_page_token` until it is absent; new leases do not shift the pages.
    *
-   * Servers before release 1.5.0 do not have it.
+   * Requires server 1.5.0 or later.
    *
-   * @param repo Only leases of this repo, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. An unknown repo has none.
-   * @param pageSize How many leases a page holds at most, 1 to 1000; fewer when they have many paths. Defaults to 100.
-   * @param pageToken The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @param repo Only leases in this repository, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. An unknown repository has none.
+   * @param pageSize The maximum number of leases per page, 1 to 1000. Pages are shorter if the entries have many paths. Defaults to 100.
+   * @param pageToken The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -720,25 +720,25 @@ open class Operations internal constructor(internal val transport: Transport) {
     transport.carry(Call(ListLeasesResponse::class.java, "GET", "/v1/leases")
       .query(given("repo" to repo, "page_size" to pageSize, "page_token" to pageToken, )))
 
-  /** Every item of [listLeases], page after page. Each collection begins anew, and asks for a page when its first item is needed. */
+  /** Emits all items of [listLeases] as a cold flow that fetches pages on demand. */
   fun listLeasesAll(repo: kotlin.String, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): Flow<Lease> =
     transport.items(Call(ListLeasesResponse::class.java, "GET", "/v1/leases")
       .query(given("repo" to repo, "page_size" to pageSize, "page_token" to pageToken, )), "next_page_token", "page_token") { it.leases }
 
   /**
-   * Give a lease back.
+   * Release a file lease.
    *
-   * Ends the lease; its paths can be leased again at once. A lease that its holder has released before is answered as it is, so the call is safe to repeat.
+   * Ends the lease and makes its paths available immediately. The call is idempotent: if the holder has already released the lease, the lease is returned unchanged.
    *
-   * After a lost answer the call is repeated by itself.
+   * If the response is lost, the request is retried automatically.
    *
-   * Servers before release 1.5.0 do not have it.
+   * Requires server 1.5.0 or later.
    *
-   * @param leaseId The `lease_id` that acquireLease answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
-   * @param holder The label the lease was acquired with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
-   * @param fencingToken The lease's `fencing_token` as acquireLease answered it, 1 to 9007199254740991. A decimal string of the number is read as the number.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @param leaseId The `lease_id` returned by acquireLease, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+   * @param holder The holder label used to acquire the lease, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+   * @param fencingToken The `fencing_token` returned by acquireLease, 1 to 9007199254740991. A decimal string is also accepted.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -748,27 +748,27 @@ open class Operations internal constructor(internal val transport: Transport) {
   suspend fun releaseLease(leaseId: String, holder: kotlin.String, fencingToken: kotlin.Long, ): Lease =
     releaseLease(leaseId, ReleaseLeaseRequest(holder = holder, fencingToken = fencingToken, ))
 
-  /** Give a lease back, with the fields of the request as one message. */
+  /** Release a file lease, using a request object. */
   suspend fun releaseLease(leaseId: String, request: ReleaseLeaseRequest): Lease =
     transport.carry(Call(Lease::class.java, "POST", "/v1/leases/{lease_id}/release", leaseId)
       .body(filled(request))
       .repeatAlways())
 
   /**
-   * Keep a lease.
+   * Renew a file lease.
    *
-   * Lets the lease expire later, counted from the moment this call is applied. A lease that has expired, but that no overlapping one was given since, is still its holder's and is kept; unless it was among so many in the way of an acquire that they were ended in steps.
+   * Extends the lease from the moment the call is applied. The holder can still renew an expired lease if no overlapping lease has been granted since. The exception is a lease that the server ended while clearing, in batches, a large number of expired leases for an acquire call.
    *
-   * After a lost answer the call is repeated by itself.
+   * If the response is lost, the request is retried automatically.
    *
-   * Servers before release 1.5.0 do not have it.
+   * Requires server 1.5.0 or later.
    *
-   * @param leaseId The `lease_id` that acquireLease answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
-   * @param holder The label the lease was acquired with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
-   * @param fencingToken The lease's `fencing_token` as acquireLease answered it, 1 to 9007199254740991. A decimal string of the number is read as the number.
+   * @param leaseId The `lease_id` returned by acquireLease, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+   * @param holder The holder label used to acquire the lease, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+   * @param fencingToken The `fencing_token` returned by acquireLease, 1 to 9007199254740991. A decimal string is also accepted.
    * @param ttlSeconds Seconds until the lease expires, from when this call is applied, 1 to 86400. Defaults to 60.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -778,20 +778,20 @@ open class Operations internal constructor(internal val transport: Transport) {
   suspend fun renewLease(leaseId: String, holder: kotlin.String, fencingToken: kotlin.Long, ttlSeconds: kotlin.Int? = null, ): Lease =
     renewLease(leaseId, RenewLeaseRequest(holder = holder, fencingToken = fencingToken, ttlSeconds = ttlSeconds, ))
 
-  /** Keep a lease, with the fields of the request as one message. */
+  /** Renew a file lease, using a request object. */
   suspend fun renewLease(leaseId: String, request: RenewLeaseRequest): Lease =
     transport.carry(Call(Lease::class.java, "POST", "/v1/leases/{lease_id}/renew", leaseId)
       .body(filled(request))
       .repeatAlways())
 
   /**
-   * Read a queue.
+   * Get a queue.
    *
-   * Answers the queue with its depth by state, the age of its oldest claimable job and, since 1.2.0, who called for its jobs without a fencing token.
+   * Returns the queue, its job counts by state and the age of its oldest claimable job. Since 1.2.0 the response also lists the workers that made calls without a fencing token.
    *
    * @param queue The name of the queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -803,12 +803,12 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * List queues by name.
    *
-   * Answers one page of queues with their depth, in the order of their names; of a credential for some queues only, those.
+   * Returns one page of queues with their depths, sorted by name. A credential restricted to specific queues sees only those queues.
    *
-   * @param pageSize How many queues a page holds at most, 1 to 1000. Defaults to 1000.
-   * @param pageToken The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @param pageSize The maximum number of queues per page, 1 to 1000. Defaults to 1000.
+   * @param pageToken The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -817,38 +817,38 @@ open class Operations internal constructor(internal val transport: Transport) {
     transport.carry(Call(ListQueuesResponse::class.java, "GET", "/v1/queues")
       .query(given("page_size" to pageSize, "page_token" to pageToken, )))
 
-  /** Every item of [listQueues], page after page. Each collection begins anew, and asks for a page when its first item is needed. */
+  /** Emits all items of [listQueues] as a cold flow that fetches pages on demand. */
   fun listQueuesAll(pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): Flow<Queue> =
     transport.items(Call(ListQueuesResponse::class.java, "GET", "/v1/queues")
       .query(given("page_size" to pageSize, "page_token" to pageToken, )), "next_page_token", "page_token") { it.queues }
 
   /**
-   * Pause or resume a queue, require fencing tokens or attestations.
+   * Pause, resume or configure a queue.
    *
-   * Changes what the request names and leaves the rest, all of it or nothing. A paused queue takes new jobs and gives none; claims that are held go on. A queue that requires fencing tokens refuses calls of holders without one from then on; `unfenced_calls` tells before whom that would hit. What a queue requires of attestations holds for the completions that come from then on; `attestation_faults` tells before whose would be refused (since 1.6.0). What calls must carry can be said before the first job of a queue, which it makes (since 1.4.0).  A pause or a limit is answered once the claims that were under way have ended, so that `depth` counts their jobs. That wait takes 3 seconds at most, and a claim that outlasts it may still be given jobs (since 1.8.0).
+   * Atomically updates the specified settings and leaves the others unchanged. A paused queue accepts new jobs but allows no new claims; existing claims continue. Fencing and attestation requirements apply to all subsequent calls. Before you enable them, check `unfenced_calls` and `attestation_faults` (since 1.6.0) to see which workers would be rejected. Setting a requirement creates the queue if it does not exist (since 1.4.0).  A call that pauses the queue or sets a limit waits for in-flight claim requests, so that `depth` includes their jobs. It waits at most 3 seconds, and a claim request that takes longer may still receive jobs (since 1.8.0).
    *
-   * After a lost answer the call is repeated by itself.
+   * If the response is lost, the request is retried automatically.
    *
    * @param queue The name of the queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
-   * @param paused True stops giving jobs of this queue to claims, false goes on. Left as it was when not given.
-   * @param requireFencing True refuses calls of holders for jobs of this queue that carry no `fencing_token`, false takes them. Left as it was when not given; false for a new queue.
-   * @param attestation What completions of jobs of this queue must carry, `none`, `required` or `signed` as in Queue. Left as it was when not given; `none` for a new queue.
-   * @param retainSucceededSeconds Removes jobs of this queue, with their attestations, so many seconds after they succeeded: 1 to 315360000, or 0 to go back to what the server is set to. Left as it was when not given.
-   * @param retainDeadSeconds Removes jobs of this queue, with their attestations, so many seconds after they ended as `dead`: 1 to 315360000, or 0 to go back to what the server is set to. Left as it was when not given.
-   * @param retainCancelledSeconds Removes jobs of this queue, with their attestations, so many seconds after they were cancelled: 1 to 315360000, or 0 to go back to what the server is set to. Left as it was when not given.
-   * @param retainAttestationsSeconds Removes attestations of this queue so many seconds after their jobs ended, before the jobs or after: 1 to 315360000, or 0 to go back to what the server is set to. Left as it was when not given.
-   * @param concurrencyLimit Lets at most so many jobs of this queue be claimed at once, by whomever: 1 to 1000000, or 0 for any number. What is claimed already stays so, and goes to the next worker when its lease runs out, even above a limit that was lowered. Left as it was when not given.
-   * @param concurrencyLimitPerKey Lets at most so many jobs of this queue with the same `concurrency_key` be claimed at once: 1 to 1000000, or 0 to go back to 1. Left as it was when not given.
-   * @param rateLimit Lets at most so many jobs of this queue be claimed in any `rate_limit_period_seconds`: 1 to 10000, or 0 for any number. Left as it was when not given.
-   * @param rateLimitPeriodSeconds How many seconds `rate_limit` is for, 1 to 86400. Left as it was when not given; 1 where it was never given.
-   * @param retryDelaySeconds How many seconds a job of this queue waits for its second attempt when a worker gave the first up without a `retry_delay_seconds`, or let its lease run out: 1 to 86400, doubled with each further attempt; after a failure less by `retry_jitter_percent`. With it a claim ends when its lease runs out, and not only when another takes the job; not one that had run out before. 0 goes back to about a second after a failure, and none after a lease. Left as it was when not given.
-   * @param retryDelayMaxSeconds How many seconds a delay by this queue's `retry_delay_seconds` is at most, the first too: 1 to 86400; the same for both is the same delay each time. 0 goes back to 3600, or to `retry_delay_seconds` where that is more. Left as it was when not given.
-   * @param nonRetryableReasons Jobs of this queue that fail for one of these reasons end as `dead` at once: what workers give failJob as `reason`, separated by commas, at most 4096 characters; empty for none. Left as it was when not given.
-   * @param maxAttempts How many attempts jobs have that are enqueued from now on without a `max_attempts` of their own, 1 to 1000000; 0 goes back to 5. Left as it was when not given.
-   * @param deadLetterQueue For each job of this queue that ends as `dead`, a job with the same payload, priority, subject, labels and trace is enqueued on that other queue, and names it as `dead_letter_of`. The dead job stays and can be retried; a dead letter that dies makes no other. At most 128 characters of `A-Z a-z 0-9 . _ : -`; empty for none. Needs the scope `enqueue` too. Left as it was when not given.
-   * @param retryJitterPercent By up to how many percent, at random, the delay after a failure is shorter, so that jobs which failed together do not come back together: 0 to 100; 0 is the exact delay. It is 50 at first, and left as it was when not given.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @param paused True pauses claims on this queue, and false resumes them. Unchanged if omitted.
+   * @param requireFencing If true, calls from holders of this queue's jobs are rejected unless they have a `fencing_token`. False for a new queue. Unchanged if omitted.
+   * @param attestation The attestation policy for completions: `none`, `required` or `signed` (see Queue). A new queue has `none`. Unchanged if omitted.
+   * @param retainSucceededSeconds Deletes jobs and their attestations this many seconds after the jobs succeed, 1 to 315360000. 0 restores the server's setting. Unchanged if omitted.
+   * @param retainDeadSeconds Deletes jobs and their attestations this many seconds after the jobs become `dead`, 1 to 315360000. 0 restores the server's setting. Unchanged if omitted.
+   * @param retainCancelledSeconds Deletes jobs and their attestations this many seconds after the jobs are cancelled, 1 to 315360000. 0 restores the server's setting. Unchanged if omitted.
+   * @param retainAttestationsSeconds Deletes attestations this many seconds after their jobs finish, independent of job retention, 1 to 315360000. 0 restores the server's setting. Unchanged if omitted.
+   * @param concurrencyLimit The maximum number of concurrently claimed jobs across all workers, 1 to 1000000, or 0 for unlimited. Lowering the limit does not end existing claims, and their jobs can be reclaimed on lease expiry even above the new limit. Unchanged if omitted.
+   * @param concurrencyLimitPerKey The maximum number of concurrently claimed jobs with the same `concurrency_key`, 1 to 1000000. 0 restores the default of 1. Unchanged if omitted.
+   * @param rateLimit The maximum number of jobs claimed in any window of `rate_limit_period_seconds`, 1 to 10000, or 0 for unlimited. Unchanged if omitted.
+   * @param rateLimitPeriodSeconds The length of the `rate_limit` window in seconds, 1 to 86400. Initially 1. Unchanged if omitted.
+   * @param retryDelaySeconds The delay in seconds before a job's second attempt, 1 to 86400. It applies when a worker fails an attempt without its own `retry_delay_seconds`, or when a lease expires. The delay doubles with each further attempt, and after a failure `retry_jitter_percent` shortens it. With this setting, a claim ends as soon as its lease expires, not only when another worker claims the job. Leases that had already expired are not affected. 0 restores the default: about one second after a failure, and no delay after a lease expires. Unchanged if omitted.
+   * @param retryDelayMaxSeconds The cap in seconds on every delay derived from this queue's `retry_delay_seconds`, including the first, 1 to 86400. Set both to the same value for a constant delay. 0 restores the default: 3600 or `retry_delay_seconds`, whichever is greater. Unchanged if omitted.
+   * @param nonRetryableReasons Comma-separated failJob `reason` values that make a job `dead` immediately, at most 4096 characters. An empty string means none. Unchanged if omitted.
+   * @param maxAttempts The default `max_attempts` for jobs enqueued from now on, 1 to 1000000. 0 restores the default of 5. Unchanged if omitted.
+   * @param deadLetterQueue Another queue that receives a copy of each job that becomes `dead`, at most 128 characters of `A-Z a-z 0-9 . _ : -`. An empty string means none. The copy has the same payload, priority, subject, labels and trace, and refers to the original in `dead_letter_of`. The original remains and can be retried. A copy that dies is not copied again. Setting this field also requires the `enqueue` scope. Unchanged if omitted.
+   * @param retryJitterPercent The maximum percentage by which the retry delay after a failure is randomly shortened, 0 to 100. Jitter spreads out the retries of jobs that failed together; 0 disables it. Initially 50. Unchanged if omitted.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -857,22 +857,22 @@ open class Operations internal constructor(internal val transport: Transport) {
   suspend fun updateQueue(queue: String, paused: kotlin.Boolean? = null, requireFencing: kotlin.Boolean? = null, attestation: AttestationPolicy? = null, retainSucceededSeconds: kotlin.Int? = null, retainDeadSeconds: kotlin.Int? = null, retainCancelledSeconds: kotlin.Int? = null, retainAttestationsSeconds: kotlin.Int? = null, concurrencyLimit: kotlin.Int? = null, concurrencyLimitPerKey: kotlin.Int? = null, rateLimit: kotlin.Int? = null, rateLimitPeriodSeconds: kotlin.Int? = null, retryDelaySeconds: kotlin.Int? = null, retryDelayMaxSeconds: kotlin.Int? = null, nonRetryableReasons: kotlin.String? = null, maxAttempts: kotlin.Long? = null, deadLetterQueue: kotlin.String? = null, retryJitterPercent: kotlin.Int? = null, ): Queue =
     updateQueue(queue, UpdateQueueRequest(paused = paused, requireFencing = requireFencing, attestation = attestation, retainSucceededSeconds = retainSucceededSeconds, retainDeadSeconds = retainDeadSeconds, retainCancelledSeconds = retainCancelledSeconds, retainAttestationsSeconds = retainAttestationsSeconds, concurrencyLimit = concurrencyLimit, concurrencyLimitPerKey = concurrencyLimitPerKey, rateLimit = rateLimit, rateLimitPeriodSeconds = rateLimitPeriodSeconds, retryDelaySeconds = retryDelaySeconds, retryDelayMaxSeconds = retryDelayMaxSeconds, nonRetryableReasons = nonRetryableReasons, maxAttempts = maxAttempts, deadLetterQueue = deadLetterQueue, retryJitterPercent = retryJitterPercent, ))
 
-  /** Pause or resume a queue, require fencing tokens or attestations, with the fields of the request as one message. */
+  /** Pause, resume or configure a queue, using a request object. */
   suspend fun updateQueue(queue: String, request: UpdateQueueRequest): Queue =
     transport.carry(Call(Queue::class.java, "PATCH", "/v1/queues/{queue}", queue)
       .body(filled(request))
       .repeatAlways())
 
   /**
-   * Read a schedule.
+   * Get a schedule.
    *
-   * Answers the schedule with its next runs.
+   * Returns the schedule and its next run times.
    *
-   * Servers before release 1.7.0 do not have it.
+   * Requires server 1.7.0 or later.
    *
    * @param schedule The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -884,14 +884,14 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * List schedules by name.
    *
-   * Answers one page of schedules, in the order of their names; of a credential for some queues only, those of these queues.
+   * Returns one page of schedules, sorted by name. A credential restricted to specific queues sees only the schedules of those queues.
    *
-   * Servers before release 1.7.0 do not have it.
+   * Requires server 1.7.0 or later.
    *
-   * @param pageSize How many schedules a page holds at most, 1 to 1000; fewer when their payloads are large. Defaults to 100.
-   * @param pageToken The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @param pageSize The maximum number of schedules per page, 1 to 1000. Pages are shorter if payloads are large. Defaults to 100.
+   * @param pageToken The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -900,7 +900,7 @@ open class Operations internal constructor(internal val transport: Transport) {
     transport.carry(Call(ListSchedulesResponse::class.java, "GET", "/v1/schedules")
       .query(given("page_size" to pageSize, "page_token" to pageToken, )))
 
-  /** Every item of [listSchedules], page after page. Each collection begins anew, and asks for a page when its first item is needed. */
+  /** Emits all items of [listSchedules] as a cold flow that fetches pages on demand. */
   fun listSchedulesAll(pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): Flow<Schedule> =
     transport.items(Call(ListSchedulesResponse::class.java, "GET", "/v1/schedules")
       .query(given("page_size" to pageSize, "page_token" to pageToken, )), "next_page_token", "page_token") { it.schedules }
@@ -908,15 +908,15 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * Remove a schedule.
    *
-   * No job is enqueued by it any more; those that were stay. Answers the schedule as it was.
+   * Deletes the schedule and returns its last state. Jobs that were already enqueued are not affected.
    *
-   * After a lost answer the call is not repeated: read what became of it.
+   * If the response is lost, the request is not retried; read the current state to see whether it took effect.
    *
-   * Servers before release 1.7.0 do not have it.
+   * Requires server 1.7.0 or later.
    *
    * @param schedule The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -926,22 +926,22 @@ open class Operations internal constructor(internal val transport: Transport) {
     transport.carry(Call(Schedule::class.java, "POST", "/v1/schedules/{schedule}/remove", schedule))
 
   /**
-   * Enqueue a job at set times.
+   * Create or update a cron schedule.
    *
-   * Makes a schedule, or changes what the request names of one and leaves the rest. At each time of `cron` one job like `job` is enqueued, once however many servers share the database; its `run_at` is that time. With a `unique_key` in it no job is enqueued while the one before has not ended. A run that is due and not enqueued yet is left out where `job` is changed and the new times do not have it (since 1.8.0).
+   * Creates a schedule, or updates the specified fields of an existing one. At each time that matches `cron`, one job is enqueued from the `job` template, however many servers share the database. The job's `run_at` is the scheduled time. If the template has a `unique_key`, no job is enqueued while the previous one is unfinished. A run that is due but not yet enqueued is skipped if the update changes `job` and the new times do not include that run (since 1.8.0).
    *
-   * After a lost answer the call is repeated by itself.
+   * If the response is lost, the request is retried automatically.
    *
-   * Servers before release 1.7.0 do not have it.
+   * Requires server 1.7.0 or later.
    *
    * @param schedule The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
-   * @param cron When jobs are enqueued, 1 to 256 characters: minute, hour, day of the month, month and day of the week as cron has them, for example `30 2 * * 1-5`. Where neither of the two days is `*`, alone or with the step 1, one that fits is enough, also one with a greater step. Needed for a new schedule, else left as it was when not given.
-   * @param timeZone The time zone in which `cron` is meant, 1 to 64 characters, as the IANA names them, for example `Europe/Berlin`. Where a clock is put forward over a time, its job is enqueued right after that; where it is put back, the job of a set hour is enqueued once. With `*` for the hour, jobs come whenever the clock shows one of their times. Defaults to `UTC`; of a schedule that there is it is left as it was when not given.
-   * @param job What each of the jobs is; `run_at`, `name` and `after` may not be given. Needed for a new schedule, else left as it was when not given.
-   * @param missedRuns What becomes of runs that are more than a minute late, since no server was there: `skip` leaves them out, `one` enqueues one job for all of them, `all` one for each of the last 24 hours, and one at least. With `all` too there is one job for what was missed before a change of `cron` or `time_zone`. Defaults to `one`; of a schedule that there is it is left as it was when not given.
-   * @param paused True enqueues no jobs for now, false goes on with the next time that comes. Defaults to false; of a schedule that there is it is left as it was when not given.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @param cron A cron expression of 1 to 256 characters: minute, hour, day of month, month and day of week, for example `30 2 * * 1-5`. If both day fields are restricted, a date needs to match only one of them. A day field is unrestricted only if it is `*`, alone or with a step of 1. Required for a new schedule; otherwise unchanged if omitted.
+   * @param timeZone The IANA time zone for `cron`, 1 to 64 characters, for example `Europe/Berlin`. If a daylight saving change skips a run time, the job is enqueued right after the change. If the change repeats a time, a job with a fixed hour is enqueued once. With `*` as the hour, a job is enqueued whenever the local time matches. Defaults to `UTC`. For an existing schedule, unchanged if omitted.
+   * @param job The template for each job, which must not set `run_at`, `name` or `after`. Required for a new schedule; otherwise unchanged if omitted.
+   * @param missedRuns The policy for runs that are over a minute late because no server was running. `skip` drops them. `one` enqueues a single job for all of them. `all` enqueues a job for each run missed in the last 24 hours, and at least one. Even with `all`, runs missed before a change to `cron` or `time_zone` produce a single job. Defaults to `one`. For an existing schedule, unchanged if omitted.
+   * @param paused True pauses the schedule, and false resumes it at the next scheduled time. Defaults to false. For an existing schedule, unchanged if omitted.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -950,22 +950,22 @@ open class Operations internal constructor(internal val transport: Transport) {
   suspend fun updateSchedule(schedule: String, cron: kotlin.String? = null, timeZone: kotlin.String? = null, job: EnqueueJobRequest? = null, missedRuns: MissedRuns? = null, paused: kotlin.Boolean? = null, ): Schedule =
     updateSchedule(schedule, UpdateScheduleRequest(cron = cron, timeZone = timeZone, job = job, missedRuns = missedRuns, paused = paused, ))
 
-  /** Enqueue a job at set times, with the fields of the request as one message. */
+  /** Create or update a cron schedule, using a request object. */
   suspend fun updateSchedule(schedule: String, request: UpdateScheduleRequest): Schedule =
     transport.carry(Call(Schedule::class.java, "PATCH", "/v1/schedules/{schedule}", schedule)
       .body(filled(request))
       .repeatAlways())
 
   /**
-   * Read a webhook.
+   * Get a webhook.
    *
-   * Answers how far its deliveries have come, and why the last one failed.
+   * Returns the webhook with its delivery position and last delivery error.
    *
-   * Servers before release 1.7.0 do not have it.
+   * Requires server 1.7.0 or later.
    *
    * @param webhook The name of a webhook, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -977,14 +977,14 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * List webhooks by name.
    *
-   * Answers one page of webhooks; of a credential for some queues only, those of these queues. An address can be a secret, so `read` is not enough.
+   * Returns one page of webhooks. A credential restricted to specific queues sees only the webhooks of those queues. A webhook URL can be a secret, so the `read` scope is not sufficient.
    *
-   * Servers before release 1.7.0 do not have it.
+   * Requires server 1.7.0 or later.
    *
-   * @param pageSize How many webhooks a page holds at most, 1 to 1000. Defaults to 100.
-   * @param pageToken The `next_page_token` of the page before, 1 to 256 characters. Without it the first page is answered.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @param pageSize The maximum number of webhooks per page, 1 to 1000. Defaults to 100.
+   * @param pageToken The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -993,7 +993,7 @@ open class Operations internal constructor(internal val transport: Transport) {
     transport.carry(Call(ListWebhooksResponse::class.java, "GET", "/v1/webhooks")
       .query(given("page_size" to pageSize, "page_token" to pageToken, )))
 
-  /** Every item of [listWebhooks], page after page. Each collection begins anew, and asks for a page when its first item is needed. */
+  /** Emits all items of [listWebhooks] as a cold flow that fetches pages on demand. */
   fun listWebhooksAll(pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): Flow<Webhook> =
     transport.items(Call(ListWebhooksResponse::class.java, "GET", "/v1/webhooks")
       .query(given("page_size" to pageSize, "page_token" to pageToken, )), "next_page_token", "page_token") { it.webhooks }
@@ -1001,15 +1001,15 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * Remove a webhook.
    *
-   * Nothing more is sent by it, but for an event that is on its way. Answers the webhook as it was.
+   * Deletes the webhook and returns its last state. A delivery that is in flight may still arrive.
    *
-   * After a lost answer the call is not repeated: read what became of it.
+   * If the response is lost, the request is not retried; read the current state to see whether it took effect.
    *
-   * Servers before release 1.7.0 do not have it.
+   * Requires server 1.7.0 or later.
    *
    * @param webhook The name of a webhook, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -1019,23 +1019,23 @@ open class Operations internal constructor(internal val transport: Transport) {
     transport.carry(Call(Webhook::class.java, "POST", "/v1/webhooks/{webhook}/remove", webhook))
 
   /**
-   * Have events sent to an address.
+   * Create or update a webhook.
    *
-   * Makes a webhook, or changes what the request names of one and leaves the rest. Each event is sent as a POST of JSON, `{\"type\": kind, \"timestamp\": at, \"data\": AuditEvent}`, signed as Standard Webhooks says: in their order, one at a time, at least once, and always with the same `webhook-id`.  An event that is not answered with 2xx within 10 seconds is sent again after a second, then after twice as long each time up to an hour, and those behind it wait; for longer where `Retry-After` asks for that, an hour at most. 410 pauses the webhook. A redirect is not followed. Any call of this operation ends the wait.
+   * Creates a webhook, or updates the specified fields of an existing one. Each event is sent as a JSON POST, `{\"type\": kind, \"timestamp\": at, \"data\": AuditEvent}`, signed according to Standard Webhooks. Events are delivered in order, one at a time and at least once. Every delivery of an event has the same `webhook-id`.  If the receiver does not return 2xx within 10 seconds, the event is retried and later events wait. The delay starts at one second and doubles up to an hour. `Retry-After` can extend the delay, also up to an hour. Status 410 pauses the webhook. Redirects are not followed. Any call to this operation cancels the current delay.
    *
-   * After a lost answer the call is repeated by itself.
+   * If the response is lost, the request is retried automatically.
    *
-   * Servers before release 1.7.0 do not have it.
+   * Requires server 1.7.0 or later.
    *
    * @param webhook The name of a webhook, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
-   * @param url Where to send events, 1 to 2048 characters: an https address without a user, on a host that the server was started with as `--webhook-host`. Private addresses, and http, only within its `--webhook-network`.
-   * @param secret What deliveries are signed with, 1 to 256 characters: `whsec_` and 24 to 64 random bytes in base64. After a change they carry the signature of the one before too, for 24 hours.
-   * @param queue Only events of this queue, at most 128 characters of `A-Z a-z 0-9 . _ : -`; empty for all events, as a new webhook has it.
-   * @param kinds Only events of these kinds (AuditEvent), separated by commas, at most 1024 characters; empty for all but `job_heartbeat`, as a new webhook has it.
-   * @param paused True lets events wait, false sends them from where it had stopped.
-   * @param after The `seq` after which to go on, 0 to 9007199254740991: an earlier one replays events, 0 all that are kept, and a later one skips. A new webhook begins now.
-   * @throws NoAnswerException when it is not known whether the server did it
-   * @throws AgwpException when the server refused, with one of these codes or another that every operation has:
+   * @param url The https URL that receives events, 1 to 2048 characters, without user information. The server must allow the host with `--webhook-host`. Private addresses and plain http are allowed only within a `--webhook-network`.
+   * @param secret The signing secret, 1 to 256 characters: `whsec_` followed by 24 to 64 random bytes in base64. For 24 hours after a rotation, deliveries are also signed with the previous secret.
+   * @param queue Only events in this queue, at most 128 characters of `A-Z a-z 0-9 . _ : -`. An empty string, the initial value, selects all events.
+   * @param kinds Only events of these kinds (see AuditEvent), comma-separated, at most 1024 characters. An empty string, the initial value, selects all kinds except `job_heartbeat`.
+   * @param paused True pauses delivery, and false resumes it where it stopped.
+   * @param after Continue delivery after this `seq`, 0 to 9007199254740991. A lower value replays events, 0 replays all retained events, and a higher value skips events. By default, a new webhook starts at the current end of the log.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
@@ -1043,7 +1043,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   suspend fun updateWebhook(webhook: String, url: kotlin.String? = null, secret: kotlin.String? = null, queue: kotlin.String? = null, kinds: kotlin.String? = null, paused: kotlin.Boolean? = null, after: kotlin.Long? = null, ): Webhook =
     updateWebhook(webhook, UpdateWebhookRequest(url = url, secret = secret, queue = queue, kinds = kinds, paused = paused, after = after, ))
 
-  /** Have events sent to an address, with the fields of the request as one message. */
+  /** Create or update a webhook, using a request object. */
   suspend fun updateWebhook(webhook: String, request: UpdateWebhookRequest): Webhook =
     transport.carry(Call(Webhook::class.java, "PATCH", "/v1/webhooks/{webhook}", webhook)
       .body(filled(request))

@@ -5,7 +5,7 @@ package dev.agwp.kotlin
 import dev.agwp.kotlin.apis.*
 import dev.agwp.kotlin.infrastructure.ApiClient
 
-/** One property for each tag of the contract. */
+/** The API operations, grouped by OpenAPI tag. */
 abstract class Tags internal constructor(client: ApiClient) {
   val audit: AuditApi = client.createService(AuditApi::class.java)
   val events: EventsApi = client.createService(EventsApi::class.java)

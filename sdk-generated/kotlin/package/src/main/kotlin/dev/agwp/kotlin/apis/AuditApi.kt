@@ -11,11 +11,11 @@ import retrofit2.http.*
 interface AuditApi {
     /**
      * GET v1/audit/head
-     * Read how far the audit log is sealed
-     * Answers the last sealed &#x60;seq&#x60; with its hash, which stands for the whole log up to there, and, where the server has a key for it, a signed checkpoint of the same. Who keeps a checkpoint elsewhere can show that the log was cut or written anew since.
+     * Get the head of the audit log
+     * Returns the last sealed &#x60;seq&#x60; and its hash, which covers the whole log up to that event. If the server has a signing key, the response includes a signed checkpoint. A checkpoint stored elsewhere lets you prove that the log was later truncated or rewritten.
      * Responses:
      *  - 200: The head of the log.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
      * @return [Call]<[AuditHead]>
      */
@@ -24,14 +24,14 @@ interface AuditApi {
 
     /**
      * GET v1/audit/events
-     * Read the audit log in its order
-     * Answers sealed events in the order of their &#x60;seq&#x60;, from the one after &#x60;after&#x60; on. &#x60;seq&#x60; has no gap and an event never changes, so a reader goes on with the last &#x60;seq&#x60; it has, and an empty list means that nothing more is sealed yet. Every accepted change and every refused completion is sealed within 5 seconds. Since 1.7.0 an operator can have old events taken from the log: then the first one that is answered is the oldest there is, and who finds its &#x60;seq&#x60; further on than the next one asks the operator for the archive.  To check what was read: &#x60;leaf_hash&#x60; is SHA-256 of a byte 0 and &#x60;preimage&#x60;; &#x60;chain_hash&#x60; is SHA-256 of a byte 1, the &#x60;chain_hash&#x60; before (32 bytes of 0 before the first event), &#x60;seq&#x60; in 8 bytes, the highest first, and &#x60;leaf_hash&#x60;. All other fields are read from &#x60;preimage&#x60;.
+     * List audit log events in order
+     * Returns the sealed events that follow &#x60;after&#x60;, ordered by &#x60;seq&#x60;. An event is sealed once it is part of the hash chain. &#x60;seq&#x60; has no gaps and events never change, so resume from the last &#x60;seq&#x60; that you received. An empty list means that no later event is sealed yet. Every accepted change and every rejected completion is sealed within 5 seconds. Since 1.7.0 an operator can truncate the log, and the response then starts at the oldest retained event. If its &#x60;seq&#x60; is higher than you expected, ask the operator for the archive.  To verify an event, check two hashes. &#x60;leaf_hash&#x60; is the SHA-256 of a 0 byte followed by &#x60;preimage&#x60;. &#x60;chain_hash&#x60; is the SHA-256 of a 1 byte, the previous &#x60;chain_hash&#x60; (32 zero bytes for the first event), &#x60;seq&#x60; as 8 big-endian bytes, and &#x60;leaf_hash&#x60;. All other fields are decoded from &#x60;preimage&#x60;.
      * Responses:
-     *  - 200: The events, none when nothing more is sealed yet.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 200: The events, or an empty list if no later event is sealed yet.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
-     * @param after The &#x60;seq&#x60; after which to begin, 0 to 9007199254740991. Defaults to 0, the beginning. (optional)
-     * @param limit How many events to answer at most, 1 to 1000. Defaults to 100. (optional)
+     * @param after Return events after this &#x60;seq&#x60;, 0 to 9007199254740991. Defaults to 0, the start of the log. (optional)
+     * @param limit The maximum number of events to return, 1 to 1000. Defaults to 100. (optional)
      * @return [Call]<[ListAuditEventsResponse]>
      */
     @GET("v1/audit/events")

@@ -11,13 +11,13 @@ import retrofit2.http.*
 interface IntegrationsApi {
     /**
      * GET v1/integrations/{integration_id}
-     * Read an integration
-     * Answers the integration with the state that its job gives it now.
+     * Get an integration
+     * Returns the integration, with a state that reflects its validation job.
      * Responses:
-     *  - 200: The integration as it stands.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 200: The current state of the integration.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
-     * @param integrationId The &#x60;integration_id&#x60; that integrate answered, 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.
+     * @param integrationId The &#x60;integration_id&#x60; returned by integrate, 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.
      * @return [Call]<[Integration]>
      */
     @GET("v1/integrations/{integration_id}")
@@ -25,12 +25,12 @@ interface IntegrationsApi {
 
     /**
      * POST v1/integrations
-     * Take a change in while its leases hold
-     * Records that a change of these paths is part of the repo from now on, as the next number of its &#x60;sequence&#x60;; all of it or nothing. It is taken in only if each path is covered by a lease whose token is listed: a lease that the caller holds, that has not expired by the database&#39;s clock, and since which no overlapping one was given. The repo remembers the token of each path it took in: a smaller one is refused for ever for whatever overlaps that path.  With &#x60;base&#x60; the change is refused when another integration, newer than that one and not rejected, touched an overlapping path.  With &#x60;validation&#x60; a job is put on its queue in the same step, with the change&#39;s digest as its &#x60;subject_digest&#x60;; what becomes of the job is the integration&#39;s &#x60;state&#x60;. The credential must then have the scope &#x60;enqueue&#x60; as well, and be for that queue, as enqueueJob asks.  With &#x60;request_id&#x60; the call is safe to repeat: the integration that this holder made under the same id is answered again, with status 200, whatever became of its leases and of the &#x60;max_attempts&#x60; and &#x60;fencing_tokens&#x60; it was asked with. That holds for as long as the server keeps the integration.
+     * Record a change if the caller still holds its file leases
+     * Atomically records a change to these paths and assigns it the repository&#39;s next &#x60;sequence&#x60; number. Every path must be covered by a lease whose token is listed. The caller must hold that lease, the lease must be unexpired by the database clock, and no overlapping lease may have been granted since. The repository stores the token of each integrated path and permanently rejects lower tokens for overlapping paths.  With &#x60;base&#x60;, the call fails if an integration that is newer than &#x60;base&#x60;, and not rejected, changed an overlapping path.  With &#x60;validation&#x60;, the same transaction enqueues a job whose &#x60;subject_digest&#x60; is the digest of the change. That job determines the integration&#39;s &#x60;state&#x60;. As with enqueueJob, the credential then also needs the &#x60;enqueue&#x60; scope and access to the queue.  &#x60;request_id&#x60; makes the call idempotent for as long as the integration is retained. A retry by the same holder with the same ID returns the original integration with status 200, even if the leases have ended or &#x60;max_attempts&#x60; and &#x60;fencing_tokens&#x60; differ.
      * Responses:
-     *  - 200: This holder has integrated under this `request_id` already; this is what came of it.
+     *  - 200: The integration that this holder already recorded with this `request_id`.
      *  - 201: The change is integrated.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
      * @param integrateRequest
      * @return [Call]<[Integration]>
@@ -40,15 +40,15 @@ interface IntegrationsApi {
 
     /**
      * GET v1/integrations
-     * List the integrations of a repo, newest first
-     * Answers one page, newest first. A page may hold fewer than &#x60;page_size&#x60;, where their paths are long. Integrations that come while one pages do not move the pages: follow &#x60;next_page_token&#x60; until it is absent.
+     * List the integrations of a repository, newest first
+     * Returns one page of integrations, newest first. A page can have fewer than &#x60;page_size&#x60; integrations if their paths are long. Follow &#x60;next_page_token&#x60; until it is absent; new integrations do not shift the pages.
      * Responses:
      *  - 200: A page of integrations.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
-     * @param repo Only integrations of this repo, 1 to 256 characters of &#x60;A-Z a-z 0-9 . _ : / @ -&#x60;. An unknown repo has none.
-     * @param pageSize How many integrations a page holds at most, 1 to 1000; fewer when they have many paths. Defaults to 100. (optional)
-     * @param pageToken The &#x60;next_page_token&#x60; of the page before, 1 to 256 characters. Without it the first page is answered. (optional)
+     * @param repo Only integrations in this repository, 1 to 256 characters of &#x60;A-Z a-z 0-9 . _ : / @ -&#x60;. An unknown repository has none.
+     * @param pageSize The maximum number of integrations per page, 1 to 1000. Pages are shorter if the entries have many paths. Defaults to 100. (optional)
+     * @param pageToken The &#x60;next_page_token&#x60; from the previous page, 1 to 256 characters. Omit it to get the first page. (optional)
      * @return [Call]<[ListIntegrationsResponse]>
      */
     @GET("v1/integrations")

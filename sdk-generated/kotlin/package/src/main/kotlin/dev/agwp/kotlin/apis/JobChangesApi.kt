@@ -11,11 +11,11 @@ import retrofit2.http.*
 interface JobChangesApi {
     /**
      * POST v1/job-changes
-     * Cancel, retry, release or move many jobs
-     * Does the same to all jobs that the request describes and that were there when it came, in the background: the answer comes at once, and getJobChange tells how far it is. With &#x60;dry_run&#x60; it only counts them. It goes on when its server stops. Several changes run side by side: wait for the end of one before you begin another of the same jobs.  Unlike other operations it refuses a JSON field that it does not know: a filter that is ignored would change more jobs than were meant.  With &#x60;request_id&#x60; the call is safe to repeat: the change that the same principal began under this id is answered.
+     * Cancel, retry, release or move jobs in bulk
+     * Starts a background bulk operation on all jobs that match the filters and existed when the request arrived. The call returns immediately; use getJobChange to track progress. With &#x60;dry_run&#x60;, the jobs are only counted. A bulk operation survives the shutdown of the server that started it. Bulk operations run concurrently, so wait for one to finish before you start another on the same jobs.  Unlike other operations, changeJobs rejects unknown JSON fields, because an ignored filter would change more jobs than intended.  &#x60;request_id&#x60; makes the call idempotent. A retry by the same principal with the same ID returns the original bulk operation.
      * Responses:
-     *  - 200: The change as it stands after the call.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 200: The state of the bulk operation after the call.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
      * @param changeJobsRequest
      * @return [Call]<[JobChange]>
@@ -25,13 +25,13 @@ interface JobChangesApi {
 
     /**
      * GET v1/job-changes/{job_change_id}
-     * Read how far a change of many jobs is
-     * Answers how many jobs were found and changed so far.
+     * Get the progress of a bulk operation
+     * Returns the number of jobs found and changed so far.
      * Responses:
-     *  - 200: The change as it stands after the call.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 200: The state of the bulk operation after the call.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
-     * @param jobChangeId The &#x60;job_change_id&#x60; that changeJobs answered, 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.
+     * @param jobChangeId The &#x60;job_change_id&#x60; returned by changeJobs, 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.
      * @return [Call]<[JobChange]>
      */
     @GET("v1/job-changes/{job_change_id}")
@@ -39,13 +39,13 @@ interface JobChangesApi {
 
     /**
      * POST v1/job-changes/{job_change_id}/stop
-     * Stop a change of many jobs
-     * No more jobs are changed; those that were stay as they are.
+     * Stop a bulk operation
+     * Stops the bulk operation. Changes already made are not rolled back.
      * Responses:
-     *  - 200: The change as it stands after the call.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 200: The state of the bulk operation after the call.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
-     * @param jobChangeId The &#x60;job_change_id&#x60; that changeJobs answered, 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.
+     * @param jobChangeId The &#x60;job_change_id&#x60; returned by changeJobs, 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.
      * @return [Call]<[JobChange]>
      */
     @POST("v1/job-changes/{job_change_id}/stop")

@@ -11,13 +11,13 @@ import retrofit2.http.*
 interface JobsApi {
     /**
      * POST v1/jobs/{job_id}/cancel
-     * End a job without running it
-     * Ends a queued or claimed job at once as &#x60;cancelled&#x60;; the next call of its holder is refused as a lost claim. Cancelling a cancelled job changes nothing and is answered with the job, so the call is safe to repeat.
+     * Cancel a job
+     * Immediately marks a queued or claimed job &#x60;cancelled&#x60;. The holder&#39;s next call is rejected as a lost claim. The call is idempotent: cancelling a cancelled job returns the job unchanged.
      * Responses:
-     *  - 200: The job as it stands after the call.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 200: The state of the job after the call.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
-     * @param jobId The &#x60;job_id&#x60; that enqueueJob answered, 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.
+     * @param jobId The &#x60;job_id&#x60; returned by enqueueJob, 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.
      * @return [Call]<[Job]>
      */
     @POST("v1/jobs/{job_id}/cancel")
@@ -26,10 +26,10 @@ interface JobsApi {
     /**
      * POST v1/jobs/claim
      * Claim jobs for a worker
-     * Takes up to &#x60;max_jobs&#x60; claimable jobs of the queues asked for: highest &#x60;priority&#x60; first, then oldest &#x60;run_at&#x60;. A job is claimable when it is queued and its &#x60;run_at&#x60; has come, or when it is claimed and its lease ran out. Each job claimed gets &#x60;attempts&#x60; raised by one, its holder and a lease; &#x60;attempts&#x60; is the claim&#39;s fencing token. No job is ever given to two claims at once, however many servers share the database. Since 1.8.0 an operator can relax the order while the database is under a backup or the like: a job that has just become claimable with an old &#x60;run_at&#x60; may then be passed over for three seconds.  With &#x60;wait_seconds&#x60; the call waits (long poll) until a job comes; it is answered with an empty list when none came. Set the client&#39;s own time-out above that. A paused queue and a queue that does not exist give no jobs.  With &#x60;request_id&#x60; the call is safe to repeat: while jobs claimed by the same holder under the same id are still held, they are answered again, unchanged.  &#x60;fencing_enforced&#x60; in the answer tells a server that checks fencing tokens from an older one that ignores them.
+     * Claims up to &#x60;max_jobs&#x60; jobs from the specified queues, by highest &#x60;priority&#x60; and then oldest &#x60;run_at&#x60;. A job is claimable if it is queued and its &#x60;run_at&#x60; has passed, or if it is claimed and its lease has expired. A claim sets the holder, starts a lease and increments &#x60;attempts&#x60;, which is the claim&#39;s fencing token. A job has only one current claim, however many servers share the database. Since 1.8.0 an operator can relax the ordering during long database transactions such as backups. A job that has just become claimable with an old &#x60;run_at&#x60; may then be skipped for three seconds.  With &#x60;wait_seconds&#x60;, the call long-polls for a job and returns an empty list if none arrives. Set the client timeout higher than &#x60;wait_seconds&#x60;. Paused and unknown queues return no jobs.  &#x60;request_id&#x60; makes the call idempotent. A retry by the same holder with the same ID returns the same jobs, unchanged, while they are still held.  &#x60;fencing_enforced&#x60; in the response distinguishes a server that checks fencing tokens from an older server that ignores them.
      * Responses:
-     *  - 200: The claimed jobs; none when nothing was claimable within `wait_seconds`.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 200: The claimed jobs, or an empty list if none was claimable within `wait_seconds`.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
      * @param claimJobRequest
      * @return [Call]<[ClaimJobResponse]>
@@ -39,13 +39,13 @@ interface JobsApi {
 
     /**
      * POST v1/jobs/{job_id}/complete
-     * End a job with an outcome
-     * Ends the job as &#x60;succeeded&#x60;: the validation ran to its end, whatever it found, and &#x60;outcome&#x60; says what that was. The attestation is stored in the same transaction, so a refused completion leaves nothing behind. A queue can require one (since 1.4.0), which is refused when it is not what its media type says, or is about something else (&#x60;attestation_mismatch&#x60;). A queue that requires none takes any, as servers did before 1.4.0 and do again since 1.6.0; &#x60;attestation_faults&#x60; of the queue tells of it.  With &#x60;fencing_token&#x60; the call is safe to repeat (since 1.1.0): when this very completion won before, with the same worker, token, outcome and attestation, it is answered with the stored job and changes nothing.
+     * Complete a job with an outcome
+     * Marks the job &#x60;succeeded&#x60;, which means that the validation ran to completion. &#x60;outcome&#x60; records whether it passed or failed. The attestation is stored in the same transaction, so a rejected completion stores nothing. If the queue requires an attestation (since 1.4.0), the server rejects one that does not match its media type or that describes something else (&#x60;attestation_mismatch&#x60;). Other queues accept any attestation (before 1.4.0 and since 1.6.0) and report invalid ones in &#x60;attestation_faults&#x60;.  &#x60;fencing_token&#x60; makes the call idempotent (since 1.1.0). Retrying an accepted completion with the same worker, token, outcome and attestation returns the stored job and changes nothing.
      * Responses:
-     *  - 200: The job as it stands after the call.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 200: The state of the job after the call.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
-     * @param jobId The &#x60;job_id&#x60; that enqueueJob answered, 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.
+     * @param jobId The &#x60;job_id&#x60; returned by enqueueJob, 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.
      * @param completeJobRequest
      * @return [Call]<[Job]>
      */
@@ -54,11 +54,11 @@ interface JobsApi {
 
     /**
      * POST v1/jobs/complete
-     * End up to 100 jobs with an outcome in one call
-     * Each completion is applied or refused by itself, as completeJob would; the answer holds one result for each, in their order. A refused one changes nothing and leaves the others alone. Where one of them is malformed, or two name one job, all are refused and none is applied; so too where the queue of one requires an attestation and this one is not what its media type says, or names another job or principal. With a &#x60;fencing_token&#x60; each is safe to repeat.
+     * Complete up to 100 jobs
+     * Applies or rejects each completion independently, as completeJob does. Returns one result per entry, in request order. A rejected entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch is rejected. The whole batch is also rejected if an attestation that a queue requires does not match its media type, or names another job or principal. A completion with a &#x60;fencing_token&#x60; is idempotent.
      * Responses:
-     *  - 200: What came of each call.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 200: The result of each entry in the batch.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
      * @param completeJobsRequest
      * @return [Call]<[JobResults]>
@@ -69,22 +69,22 @@ interface JobsApi {
     /**
      * GET v1/job-counts
      * Count jobs by group
-     * Counts the jobs that listJobs would list, by what &#x60;group_by&#x60; says. A page looks at about 10,000 jobs, the newest first: follow &#x60;next_page_token&#x60; and add up the pages to count all. It looks at fewer where they have more than 10,000 different labels. How many jobs a whole queue has in each state getQueue tells at once.
+     * Counts the jobs that listJobs would return, grouped by &#x60;group_by&#x60;. Each page scans about 10,000 jobs, newest first, or fewer if the jobs have more than 10,000 distinct labels. Follow &#x60;next_page_token&#x60; and sum the pages to get totals. To count a whole queue by state in one call, use getQueue.
      * Responses:
      *  - 200: A page of counts.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
-     * @param groupBy One of &#x60;state&#x60;, &#x60;queue&#x60;, &#x60;outcome&#x60;, &#x60;error_reason&#x60;, &#x60;worker&#x60; and &#x60;label&#x60;, by which a job counts once for each of its labels. Defaults to state.  (optional)
-     * @param queue Only jobs of this queue, 1 to 128 characters of &#x60;A-Z a-z 0-9 . _ : -&#x60;. An unknown queue has no jobs. (optional)
+     * @param groupBy The field to group by: &#x60;state&#x60;, &#x60;queue&#x60;, &#x60;outcome&#x60;, &#x60;error_reason&#x60;, &#x60;worker&#x60; or &#x60;label&#x60;. With &#x60;label&#x60;, a job counts once for each of its labels. Defaults to state.  (optional)
+     * @param queue Only jobs in this queue, 1 to 128 characters of &#x60;A-Z a-z 0-9 . _ : -&#x60;. An unknown queue has no jobs. (optional)
      * @param state Only jobs in this state, one of &#x60;queued&#x60;, &#x60;claimed&#x60;, &#x60;succeeded&#x60;, &#x60;dead&#x60;, &#x60;cancelled&#x60;. (optional)
-     * @param pageToken The &#x60;next_page_token&#x60; of the page before, 1 to 256 characters. Without it the first page is answered. (optional)
-     * @param labels Only jobs with all of these labels, 1 to 2063 characters: up to 16, separated by commas, each as EnqueueJobRequest has it. (optional)
-     * @param worker Only jobs whose &#x60;claimed_by&#x60; is this worker, so none that was queued again or cancelled since. By the label that it gave, 1 to 128 characters of &#x60;A-Z a-z 0-9 . _ : / @ -&#x60;.  (optional)
-     * @param outcome Only jobs that were completed with this outcome, &#x60;passed&#x60; or &#x60;failed&#x60;. (optional)
+     * @param pageToken The &#x60;next_page_token&#x60; from the previous page, 1 to 256 characters. Omit it to get the first page. (optional)
+     * @param labels Only jobs with all of these labels: a comma-separated list of up to 16, 1 to 2063 characters in total. See EnqueueJobRequest for the label format.  (optional)
+     * @param worker Only jobs whose &#x60;claimed_by&#x60; has this worker label, 1 to 128 characters of &#x60;A-Z a-z 0-9 . _ : / @ -&#x60;. Jobs that have since been requeued or cancelled do not match.  (optional)
+     * @param outcome Only jobs completed with this outcome, &#x60;passed&#x60; or &#x60;failed&#x60;. (optional)
      * @param errorReason Only jobs whose &#x60;last_error&#x60; has this reason, 1 to 256 characters. (optional)
-     * @param text Only jobs whose summary or last error contains this text, 1 to 256 characters; A to Z in either case. (optional)
-     * @param createdAfter Only jobs that were enqueued at this time or later. (optional)
-     * @param createdBefore Only jobs that were enqueued before this time. (optional)
+     * @param text Only jobs whose summary or last error contains this string, 1 to 256 characters. Matching is case-insensitive for ASCII letters.  (optional)
+     * @param createdAfter Only jobs enqueued at this time or later. (optional)
+     * @param createdBefore Only jobs enqueued before this time. (optional)
      * @return [Call]<[CountJobsResponse]>
      */
     @GET("v1/job-counts")
@@ -92,12 +92,12 @@ interface JobsApi {
 
     /**
      * POST v1/jobs
-     * Put a job on a queue
-     * Stores the job; it can be claimed as soon as its &#x60;run_at&#x60; has come. A queue exists from its first job, or from when updateQueue says what calls for its jobs must carry.  With &#x60;unique_key&#x60; the call is safe to repeat: while a job of the same queue and key has not ended, that job is answered with status 200, whatever else the request says, and nothing is stored.
+     * Enqueue a job
+     * Stores a job, which becomes claimable at its &#x60;run_at&#x60;. A queue is created by its first job, or when updateQueue configures it.  &#x60;unique_key&#x60; makes the call idempotent. If an unfinished job has the same queue and key, the call returns that job with status 200 and stores nothing, regardless of the other fields.
      * Responses:
-     *  - 200: A job with this `unique_key` is alive already; this is it.
+     *  - 200: The existing unfinished job with this `unique_key`.
      *  - 201: The job was stored.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
      * @param enqueueJobRequest
      * @return [Call]<[Job]>
@@ -107,11 +107,11 @@ interface JobsApi {
 
     /**
      * POST v1/jobs/batch
-     * Put up to 1,000 jobs on their queues, all or none
-     * Stores all jobs in one transaction, or none of them. The answer holds one job for each request, in the order of the request. A &#x60;unique_key&#x60; works as for enqueueJob, also between the jobs of one call. With &#x60;name&#x60; and &#x60;after&#x60; the jobs are a graph, in any order and with 10,000 entries of &#x60;after&#x60; at most (since 1.7.0).
+     * Enqueue up to 1,000 jobs atomically
+     * Stores all of the jobs in one transaction, or none. Returns one job per entry, in request order. &#x60;unique_key&#x60; works as in enqueueJob and also deduplicates within the batch. Use &#x60;name&#x60; and &#x60;after&#x60; to define a dependency graph. The jobs can be in any order, with at most 10,000 &#x60;after&#x60; entries in total (since 1.7.0).
      * Responses:
      *  - 201: All jobs are stored.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
      * @param enqueueJobsRequest
      * @return [Call]<[EnqueueJobsResponse]>
@@ -121,13 +121,13 @@ interface JobsApi {
 
     /**
      * POST v1/jobs/{job_id}/fail
-     * Give up an attempt
-     * Ends the attempt without a verdict. The job is queued again with &#x60;run_at&#x60; &#x3D; now + &#x60;retry_delay_seconds&#x60;, or, when that is not given, after an exponential backoff with jitter. It ends as &#x60;dead&#x60; when &#x60;terminal&#x60; is true or &#x60;max_attempts&#x60; is used up.
+     * Fail the current attempt
+     * Ends the attempt without an outcome. The job is requeued with &#x60;run_at&#x60; set to now plus &#x60;retry_delay_seconds&#x60;, or plus an exponential backoff with jitter if that field is omitted. The job becomes &#x60;dead&#x60; if &#x60;terminal&#x60; is true or &#x60;max_attempts&#x60; is exhausted.
      * Responses:
-     *  - 200: The job as it stands after the call.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 200: The state of the job after the call.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
-     * @param jobId The &#x60;job_id&#x60; that enqueueJob answered, 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.
+     * @param jobId The &#x60;job_id&#x60; returned by enqueueJob, 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.
      * @param failJobRequest
      * @return [Call]<[Job]>
      */
@@ -136,11 +136,11 @@ interface JobsApi {
 
     /**
      * POST v1/jobs/fail
-     * Give up up to 100 attempts in one call
-     * Each failure is applied or refused by itself, as failJob would; the answer holds one result for each, in their order. A refused one changes nothing and leaves the others alone. Where one of them is malformed, or two name one job, all are refused and none is applied.
+     * Fail up to 100 attempts
+     * Applies or rejects each failure independently, as failJob does. Returns one result per entry, in request order. A rejected entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch is rejected.
      * Responses:
-     *  - 200: What came of each call.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 200: The result of each entry in the batch.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
      * @param failJobsRequest
      * @return [Call]<[JobResults]>
@@ -150,13 +150,13 @@ interface JobsApi {
 
     /**
      * GET v1/jobs/{job_id}/attestation
-     * Read the attestation of a job
-     * Answers the attestation of the completion that ended the job, byte for byte as it was received, with the media type it was sent with. Its SHA-256 is the job&#39;s &#x60;attestation_digest&#x60;. It may be kept longer than the job, or less long (since 1.7.0).
+     * Get the attestation of a job
+     * Returns the attestation of the accepted completion, byte for byte, with its original media type. Its SHA-256 is the job&#39;s &#x60;attestation_digest&#x60;. An attestation can have a longer or shorter retention period than its job (since 1.7.0).
      * Responses:
      *  - 200: The stored bytes.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
-     * @param jobId The &#x60;job_id&#x60; that enqueueJob answered, 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.
+     * @param jobId The &#x60;job_id&#x60; returned by enqueueJob, 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.
      * @return [Call]<[ResponseBody]>
      */
     @GET("v1/jobs/{job_id}/attestation")
@@ -164,32 +164,32 @@ interface JobsApi {
 
     /**
      * GET v1/jobs/{job_id}
-     * Read a job
-     * Answers the job as it stands. With &#x60;wait_seconds&#x60; the call waits (long poll) until the job has ended, and is answered with the job as it stands then when it has not. Set the client&#39;s own time-out above that.
+     * Get a job
+     * Returns the job. With &#x60;wait_seconds&#x60;, the call long-polls until the job finishes or the time is up, and returns the job in either case. Set the client timeout higher than &#x60;wait_seconds&#x60;.
      * Responses:
-     *  - 200: The job as it stands after the call.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 200: The state of the job after the call.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
-     * @param jobId The &#x60;job_id&#x60; that enqueueJob answered, 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.
-     * @param waitSeconds Seconds to wait for the job to end, 0 to 60. Defaults to 0, which does not wait. (optional)
+     * @param jobId The &#x60;job_id&#x60; returned by enqueueJob, 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.
+     * @param waitSeconds Seconds to wait for the job to finish, 0 to 60. Defaults to 0, which does not wait. (optional)
      * @return [Call]<[Job]>
      */
     @GET("v1/jobs/{job_id}")
     fun getJob(@Path("job_id") jobId: kotlin.String, @Query("wait_seconds") waitSeconds: kotlin.Int? = null): Call<Job>
 
-    /** With just the parameters that the operation had when it came. */
+    /** Overload with the operation's original parameters. */
     fun getJob(@Path("job_id") jobId: kotlin.String): Call<Job> =
         getJob(jobId, null)
 
     /**
      * POST v1/jobs/{job_id}/heartbeat
-     * Keep a claim
-     * Gives the claim a new lease, counted from the moment this call is applied, and stores progress for whoever watches the job. A claim whose lease ran out, but which nobody else took, is still its holder&#39;s and is kept; but not that of the last attempt, nor where the job or its queue has a &#x60;retry_delay_seconds&#x60;: these end with their lease.
+     * Extend the lease of a claim
+     * Restarts the claim&#39;s lease from the moment the call is applied, and stores the job&#39;s progress. The holder can still extend an expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease expires: on the last attempt, and when the job or its queue sets &#x60;retry_delay_seconds&#x60;.
      * Responses:
-     *  - 200: The job as it stands after the call.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 200: The state of the job after the call.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
-     * @param jobId The &#x60;job_id&#x60; that enqueueJob answered, 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.
+     * @param jobId The &#x60;job_id&#x60; returned by enqueueJob, 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.
      * @param heartbeatJobRequest
      * @return [Call]<[Job]>
      */
@@ -198,11 +198,11 @@ interface JobsApi {
 
     /**
      * POST v1/jobs/heartbeat
-     * Keep up to 100 claims in one call
-     * Each heartbeat is applied or refused by itself, as heartbeatJob would; the answer holds one result for each, in their order. A refused one changes nothing and leaves the others alone. Where one of them is malformed, or two name one job, all are refused and none is applied.
+     * Extend the leases of up to 100 claims
+     * Applies or rejects each heartbeat independently, as heartbeatJob does. Returns one result per entry, in request order. A rejected entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch is rejected.
      * Responses:
-     *  - 200: What came of each call.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 200: The result of each entry in the batch.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
      * @param heartbeatJobsRequest
      * @return [Call]<[JobResults]>
@@ -213,40 +213,40 @@ interface JobsApi {
     /**
      * GET v1/jobs
      * List jobs, newest first
-     * Answers one page, newest first. Jobs that are enqueued while one pages do not move the pages: follow &#x60;next_page_token&#x60; until it is absent. A credential for some queues only must name one of them as &#x60;queue&#x60;.  A job is listed when all parameters that are given say so. &#x60;queue&#x60; with &#x60;state&#x60;, &#x60;labels&#x60; and the times are looked up, and so are &#x60;worker&#x60;, &#x60;outcome&#x60;, &#x60;error_reason&#x60; and a &#x60;text&#x60; of 3 characters or more where the operator has had them indexed. Among what the rarest of these leaves, a page looks for the others in 10,000 jobs at most: it may hold few jobs, or none, and still have a &#x60;next_page_token&#x60;. For a credential that is not for all queues &#x60;text&#x60; counts all the same, but no index is asked for it (since 1.8.0).
+     * Returns one page of jobs, newest first. Follow &#x60;next_page_token&#x60; until it is absent; new jobs do not shift the pages. A credential restricted to specific queues must set &#x60;queue&#x60; to one of them.  A job must match all filters. &#x60;queue&#x60; with &#x60;state&#x60;, &#x60;labels&#x60; and the time filters use indexes. So do &#x60;worker&#x60;, &#x60;outcome&#x60;, &#x60;error_reason&#x60; and a &#x60;text&#x60; of at least 3 characters, if the operator has enabled those indexes. Each page scans at most 10,000 jobs from the most selective index and applies the other filters to them, so a page can be short or empty and still have a &#x60;next_page_token&#x60;. For a credential restricted to specific queues, &#x60;text&#x60; is applied without an index (since 1.8.0).
      * Responses:
      *  - 200: A page of jobs.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
-     * @param queue Only jobs of this queue, 1 to 128 characters of &#x60;A-Z a-z 0-9 . _ : -&#x60;. An unknown queue has no jobs. (optional)
+     * @param queue Only jobs in this queue, 1 to 128 characters of &#x60;A-Z a-z 0-9 . _ : -&#x60;. An unknown queue has no jobs. (optional)
      * @param state Only jobs in this state, one of &#x60;queued&#x60;, &#x60;claimed&#x60;, &#x60;succeeded&#x60;, &#x60;dead&#x60;, &#x60;cancelled&#x60;. (optional)
-     * @param pageSize How many jobs a page holds at most, 1 to 1000; fewer when their payloads, results or other texts are large. Defaults to 100. (optional)
-     * @param pageToken The &#x60;next_page_token&#x60; of the page before, 1 to 256 characters. Without it the first page is answered. (optional)
-     * @param labels Only jobs with all of these labels, 1 to 2063 characters: up to 16, separated by commas, each as EnqueueJobRequest has it. (optional)
-     * @param worker Only jobs whose &#x60;claimed_by&#x60; is this worker, so none that was queued again or cancelled since. By the label that it gave, 1 to 128 characters of &#x60;A-Z a-z 0-9 . _ : / @ -&#x60;.  (optional)
-     * @param outcome Only jobs that were completed with this outcome, &#x60;passed&#x60; or &#x60;failed&#x60;. (optional)
+     * @param pageSize The maximum number of jobs per page, 1 to 1000. Pages are shorter if payloads, results or other strings are large. Defaults to 100.  (optional)
+     * @param pageToken The &#x60;next_page_token&#x60; from the previous page, 1 to 256 characters. Omit it to get the first page. (optional)
+     * @param labels Only jobs with all of these labels: a comma-separated list of up to 16, 1 to 2063 characters in total. See EnqueueJobRequest for the label format.  (optional)
+     * @param worker Only jobs whose &#x60;claimed_by&#x60; has this worker label, 1 to 128 characters of &#x60;A-Z a-z 0-9 . _ : / @ -&#x60;. Jobs that have since been requeued or cancelled do not match.  (optional)
+     * @param outcome Only jobs completed with this outcome, &#x60;passed&#x60; or &#x60;failed&#x60;. (optional)
      * @param errorReason Only jobs whose &#x60;last_error&#x60; has this reason, 1 to 256 characters. (optional)
-     * @param text Only jobs whose summary or last error contains this text, 1 to 256 characters; A to Z in either case. (optional)
-     * @param createdAfter Only jobs that were enqueued at this time or later. (optional)
-     * @param createdBefore Only jobs that were enqueued before this time. (optional)
+     * @param text Only jobs whose summary or last error contains this string, 1 to 256 characters. Matching is case-insensitive for ASCII letters.  (optional)
+     * @param createdAfter Only jobs enqueued at this time or later. (optional)
+     * @param createdBefore Only jobs enqueued before this time. (optional)
      * @return [Call]<[ListJobsResponse]>
      */
     @GET("v1/jobs")
     fun listJobs(@Query("queue") queue: kotlin.String? = null, @Query("state") state: kotlin.String? = null, @Query("page_size") pageSize: kotlin.Int? = null, @Query("page_token") pageToken: kotlin.String? = null, @Query("labels") labels: kotlin.String? = null, @Query("worker") worker: kotlin.String? = null, @Query("outcome") outcome: kotlin.String? = null, @Query("error_reason") errorReason: kotlin.String? = null, @Query("text") text: kotlin.String? = null, @Query("created_after") createdAfter: java.time.OffsetDateTime? = null, @Query("created_before") createdBefore: java.time.OffsetDateTime? = null): Call<ListJobsResponse>
 
-    /** With just the parameters that the operation had when it came. */
+    /** Overload with the operation's original parameters. */
     fun listJobs(@Query("queue") queue: kotlin.String? = null, @Query("state") state: kotlin.String? = null, @Query("page_size") pageSize: kotlin.Int? = null, @Query("page_token") pageToken: kotlin.String? = null): Call<ListJobsResponse> =
         listJobs(queue, state, pageSize, pageToken, null, null, null, null, null, null, null)
 
     /**
      * POST v1/jobs/{job_id}/release
-     * Hand a claim back unused
-     * Queues the job again at once, for a worker that drains. The attempt does not count against &#x60;max_attempts&#x60;; &#x60;attempts&#x60; keeps its value all the same, since it never goes back.
+     * Release a claim without using an attempt
+     * Requeues the job immediately, for example when a worker shuts down. The attempt does not count against &#x60;max_attempts&#x60;. &#x60;attempts&#x60; keeps its value, because it never decreases.
      * Responses:
-     *  - 200: The job as it stands after the call.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 200: The state of the job after the call.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
-     * @param jobId The &#x60;job_id&#x60; that enqueueJob answered, 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.
+     * @param jobId The &#x60;job_id&#x60; returned by enqueueJob, 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.
      * @param releaseJobRequest
      * @return [Call]<[Job]>
      */
@@ -255,13 +255,13 @@ interface JobsApi {
 
     /**
      * POST v1/jobs/{job_id}/retry
-     * Put a dead or cancelled job back on its queue
-     * Queues the job again at once with at least one more attempt allowed: where &#x60;max_attempts&#x60; is used up it is raised by one. &#x60;attempts&#x60; keeps counting.
+     * Retry a dead or cancelled job
+     * Requeues the job immediately and allows at least one more attempt. If &#x60;max_attempts&#x60; is exhausted, it is increased by one. &#x60;attempts&#x60; is not reset.
      * Responses:
-     *  - 200: The job as it stands after the call.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 200: The state of the job after the call.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
-     * @param jobId The &#x60;job_id&#x60; that enqueueJob answered, 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.
+     * @param jobId The &#x60;job_id&#x60; returned by enqueueJob, 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.
      * @return [Call]<[Job]>
      */
     @POST("v1/jobs/{job_id}/retry")

@@ -11,12 +11,12 @@ import retrofit2.http.*
 interface LeasesApi {
     /**
      * POST v1/leases
-     * Lease paths exclusively
-     * Leases all of the paths or none. Two leases of one repo overlap when they name the same path, or one names a folder that the other&#39;s path is in. While a lease is held and has not expired no overlapping one is given, not even to its own holder.  With &#x60;wait_seconds&#x60; the call waits for what stands in its way. Waiting calls are served in the order in which they came: nobody, waiting or not, gets a path that an earlier one still waits for. Set the client&#39;s own time-out above &#x60;wait_seconds&#x60;. A client that closes its connection waits no longer.  With &#x60;request_id&#x60; the call is safe to repeat: while the lease that this holder got under the same id is held, it is answered again, unchanged, with status 200.
+     * Acquire an exclusive lease on paths
+     * Leases all of the paths, or none. Two leases in a repository overlap if they share a path, or if one has a directory that contains a path of the other. While a lease is held and unexpired, no overlapping lease is granted, even to the same holder.  With &#x60;wait_seconds&#x60;, the call waits for conflicting leases to end. Waiting calls are served in arrival order: no call is granted a path that an earlier call is still waiting for. Set the client timeout higher than &#x60;wait_seconds&#x60;. Closing the connection cancels the wait.  &#x60;request_id&#x60; makes the call idempotent. A retry by the same holder with the same ID returns the same lease, unchanged and with status 200, while the lease is held.
      * Responses:
-     *  - 200: This holder has the lease of this `request_id` already; this is it.
+     *  - 200: The lease that this holder already acquired with this `request_id`.
      *  - 201: The paths are leased.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
      * @param acquireLeaseRequest
      * @return [Call]<[Lease]>
@@ -26,15 +26,15 @@ interface LeasesApi {
 
     /**
      * GET v1/leases
-     * List the leases of a repo, newest first
-     * Answers one page, newest first: those that are held and those that ended. A page may hold fewer than &#x60;page_size&#x60;, where their paths are long. Leases that are given while one pages do not move the pages: follow &#x60;next_page_token&#x60; until it is absent.
+     * List the leases of a repository, newest first
+     * Returns one page of current and past leases, newest first. A page can have fewer than &#x60;page_size&#x60; leases if their paths are long. Follow &#x60;next_page_token&#x60; until it is absent; new leases do not shift the pages.
      * Responses:
      *  - 200: A page of leases.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
-     * @param repo Only leases of this repo, 1 to 256 characters of &#x60;A-Z a-z 0-9 . _ : / @ -&#x60;. An unknown repo has none.
-     * @param pageSize How many leases a page holds at most, 1 to 1000; fewer when they have many paths. Defaults to 100. (optional)
-     * @param pageToken The &#x60;next_page_token&#x60; of the page before, 1 to 256 characters. Without it the first page is answered. (optional)
+     * @param repo Only leases in this repository, 1 to 256 characters of &#x60;A-Z a-z 0-9 . _ : / @ -&#x60;. An unknown repository has none.
+     * @param pageSize The maximum number of leases per page, 1 to 1000. Pages are shorter if the entries have many paths. Defaults to 100. (optional)
+     * @param pageToken The &#x60;next_page_token&#x60; from the previous page, 1 to 256 characters. Omit it to get the first page. (optional)
      * @return [Call]<[ListLeasesResponse]>
      */
     @GET("v1/leases")
@@ -42,13 +42,13 @@ interface LeasesApi {
 
     /**
      * POST v1/leases/{lease_id}/release
-     * Give a lease back
-     * Ends the lease; its paths can be leased again at once. A lease that its holder has released before is answered as it is, so the call is safe to repeat.
+     * Release a file lease
+     * Ends the lease and makes its paths available immediately. The call is idempotent: if the holder has already released the lease, the lease is returned unchanged.
      * Responses:
-     *  - 200: The lease as it stands after the call.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 200: The state of the lease after the call.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
-     * @param leaseId The &#x60;lease_id&#x60; that acquireLease answered, 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.
+     * @param leaseId The &#x60;lease_id&#x60; returned by acquireLease, 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.
      * @param releaseLeaseRequest
      * @return [Call]<[Lease]>
      */
@@ -57,13 +57,13 @@ interface LeasesApi {
 
     /**
      * POST v1/leases/{lease_id}/renew
-     * Keep a lease
-     * Lets the lease expire later, counted from the moment this call is applied. A lease that has expired, but that no overlapping one was given since, is still its holder&#39;s and is kept; unless it was among so many in the way of an acquire that they were ended in steps.
+     * Renew a file lease
+     * Extends the lease from the moment the call is applied. The holder can still renew an expired lease if no overlapping lease has been granted since. The exception is a lease that the server ended while clearing, in batches, a large number of expired leases for an acquire call.
      * Responses:
-     *  - 200: The lease as it stands after the call.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 200: The state of the lease after the call.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
-     * @param leaseId The &#x60;lease_id&#x60; that acquireLease answered, 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.
+     * @param leaseId The &#x60;lease_id&#x60; returned by acquireLease, 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.
      * @param renewLeaseRequest
      * @return [Call]<[Lease]>
      */

@@ -11,11 +11,11 @@ import retrofit2.http.*
 interface QueuesApi {
     /**
      * GET v1/queues/{queue}
-     * Read a queue
-     * Answers the queue with its depth by state, the age of its oldest claimable job and, since 1.2.0, who called for its jobs without a fencing token.
+     * Get a queue
+     * Returns the queue, its job counts by state and the age of its oldest claimable job. Since 1.2.0 the response also lists the workers that made calls without a fencing token.
      * Responses:
-     *  - 200: The queue as it stands after the call.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 200: The state of the queue after the call.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
      * @param queue The name of the queue, 1 to 128 characters of &#x60;A-Z a-z 0-9 . _ : -&#x60;.
      * @return [Call]<[Queue]>
@@ -26,13 +26,13 @@ interface QueuesApi {
     /**
      * GET v1/queues
      * List queues by name
-     * Answers one page of queues with their depth, in the order of their names; of a credential for some queues only, those.
+     * Returns one page of queues with their depths, sorted by name. A credential restricted to specific queues sees only those queues.
      * Responses:
      *  - 200: A page of queues.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
-     * @param pageSize How many queues a page holds at most, 1 to 1000. Defaults to 1000. (optional)
-     * @param pageToken The &#x60;next_page_token&#x60; of the page before, 1 to 256 characters. Without it the first page is answered. (optional)
+     * @param pageSize The maximum number of queues per page, 1 to 1000. Defaults to 1000. (optional)
+     * @param pageToken The &#x60;next_page_token&#x60; from the previous page, 1 to 256 characters. Omit it to get the first page. (optional)
      * @return [Call]<[ListQueuesResponse]>
      */
     @GET("v1/queues")
@@ -40,11 +40,11 @@ interface QueuesApi {
 
     /**
      * PATCH v1/queues/{queue}
-     * Pause or resume a queue, require fencing tokens or attestations
-     * Changes what the request names and leaves the rest, all of it or nothing. A paused queue takes new jobs and gives none; claims that are held go on. A queue that requires fencing tokens refuses calls of holders without one from then on; &#x60;unfenced_calls&#x60; tells before whom that would hit. What a queue requires of attestations holds for the completions that come from then on; &#x60;attestation_faults&#x60; tells before whose would be refused (since 1.6.0). What calls must carry can be said before the first job of a queue, which it makes (since 1.4.0).  A pause or a limit is answered once the claims that were under way have ended, so that &#x60;depth&#x60; counts their jobs. That wait takes 3 seconds at most, and a claim that outlasts it may still be given jobs (since 1.8.0).
+     * Pause, resume or configure a queue
+     * Atomically updates the specified settings and leaves the others unchanged. A paused queue accepts new jobs but allows no new claims; existing claims continue. Fencing and attestation requirements apply to all subsequent calls. Before you enable them, check &#x60;unfenced_calls&#x60; and &#x60;attestation_faults&#x60; (since 1.6.0) to see which workers would be rejected. Setting a requirement creates the queue if it does not exist (since 1.4.0).  A call that pauses the queue or sets a limit waits for in-flight claim requests, so that &#x60;depth&#x60; includes their jobs. It waits at most 3 seconds, and a claim request that takes longer may still receive jobs (since 1.8.0).
      * Responses:
-     *  - 200: The queue as it stands after the call.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 200: The state of the queue after the call.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
      * @param queue The name of the queue, 1 to 128 characters of &#x60;A-Z a-z 0-9 . _ : -&#x60;.
      * @param updateQueueRequest

@@ -11,11 +11,11 @@ import retrofit2.http.*
 interface SchedulesApi {
     /**
      * GET v1/schedules/{schedule}
-     * Read a schedule
-     * Answers the schedule with its next runs.
+     * Get a schedule
+     * Returns the schedule and its next run times.
      * Responses:
-     *  - 200: The schedule as it stands after the call, or stood before it was removed.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 200: The state of the schedule after the call, or before it was removed.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
      * @param schedule The name of the schedule, 1 to 128 characters of &#x60;A-Z a-z 0-9 . _ : -&#x60;.
      * @return [Call]<[Schedule]>
@@ -26,13 +26,13 @@ interface SchedulesApi {
     /**
      * GET v1/schedules
      * List schedules by name
-     * Answers one page of schedules, in the order of their names; of a credential for some queues only, those of these queues.
+     * Returns one page of schedules, sorted by name. A credential restricted to specific queues sees only the schedules of those queues.
      * Responses:
      *  - 200: A page of schedules.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
-     * @param pageSize How many schedules a page holds at most, 1 to 1000; fewer when their payloads are large. Defaults to 100. (optional)
-     * @param pageToken The &#x60;next_page_token&#x60; of the page before, 1 to 256 characters. Without it the first page is answered. (optional)
+     * @param pageSize The maximum number of schedules per page, 1 to 1000. Pages are shorter if payloads are large. Defaults to 100. (optional)
+     * @param pageToken The &#x60;next_page_token&#x60; from the previous page, 1 to 256 characters. Omit it to get the first page. (optional)
      * @return [Call]<[ListSchedulesResponse]>
      */
     @GET("v1/schedules")
@@ -41,10 +41,10 @@ interface SchedulesApi {
     /**
      * POST v1/schedules/{schedule}/remove
      * Remove a schedule
-     * No job is enqueued by it any more; those that were stay. Answers the schedule as it was.
+     * Deletes the schedule and returns its last state. Jobs that were already enqueued are not affected.
      * Responses:
-     *  - 200: The schedule as it stands after the call, or stood before it was removed.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 200: The state of the schedule after the call, or before it was removed.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
      * @param schedule The name of the schedule, 1 to 128 characters of &#x60;A-Z a-z 0-9 . _ : -&#x60;.
      * @return [Call]<[Schedule]>
@@ -54,11 +54,11 @@ interface SchedulesApi {
 
     /**
      * PATCH v1/schedules/{schedule}
-     * Enqueue a job at set times
-     * Makes a schedule, or changes what the request names of one and leaves the rest. At each time of &#x60;cron&#x60; one job like &#x60;job&#x60; is enqueued, once however many servers share the database; its &#x60;run_at&#x60; is that time. With a &#x60;unique_key&#x60; in it no job is enqueued while the one before has not ended. A run that is due and not enqueued yet is left out where &#x60;job&#x60; is changed and the new times do not have it (since 1.8.0).
+     * Create or update a cron schedule
+     * Creates a schedule, or updates the specified fields of an existing one. At each time that matches &#x60;cron&#x60;, one job is enqueued from the &#x60;job&#x60; template, however many servers share the database. The job&#39;s &#x60;run_at&#x60; is the scheduled time. If the template has a &#x60;unique_key&#x60;, no job is enqueued while the previous one is unfinished. A run that is due but not yet enqueued is skipped if the update changes &#x60;job&#x60; and the new times do not include that run (since 1.8.0).
      * Responses:
-     *  - 200: The schedule as it stands after the call, or stood before it was removed.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 200: The state of the schedule after the call, or before it was removed.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
      * @param schedule The name of the schedule, 1 to 128 characters of &#x60;A-Z a-z 0-9 . _ : -&#x60;.
      * @param updateScheduleRequest

@@ -11,11 +11,11 @@ import retrofit2.http.*
 interface WebhooksApi {
     /**
      * GET v1/webhooks/{webhook}
-     * Read a webhook
-     * Answers how far its deliveries have come, and why the last one failed.
+     * Get a webhook
+     * Returns the webhook with its delivery position and last delivery error.
      * Responses:
-     *  - 200: The webhook as it stands after the call, or stood before it was removed.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 200: The state of the webhook after the call, or before it was removed.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
      * @param webhook The name of a webhook, 1 to 128 characters of &#x60;A-Z a-z 0-9 . _ : -&#x60;.
      * @return [Call]<[Webhook]>
@@ -26,13 +26,13 @@ interface WebhooksApi {
     /**
      * GET v1/webhooks
      * List webhooks by name
-     * Answers one page of webhooks; of a credential for some queues only, those of these queues. An address can be a secret, so &#x60;read&#x60; is not enough.
+     * Returns one page of webhooks. A credential restricted to specific queues sees only the webhooks of those queues. A webhook URL can be a secret, so the &#x60;read&#x60; scope is not sufficient.
      * Responses:
      *  - 200: A page of webhooks.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
-     * @param pageSize How many webhooks a page holds at most, 1 to 1000. Defaults to 100. (optional)
-     * @param pageToken The &#x60;next_page_token&#x60; of the page before, 1 to 256 characters. Without it the first page is answered. (optional)
+     * @param pageSize The maximum number of webhooks per page, 1 to 1000. Defaults to 100. (optional)
+     * @param pageToken The &#x60;next_page_token&#x60; from the previous page, 1 to 256 characters. Omit it to get the first page. (optional)
      * @return [Call]<[ListWebhooksResponse]>
      */
     @GET("v1/webhooks")
@@ -41,10 +41,10 @@ interface WebhooksApi {
     /**
      * POST v1/webhooks/{webhook}/remove
      * Remove a webhook
-     * Nothing more is sent by it, but for an event that is on its way. Answers the webhook as it was.
+     * Deletes the webhook and returns its last state. A delivery that is in flight may still arrive.
      * Responses:
-     *  - 200: The webhook as it stands after the call, or stood before it was removed.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 200: The state of the webhook after the call, or before it was removed.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
      * @param webhook The name of a webhook, 1 to 128 characters of &#x60;A-Z a-z 0-9 . _ : -&#x60;.
      * @return [Call]<[Webhook]>
@@ -54,11 +54,11 @@ interface WebhooksApi {
 
     /**
      * PATCH v1/webhooks/{webhook}
-     * Have events sent to an address
-     * Makes a webhook, or changes what the request names of one and leaves the rest. Each event is sent as a POST of JSON, &#x60;{\&quot;type\&quot;: kind, \&quot;timestamp\&quot;: at, \&quot;data\&quot;: AuditEvent}&#x60;, signed as Standard Webhooks says: in their order, one at a time, at least once, and always with the same &#x60;webhook-id&#x60;.  An event that is not answered with 2xx within 10 seconds is sent again after a second, then after twice as long each time up to an hour, and those behind it wait; for longer where &#x60;Retry-After&#x60; asks for that, an hour at most. 410 pauses the webhook. A redirect is not followed. Any call of this operation ends the wait.
+     * Create or update a webhook
+     * Creates a webhook, or updates the specified fields of an existing one. Each event is sent as a JSON POST, &#x60;{\&quot;type\&quot;: kind, \&quot;timestamp\&quot;: at, \&quot;data\&quot;: AuditEvent}&#x60;, signed according to Standard Webhooks. Events are delivered in order, one at a time and at least once. Every delivery of an event has the same &#x60;webhook-id&#x60;.  If the receiver does not return 2xx within 10 seconds, the event is retried and later events wait. The delay starts at one second and doubles up to an hour. &#x60;Retry-After&#x60; can extend the delay, also up to an hour. Status 410 pauses the webhook. Redirects are not followed. Any call to this operation cancels the current delay.
      * Responses:
-     *  - 200: The webhook as it stands after the call, or stood before it was removed.
-     *  - 0: The call was refused and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) and `unavailable` (503). After `internal`, `unavailable` and a lost connection it is not known whether the call was applied.
+     *  - 200: The state of the webhook after the call, or before it was removed.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
      * @param webhook The name of a webhook, 1 to 128 characters of &#x60;A-Z a-z 0-9 . _ : -&#x60;.
      * @param updateWebhookRequest

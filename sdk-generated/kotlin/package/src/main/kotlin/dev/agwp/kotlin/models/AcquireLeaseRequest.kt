@@ -29,27 +29,27 @@ package dev.agwp.kotlin.models
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * What is to be leased, by whom and for how long.
+ * The paths to lease, the holder and the lease duration.
  *
- * @param repo The repo the paths are in, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. It exists from its first lease.
- * @param paths The files, and the folders, which end in `/`, to lease: 1 to 1000, none twice. A path is relative, with `/` between its segments, in Unicode's form NFC, at most 1024 characters and 1,024 bytes of UTF-8 long and 64 segments deep; no segment is empty, `.` or `..`, and it holds no backslash and no control character. Each path, and each folder it is in, counts twice its length and 64 more, and all together at most 4 MiB; 1000 paths of 150 characters and 14 segments stay below that.
- * @param holder The holder's label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Two programs of one principal that run at the same time need different labels.
+ * @param repo The repository that contains the paths, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. The first lease creates the repository.
+ * @param paths The files and directories to lease, 1 to 1000, without duplicates. A directory ends in `/`. Each path must be relative, use `/` as its separator and be in Unicode NFC. It is limited to 1024 characters, 1,024 bytes of UTF-8 and 64 segments. Segments must not be empty, `.` or `..`, or contain backslashes or control characters. The total size is limited to 4 MiB, counting each path and each of its parent directories as twice its length plus 64. For example, 1000 paths of 150 characters and 14 segments fit.
+ * @param holder The holder label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Concurrent clients with the same principal need different labels.
  * @param ttlSeconds Seconds until the lease expires unless it is renewed, 1 to 86400. Defaults to 60.
- * @param waitSeconds Seconds to wait for what stands in the way, 0 to 60. Defaults to 0, which does not wait.
- * @param requestId Makes the call safe to repeat: while the lease given to this holder under this id is held, it is answered again. 1 to 128 characters of `A-Z a-z 0-9 . _ : -`; use a new one for each new lease.
+ * @param waitSeconds Seconds to wait for conflicting leases to end, 0 to 60. Defaults to 0, which does not wait.
+ * @param requestId An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. A retry by the same holder returns the same lease while it is held. Use a new ID for each new lease.
  */
 data class AcquireLeaseRequest(
-    /* The repo the paths are in, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. It exists from its first lease. */
+    /* The repository that contains the paths, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. The first lease creates the repository.  */
     @param:JsonProperty("repo")
     @get:JsonProperty("repo")
     val repo: kotlin.String,
 
-    /* The files, and the folders, which end in `/`, to lease: 1 to 1000, none twice. A path is relative, with `/` between its segments, in Unicode's form NFC, at most 1024 characters and 1,024 bytes of UTF-8 long and 64 segments deep; no segment is empty, `.` or `..`, and it holds no backslash and no control character. Each path, and each folder it is in, counts twice its length and 64 more, and all together at most 4 MiB; 1000 paths of 150 characters and 14 segments stay below that.  */
+    /* The files and directories to lease, 1 to 1000, without duplicates. A directory ends in `/`. Each path must be relative, use `/` as its separator and be in Unicode NFC. It is limited to 1024 characters, 1,024 bytes of UTF-8 and 64 segments. Segments must not be empty, `.` or `..`, or contain backslashes or control characters. The total size is limited to 4 MiB, counting each path and each of its parent directories as twice its length plus 64. For example, 1000 paths of 150 characters and 14 segments fit.  */
     @param:JsonProperty("paths")
     @get:JsonProperty("paths")
     val paths: kotlin.collections.List<kotlin.String>,
 
-    /* The holder's label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Two programs of one principal that run at the same time need different labels.  */
+    /* The holder label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Concurrent clients with the same principal need different labels.  */
     @param:JsonProperty("holder")
     @get:JsonProperty("holder")
     val holder: kotlin.String,
@@ -59,12 +59,12 @@ data class AcquireLeaseRequest(
     @get:JsonProperty("ttl_seconds")
     val ttlSeconds: kotlin.Int? = null,
 
-    /* Seconds to wait for what stands in the way, 0 to 60. Defaults to 0, which does not wait. */
+    /* Seconds to wait for conflicting leases to end, 0 to 60. Defaults to 0, which does not wait. */
     @param:JsonProperty("wait_seconds")
     @get:JsonProperty("wait_seconds")
     val waitSeconds: kotlin.Int? = null,
 
-    /* Makes the call safe to repeat: while the lease given to this holder under this id is held, it is answered again. 1 to 128 characters of `A-Z a-z 0-9 . _ : -`; use a new one for each new lease.  */
+    /* An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. A retry by the same holder returns the same lease while it is held. Use a new ID for each new lease.  */
     @param:JsonProperty("request_id")
     @get:JsonProperty("request_id")
     val requestId: kotlin.String? = null

@@ -29,13 +29,13 @@ package dev.agwp.kotlin.models
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * The completions of one worker for the jobs of one queue that were taken with one kind of fault in their evidence.
+ * The accepted completions from one worker on one queue whose attestations had the same kind of defect.
  *
  * @param principal The principal of the caller.
- * @param worker The worker label the completions named.
- * @param kind Why a queue that requires attestations would refuse the evidence: `malformed` (not what its media type says), `over_limit` (more or longer than an Attestation is read), `not_a_statement` (another media type, or a DSSE envelope around another payload), `old_statement` (a Statement v0.1), `other_job`, `other_principal`, `other_subject`, `other_attempt` (it names another than the completion). One completion can have several, and counts with each. Later releases may add values.
- * @param completions How many there were. One that was repeated counts once, and one that was refused not at all.
- * @param lastAt When the latest was, by the database's clock.
+ * @param worker The worker label in the completions.
+ * @param kind Why a queue that requires attestations would reject the attestation: `malformed` (it does not match its media type), `over_limit` (it exceeds a parsing limit; see Attestation), `not_a_statement` (another media type, or a DSSE envelope with another payload), `old_statement` (a Statement v0.1), or `other_job`, `other_principal`, `other_subject` or `other_attempt` (that value does not match the completion). A completion with several defects is counted under each. Later releases may add values.
+ * @param completions How many completions had this defect. A retried completion counts once, and rejected completions are not counted.
+ * @param lastAt The time of the most recent occurrence, by the database clock.
  */
 data class AttestationFaults(
     /* The principal of the caller. */
@@ -43,22 +43,22 @@ data class AttestationFaults(
     @get:JsonProperty("principal")
     val principal: kotlin.String,
 
-    /* The worker label the completions named. */
+    /* The worker label in the completions. */
     @param:JsonProperty("worker")
     @get:JsonProperty("worker")
     val worker: kotlin.String,
 
-    /* Why a queue that requires attestations would refuse the evidence: `malformed` (not what its media type says), `over_limit` (more or longer than an Attestation is read), `not_a_statement` (another media type, or a DSSE envelope around another payload), `old_statement` (a Statement v0.1), `other_job`, `other_principal`, `other_subject`, `other_attempt` (it names another than the completion). One completion can have several, and counts with each. Later releases may add values.  */
+    /* Why a queue that requires attestations would reject the attestation: `malformed` (it does not match its media type), `over_limit` (it exceeds a parsing limit; see Attestation), `not_a_statement` (another media type, or a DSSE envelope with another payload), `old_statement` (a Statement v0.1), or `other_job`, `other_principal`, `other_subject` or `other_attempt` (that value does not match the completion). A completion with several defects is counted under each. Later releases may add values.  */
     @param:JsonProperty("kind")
     @get:JsonProperty("kind")
     val kind: kotlin.String,
 
-    /* How many there were. One that was repeated counts once, and one that was refused not at all. */
+    /* How many completions had this defect. A retried completion counts once, and rejected completions are not counted. */
     @param:JsonProperty("completions")
     @get:JsonProperty("completions")
     val completions: kotlin.Long,
 
-    /* When the latest was, by the database's clock. */
+    /* The time of the most recent occurrence, by the database clock. */
     @param:JsonProperty("last_at")
     @get:JsonProperty("last_at")
     val lastAt: java.time.OffsetDateTime

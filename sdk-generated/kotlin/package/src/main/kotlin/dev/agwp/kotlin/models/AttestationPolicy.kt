@@ -32,7 +32,7 @@ import com.fasterxml.jackson.annotation.JsonValue
 import kotlin.jvm.JvmStatic
 
 /**
- * What a completion of a job of a queue must carry.
+ * The attestation that a queue requires on completions.
  *
  * Values: NONE,REQUIRED,SIGNED
  */

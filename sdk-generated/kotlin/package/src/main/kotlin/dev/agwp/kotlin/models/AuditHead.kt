@@ -29,36 +29,36 @@ package dev.agwp.kotlin.models
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * How far the audit log is sealed.
+ * The last sealed position of the audit log.
  *
- * @param seq How many events are sealed, which is the `seq` of the last, 0 to 9007199254740991.
- * @param chainHash The `chain_hash` of the last event, `sha256:<hex>`; 32 bytes of 0 while there is none.
- * @param sealedAt When the last event was sealed, by the database's clock. Absent while there is none.
- * @param unsealedAgeSeconds Whole seconds since the oldest event that is not sealed yet was written. Absent when every event is sealed.
- * @param checkpoint The head as a checkpoint of C2SP, a note signed with Ed25519: the lines origin, `seq`, hash in base64, none, signature. Absent when the server has no key to sign it.
+ * @param seq The `seq` of the last sealed event, which equals the number of sealed events, 0 to 9007199254740991.
+ * @param chainHash The `chain_hash` of the last event, as `sha256:<hex>`. The hash is 32 zero bytes if the log is empty.
+ * @param sealedAt When the last event was sealed, by the database clock. Absent if the log is empty.
+ * @param unsealedAgeSeconds The age of the oldest unsealed event in seconds. Absent if every event is sealed.
+ * @param checkpoint The head as a C2SP checkpoint, a note signed with Ed25519. Its lines are the origin, `seq`, the base64 hash, a blank line and the signature. Absent if the server has no signing key.
  */
 data class AuditHead(
-    /* How many events are sealed, which is the `seq` of the last, 0 to 9007199254740991. */
+    /* The `seq` of the last sealed event, which equals the number of sealed events, 0 to 9007199254740991. */
     @param:JsonProperty("seq")
     @get:JsonProperty("seq")
     val seq: kotlin.Long,
 
-    /* The `chain_hash` of the last event, `sha256:<hex>`; 32 bytes of 0 while there is none. */
+    /* The `chain_hash` of the last event, as `sha256:<hex>`. The hash is 32 zero bytes if the log is empty. */
     @param:JsonProperty("chain_hash")
     @get:JsonProperty("chain_hash")
     val chainHash: kotlin.String,
 
-    /* When the last event was sealed, by the database's clock. Absent while there is none. */
+    /* When the last event was sealed, by the database clock. Absent if the log is empty. */
     @param:JsonProperty("sealed_at")
     @get:JsonProperty("sealed_at")
     val sealedAt: java.time.OffsetDateTime? = null,
 
-    /* Whole seconds since the oldest event that is not sealed yet was written. Absent when every event is sealed. */
+    /* The age of the oldest unsealed event in seconds. Absent if every event is sealed. */
     @param:JsonProperty("unsealed_age_seconds")
     @get:JsonProperty("unsealed_age_seconds")
     val unsealedAgeSeconds: kotlin.Long? = null,
 
-    /* The head as a checkpoint of C2SP, a note signed with Ed25519: the lines origin, `seq`, hash in base64, none, signature. Absent when the server has no key to sign it.  */
+    /* The head as a C2SP checkpoint, a note signed with Ed25519. Its lines are the origin, `seq`, the base64 hash, a blank line and the signature. Absent if the server has no signing key.  */
     @param:JsonProperty("checkpoint")
     @get:JsonProperty("checkpoint")
     val checkpoint: kotlin.String? = null

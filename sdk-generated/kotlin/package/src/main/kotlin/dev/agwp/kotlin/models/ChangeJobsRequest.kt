@@ -30,29 +30,29 @@ import dev.agwp.kotlin.models.JobChangeKind
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * What to do to which jobs. A job is changed when all that is said of it is so; something must be said.
+ * A bulk action and its filters. At least one filter is required, and a job must match all filters.
  *
- * @param change `cancel` ends queued and claimed jobs, `retry` puts dead and cancelled ones back on their queues, `release` takes claimed ones from their holders without using up an attempt, `move` gives queued ones the `priority` and the `run_at` of the request.
- * @param queue Only jobs of this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+ * @param change The action. `cancel` cancels queued and claimed jobs. `retry` requeues dead and cancelled jobs. `release` requeues claimed jobs without using an attempt. `move` sets the `priority` and `run_at` of queued jobs.
+ * @param queue Only jobs in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
  * @param labels Only jobs with all of these labels, 16 at most, each 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ = + -`.
- * @param worker Only jobs whose `claimed_by` is this worker, so none that was queued again or cancelled since. By the label that it gave, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+ * @param worker Only jobs whose `claimed_by` has this worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Jobs that have since been requeued or cancelled do not match.
  * @param errorReason Only jobs whose `last_error` has this reason, 1 to 256 characters.
- * @param text Only jobs whose summary or last error contains this text, 1 to 256 characters; A to Z in either case.
- * @param createdAfter Only jobs that were enqueued at this time or later.
- * @param createdBefore Only jobs that were enqueued before this time.
- * @param priority The new priority for `move`, -2147483648 to 2147483647. Left as it was when not given.
- * @param runAt The new time for `move` before which the jobs are not claimed. Left as it was when not given.
- * @param dryRun True changes nothing and only counts the jobs. Defaults to false.
- * @param requestId Makes the call safe to repeat, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
- * @param state Only jobs in this state, 1 to 16 characters: one of the states that `change` is for, such as `dead` for `retry`.
+ * @param text Only jobs whose summary or last error contains this string, 1 to 256 characters. Matching is case-insensitive for ASCII letters.
+ * @param createdAfter Only jobs enqueued at this time or later.
+ * @param createdBefore Only jobs enqueued before this time.
+ * @param priority The new priority for `move`, -2147483648 to 2147483647. Unchanged if omitted.
+ * @param runAt The new earliest claim time for `move`. Unchanged if omitted.
+ * @param dryRun If true, counts the matching jobs and changes nothing. Defaults to false.
+ * @param requestId An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+ * @param state Only jobs in this state, 1 to 16 characters. Must be a state that `change` applies to, such as `dead` for `retry`.
  */
 data class ChangeJobsRequest(
-    /* `cancel` ends queued and claimed jobs, `retry` puts dead and cancelled ones back on their queues, `release` takes claimed ones from their holders without using up an attempt, `move` gives queued ones the `priority` and the `run_at` of the request.  */
+    /* The action. `cancel` cancels queued and claimed jobs. `retry` requeues dead and cancelled jobs. `release` requeues claimed jobs without using an attempt. `move` sets the `priority` and `run_at` of queued jobs.  */
     @param:JsonProperty("change")
     @get:JsonProperty("change")
     val change: JobChangeKind,
 
-    /* Only jobs of this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. */
+    /* Only jobs in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. */
     @param:JsonProperty("queue")
     @get:JsonProperty("queue")
     val queue: kotlin.String? = null,
@@ -62,7 +62,7 @@ data class ChangeJobsRequest(
     @get:JsonProperty("labels")
     val labels: kotlin.collections.List<kotlin.String>? = null,
 
-    /* Only jobs whose `claimed_by` is this worker, so none that was queued again or cancelled since. By the label that it gave, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.  */
+    /* Only jobs whose `claimed_by` has this worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Jobs that have since been requeued or cancelled do not match.  */
     @param:JsonProperty("worker")
     @get:JsonProperty("worker")
     val worker: kotlin.String? = null,
@@ -72,42 +72,42 @@ data class ChangeJobsRequest(
     @get:JsonProperty("error_reason")
     val errorReason: kotlin.String? = null,
 
-    /* Only jobs whose summary or last error contains this text, 1 to 256 characters; A to Z in either case. */
+    /* Only jobs whose summary or last error contains this string, 1 to 256 characters. Matching is case-insensitive for ASCII letters.  */
     @param:JsonProperty("text")
     @get:JsonProperty("text")
     val text: kotlin.String? = null,
 
-    /* Only jobs that were enqueued at this time or later. */
+    /* Only jobs enqueued at this time or later. */
     @param:JsonProperty("created_after")
     @get:JsonProperty("created_after")
     val createdAfter: java.time.OffsetDateTime? = null,
 
-    /* Only jobs that were enqueued before this time. */
+    /* Only jobs enqueued before this time. */
     @param:JsonProperty("created_before")
     @get:JsonProperty("created_before")
     val createdBefore: java.time.OffsetDateTime? = null,
 
-    /* The new priority for `move`, -2147483648 to 2147483647. Left as it was when not given. */
+    /* The new priority for `move`, -2147483648 to 2147483647. Unchanged if omitted. */
     @param:JsonProperty("priority")
     @get:JsonProperty("priority")
     val priority: kotlin.Int? = null,
 
-    /* The new time for `move` before which the jobs are not claimed. Left as it was when not given. */
+    /* The new earliest claim time for `move`. Unchanged if omitted. */
     @param:JsonProperty("run_at")
     @get:JsonProperty("run_at")
     val runAt: java.time.OffsetDateTime? = null,
 
-    /* True changes nothing and only counts the jobs. Defaults to false. */
+    /* If true, counts the matching jobs and changes nothing. Defaults to false. */
     @param:JsonProperty("dry_run")
     @get:JsonProperty("dry_run")
     val dryRun: kotlin.Boolean? = null,
 
-    /* Makes the call safe to repeat, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. */
+    /* An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. */
     @param:JsonProperty("request_id")
     @get:JsonProperty("request_id")
     val requestId: kotlin.String? = null,
 
-    /* Only jobs in this state, 1 to 16 characters: one of the states that `change` is for, such as `dead` for `retry`. */
+    /* Only jobs in this state, 1 to 16 characters. Must be a state that `change` applies to, such as `dead` for `retry`. */
     @param:JsonProperty("state")
     @get:JsonProperty("state")
     val state: kotlin.String? = null

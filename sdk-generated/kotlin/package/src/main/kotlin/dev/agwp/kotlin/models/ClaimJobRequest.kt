@@ -29,14 +29,14 @@ package dev.agwp.kotlin.models
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * What a worker is ready to do.
+ * A worker's request for jobs.
  *
  * @param queues The queues to claim from: 1 to 32 names, each 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Their order does not matter.
- * @param worker The worker's label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Two workers of one principal that run at the same time need different labels.
- * @param leaseSeconds Seconds the claim is held unless a heartbeat renews it, 1 to 86400. Defaults to 60.
+ * @param worker The worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Concurrent workers with the same principal need different labels.
+ * @param leaseSeconds The lease duration in seconds, 1 to 86400. Heartbeats extend the lease. Defaults to 60.
  * @param waitSeconds Seconds to wait for a job when none is claimable, 0 to 60. Defaults to 0, which does not wait.
- * @param maxJobs How many jobs to claim at most, 1 to 100; fewer are given once their payloads take 8 MiB together, or less while the server is short of memory, and where jobs with one `concurrency_key` follow each other. Defaults to 1.
- * @param requestId Makes the call safe to repeat: while jobs claimed by this holder under this id are held, they are answered again. 1 to 128 characters of `A-Z a-z 0-9 . _ : -`; use a new one for each new claim. Since 1.8.0 a repeat that says `wait_seconds` 0 also ends the wait of the first: send one when you give up a claim that waits, since a proxy may hide that you have hung up. A repeat that comes before the first is committed may find no job; those of the first then stay claimed until their leases run out.
+ * @param maxJobs The maximum number of jobs to claim, 1 to 100. Fewer are returned once their payloads total 8 MiB (less if the server is low on memory), or if consecutive jobs share a `concurrency_key`. Defaults to 1.
+ * @param requestId An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder returns the same jobs while they are still held. Since 1.8.0 a retry with `wait_seconds` 0 also ends the original call's wait. Send one when you abandon a long poll, because a proxy can hide the disconnect. A retry that arrives before the original call commits may return no jobs; the original call's jobs then stay claimed until their leases expire.
  */
 data class ClaimJobRequest(
     /* The queues to claim from: 1 to 32 names, each 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Their order does not matter.  */
@@ -44,12 +44,12 @@ data class ClaimJobRequest(
     @get:JsonProperty("queues")
     val queues: kotlin.collections.List<kotlin.String>,
 
-    /* The worker's label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Two workers of one principal that run at the same time need different labels.  */
+    /* The worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Concurrent workers with the same principal need different labels.  */
     @param:JsonProperty("worker")
     @get:JsonProperty("worker")
     val worker: kotlin.String,
 
-    /* Seconds the claim is held unless a heartbeat renews it, 1 to 86400. Defaults to 60. */
+    /* The lease duration in seconds, 1 to 86400. Heartbeats extend the lease. Defaults to 60. */
     @param:JsonProperty("lease_seconds")
     @get:JsonProperty("lease_seconds")
     val leaseSeconds: kotlin.Int? = null,
@@ -59,12 +59,12 @@ data class ClaimJobRequest(
     @get:JsonProperty("wait_seconds")
     val waitSeconds: kotlin.Int? = null,
 
-    /* How many jobs to claim at most, 1 to 100; fewer are given once their payloads take 8 MiB together, or less while the server is short of memory, and where jobs with one `concurrency_key` follow each other. Defaults to 1.  */
+    /* The maximum number of jobs to claim, 1 to 100. Fewer are returned once their payloads total 8 MiB (less if the server is low on memory), or if consecutive jobs share a `concurrency_key`. Defaults to 1.  */
     @param:JsonProperty("max_jobs")
     @get:JsonProperty("max_jobs")
     val maxJobs: kotlin.Int? = null,
 
-    /* Makes the call safe to repeat: while jobs claimed by this holder under this id are held, they are answered again. 1 to 128 characters of `A-Z a-z 0-9 . _ : -`; use a new one for each new claim. Since 1.8.0 a repeat that says `wait_seconds` 0 also ends the wait of the first: send one when you give up a claim that waits, since a proxy may hide that you have hung up. A repeat that comes before the first is committed may find no job; those of the first then stay claimed until their leases run out.  */
+    /* An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder returns the same jobs while they are still held. Since 1.8.0 a retry with `wait_seconds` 0 also ends the original call's wait. Send one when you abandon a long poll, because a proxy can hide the disconnect. A retry that arrives before the original call commits may return no jobs; the original call's jobs then stay claimed until their leases expire.  */
     @param:JsonProperty("request_id")
     @get:JsonProperty("request_id")
     val requestId: kotlin.String? = null

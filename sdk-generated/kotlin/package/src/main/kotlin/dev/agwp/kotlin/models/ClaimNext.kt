@@ -29,11 +29,11 @@ package dev.agwp.kotlin.models
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * What a worker is ready to do next.
+ * A request to claim the worker's next job.
  *
  * @param queues The queues to claim from: 1 to 32 names, each 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Their order does not matter.
- * @param leaseSeconds Seconds the claim is held unless a heartbeat renews it, 1 to 86400. Defaults to 60.
- * @param requestId Names the claim, so that its job is found when the answer was lost: a completion that is repeated is answered with it while it is held, and so is claimJob with the same worker and this id, which is the way after a lost answer of failJob. A repeat without an id, or with another one, claims nothing. 1 to 128 characters of `A-Z a-z 0-9 . _ : -`; use a new one for each new claim, also within one batch: two with the same id are given the same job.
+ * @param leaseSeconds The lease duration in seconds, 1 to 86400. Heartbeats extend the lease. Defaults to 60.
+ * @param requestId An idempotency key for recovering the claimed job if the response is lost, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. While the job is held, a retried completion returns it again. So does claimJob with the same worker and ID, which is how to recover from a lost failJob response. A retry with no ID or a different ID claims nothing. Use a new ID for each new claim, even within a batch, because entries with the same ID receive the same job.
  */
 data class ClaimNext(
     /* The queues to claim from: 1 to 32 names, each 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Their order does not matter.  */
@@ -41,12 +41,12 @@ data class ClaimNext(
     @get:JsonProperty("queues")
     val queues: kotlin.collections.List<kotlin.String>,
 
-    /* Seconds the claim is held unless a heartbeat renews it, 1 to 86400. Defaults to 60. */
+    /* The lease duration in seconds, 1 to 86400. Heartbeats extend the lease. Defaults to 60. */
     @param:JsonProperty("lease_seconds")
     @get:JsonProperty("lease_seconds")
     val leaseSeconds: kotlin.Int? = null,
 
-    /* Names the claim, so that its job is found when the answer was lost: a completion that is repeated is answered with it while it is held, and so is claimJob with the same worker and this id, which is the way after a lost answer of failJob. A repeat without an id, or with another one, claims nothing. 1 to 128 characters of `A-Z a-z 0-9 . _ : -`; use a new one for each new claim, also within one batch: two with the same id are given the same job.  */
+    /* An idempotency key for recovering the claimed job if the response is lost, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. While the job is held, a retried completion returns it again. So does claimJob with the same worker and ID, which is how to recover from a lost failJob response. A retry with no ID or a different ID claims nothing. Use a new ID for each new claim, even within a batch, because entries with the same ID receive the same job.  */
     @param:JsonProperty("request_id")
     @get:JsonProperty("request_id")
     val requestId: kotlin.String? = null

@@ -30,12 +30,12 @@ import dev.agwp.kotlin.models.JobCompletion
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * Verdicts of holders.
+ * A batch of completions.
  *
- * @param completions The calls, 1 to 100, each for another job.
+ * @param completions The entries, 1 to 100, each for a different job.
  */
 data class CompleteJobsRequest(
-    /* The calls, 1 to 100, each for another job. */
+    /* The entries, 1 to 100, each for a different job. */
     @param:JsonProperty("completions")
     @get:JsonProperty("completions")
     val completions: kotlin.collections.List<JobCompletion>

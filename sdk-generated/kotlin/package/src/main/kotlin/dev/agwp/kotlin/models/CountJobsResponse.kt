@@ -30,18 +30,18 @@ import dev.agwp.kotlin.models.JobGroup
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * How many of the jobs that one page looked at are in each group.
+ * Counts by group for the jobs scanned in one page.
  *
- * @param groups The groups, the largest first. The next page may have the same again.
- * @param nextPageToken Send it as `page_token` to count older jobs. Absent on the last page.
+ * @param groups The groups, largest first. The same group can appear on several pages.
+ * @param nextPageToken Pass this value as `page_token` to count older jobs. Absent on the last page.
  */
 data class CountJobsResponse(
-    /* The groups, the largest first. The next page may have the same again. */
+    /* The groups, largest first. The same group can appear on several pages. */
     @param:JsonProperty("groups")
     @get:JsonProperty("groups")
     val groups: kotlin.collections.List<JobGroup>,
 
-    /* Send it as `page_token` to count older jobs. Absent on the last page. */
+    /* Pass this value as `page_token` to count older jobs. Absent on the last page. */
     @param:JsonProperty("next_page_token")
     @get:JsonProperty("next_page_token")
     val nextPageToken: kotlin.String? = null

@@ -32,7 +32,7 @@ import com.fasterxml.jackson.annotation.JsonValue
 import kotlin.jvm.JvmStatic
 
 /**
- * What becomes of a job when one that it comes after does not pass.
+ * The action when a job's dependency does not pass.
  *
  * Values: CANCEL,KEEP,RUN
  */

@@ -30,108 +30,108 @@ import dev.agwp.kotlin.models.DependencyFailure
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * A job to be done.
+ * A job to enqueue.
  *
- * @param queue The queue to put the job on, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
- * @param payload What the worker is to do: a JSON object, at most 256 KiB as UTF-8 JSON, nested at most 64 deep. Defaults to the empty object. In Protobuf the UTF-8 bytes of the JSON object.
- * @param priority Jobs with a higher priority are claimed first, -2147483648 to 2147483647. Defaults to 0.
- * @param runAt Not to be claimed before this time, by the database's clock; years 1 to 9999. Defaults to now.
- * @param maxAttempts How many attempts may be used up before the job ends as `dead`, 1 to 1000000. Defaults to 5, unless its queue says otherwise.
- * @param uniqueKey Makes the call safe to repeat: while a job of the same queue and key has not ended, it is answered instead. 1 to 256 characters.
- * @param subjectDigest What is to be validated, as `sha256:` and 64 lower-case hex digits.
- * @param concurrencyKey Of the jobs of a queue with the same key only one is claimed at a time, or as many as the queue's `concurrency_limit_per_key` says. The others wait, and hold up no job that stands behind them. 1 to 256 characters.
- * @param traceparent The trace that the job belongs to, in the form of the header `traceparent` of W3C Trace Context. Left out, it is that header of the call, where there is one; else a server that sends traces gives the job that of the call.
- * @param labels Names to find the job by with listJobs, such as `commit=9f86d08` or `nightly`: up to 16, each of 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ = + -`.
- * @param retryDelaySeconds How many seconds the job waits for its second attempt, 1 to 86400, doubled with each further one. Left out, it is as its queue says (UpdateQueueRequest).
- * @param retryDelayMaxSeconds To how many seconds `retry_delay_seconds`, which must be given too and not be greater, grows at most: 1 to 86400; the same for both is the same delay each time. Left out, it is an hour, or `retry_delay_seconds` where that is more.
- * @param nonRetryableReasons The job ends as `dead` at once when it fails for one of these reasons, separated by commas, at most 4096 characters; empty for none. Left out, they are those of its queue.
- * @param name What the job is called in a graph: other jobs of the same enqueueJobs name it so in `after`, and none of them may have the same. 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
- * @param after The job stays `queued`, and no claim takes it, until all of these have succeeded with the outcome `passed`: up to 100, each the `job_id` of a stored job or the `name` of one in the same call, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. One that there is not, or a cycle, is refused.  A server before 1.7.0 ignores this and lets the job be claimed at once: the job that it answers has no `after`.
- * @param onDependencyFailure What becomes of the job when one of `after` ends in another way: `cancel` ends it as `cancelled`, with the reason `dependency_failed` in `last_error`; `keep` lets it wait, as for a retry of that one; `run` lets it be claimed all the same once all have ended. Defaults to cancel.
- * @param retryJitterPercent By up to how many percent, at random, the delay after a failure is shorter, so that jobs which failed together do not come back together: 0 to 100; 0 is the exact delay. Left out, it is as its queue says.
+ * @param queue The destination queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+ * @param payload The input for the worker: a JSON object of at most 256 KiB in UTF-8, nested at most 64 levels deep. Defaults to the empty object. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
+ * @param priority The priority, -2147483648 to 2147483647. Jobs with a higher priority are claimed first. Defaults to 0.
+ * @param runAt The earliest time at which the job can be claimed, by the database clock, in the years 1 to 9999. Defaults to now.
+ * @param maxAttempts How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, unless the queue sets another default.
+ * @param uniqueKey A deduplication key that makes the call idempotent, 1 to 256 characters. If an unfinished job has the same queue and key, that job is returned instead.
+ * @param subjectDigest The digest of the artifact to validate, as `sha256:` followed by 64 lower-case hex digits.
+ * @param concurrencyKey A key that limits concurrency, 1 to 256 characters. Jobs in the queue that share the key are claimed one at a time, or up to the queue's `concurrency_limit_per_key`. Jobs that are waiting on their key do not block other jobs.
+ * @param traceparent The job's trace, in W3C Trace Context `traceparent` format. If omitted, the request header of that name is used. If the header is also missing, a server that exports traces uses its own trace of the request.
+ * @param labels Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ = + -`.
+ * @param retryDelaySeconds The delay in seconds before the second attempt, 1 to 86400. The delay doubles with each further attempt. If omitted, the queue's setting applies (see UpdateQueueRequest).
+ * @param retryDelayMaxSeconds The maximum retry delay in seconds, 1 to 86400. Requires `retry_delay_seconds` and must not be less than it. Set both to the same value for a constant delay. If omitted, the maximum is one hour or `retry_delay_seconds`, whichever is greater.
+ * @param nonRetryableReasons Comma-separated failure reasons that make the job `dead` immediately, at most 4096 characters. An empty string means none. If omitted, the queue's setting applies.
+ * @param name The name by which other jobs in the same enqueueJobs call refer to this job in `after`, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Must be unique within the call.
+ * @param after Up to 100 dependencies. The job stays `queued` and cannot be claimed until all of them have succeeded with the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.  A server before 1.7.0 ignores this field, makes the job claimable immediately and returns it without `after`.
+ * @param onDependencyFailure The action when a dependency in `after` finishes without passing. `cancel` marks this job `cancelled`, with the reason `dependency_failed` in `last_error`. `keep` leaves it waiting, so that the dependency can be retried. `run` makes it claimable once all dependencies have finished. Defaults to cancel.
+ * @param retryJitterPercent The maximum percentage by which the retry delay after a failure is randomly shortened, 0 to 100. Jitter spreads out the retries of jobs that failed together; 0 disables it. If omitted, the queue's setting applies.
  */
 data class EnqueueJobRequest(
-    /* The queue to put the job on, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. */
+    /* The destination queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. */
     @param:JsonProperty("queue")
     @get:JsonProperty("queue")
     val queue: kotlin.String,
 
-    /* What the worker is to do: a JSON object, at most 256 KiB as UTF-8 JSON, nested at most 64 deep. Defaults to the empty object. In Protobuf the UTF-8 bytes of the JSON object.  */
+    /* The input for the worker: a JSON object of at most 256 KiB in UTF-8, nested at most 64 levels deep. Defaults to the empty object. In Protobuf, this field contains the UTF-8 bytes of the JSON object.  */
     @param:JsonProperty("payload")
     @get:JsonProperty("payload")
     val payload: kotlin.collections.Map<kotlin.String, kotlin.Any>? = null,
 
-    /* Jobs with a higher priority are claimed first, -2147483648 to 2147483647. Defaults to 0. */
+    /* The priority, -2147483648 to 2147483647. Jobs with a higher priority are claimed first. Defaults to 0. */
     @param:JsonProperty("priority")
     @get:JsonProperty("priority")
     val priority: kotlin.Int? = null,
 
-    /* Not to be claimed before this time, by the database's clock; years 1 to 9999. Defaults to now. */
+    /* The earliest time at which the job can be claimed, by the database clock, in the years 1 to 9999. Defaults to now. */
     @param:JsonProperty("run_at")
     @get:JsonProperty("run_at")
     val runAt: java.time.OffsetDateTime? = null,
 
-    /* How many attempts may be used up before the job ends as `dead`, 1 to 1000000. Defaults to 5, unless its queue says otherwise. */
+    /* How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, unless the queue sets another default.  */
     @param:JsonProperty("max_attempts")
     @get:JsonProperty("max_attempts")
     val maxAttempts: kotlin.Long? = null,
 
-    /* Makes the call safe to repeat: while a job of the same queue and key has not ended, it is answered instead. 1 to 256 characters.  */
+    /* A deduplication key that makes the call idempotent, 1 to 256 characters. If an unfinished job has the same queue and key, that job is returned instead.  */
     @param:JsonProperty("unique_key")
     @get:JsonProperty("unique_key")
     val uniqueKey: kotlin.String? = null,
 
-    /* What is to be validated, as `sha256:` and 64 lower-case hex digits. */
+    /* The digest of the artifact to validate, as `sha256:` followed by 64 lower-case hex digits. */
     @param:JsonProperty("subject_digest")
     @get:JsonProperty("subject_digest")
     val subjectDigest: kotlin.String? = null,
 
-    /* Of the jobs of a queue with the same key only one is claimed at a time, or as many as the queue's `concurrency_limit_per_key` says. The others wait, and hold up no job that stands behind them. 1 to 256 characters.  */
+    /* A key that limits concurrency, 1 to 256 characters. Jobs in the queue that share the key are claimed one at a time, or up to the queue's `concurrency_limit_per_key`. Jobs that are waiting on their key do not block other jobs.  */
     @param:JsonProperty("concurrency_key")
     @get:JsonProperty("concurrency_key")
     val concurrencyKey: kotlin.String? = null,
 
-    /* The trace that the job belongs to, in the form of the header `traceparent` of W3C Trace Context. Left out, it is that header of the call, where there is one; else a server that sends traces gives the job that of the call.  */
+    /* The job's trace, in W3C Trace Context `traceparent` format. If omitted, the request header of that name is used. If the header is also missing, a server that exports traces uses its own trace of the request.  */
     @param:JsonProperty("traceparent")
     @get:JsonProperty("traceparent")
     val traceparent: kotlin.String? = null,
 
-    /* Names to find the job by with listJobs, such as `commit=9f86d08` or `nightly`: up to 16, each of 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ = + -`.  */
+    /* Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ = + -`.  */
     @param:JsonProperty("labels")
     @get:JsonProperty("labels")
     val labels: kotlin.collections.List<kotlin.String>? = null,
 
-    /* How many seconds the job waits for its second attempt, 1 to 86400, doubled with each further one. Left out, it is as its queue says (UpdateQueueRequest).  */
+    /* The delay in seconds before the second attempt, 1 to 86400. The delay doubles with each further attempt. If omitted, the queue's setting applies (see UpdateQueueRequest).  */
     @param:JsonProperty("retry_delay_seconds")
     @get:JsonProperty("retry_delay_seconds")
     val retryDelaySeconds: kotlin.Int? = null,
 
-    /* To how many seconds `retry_delay_seconds`, which must be given too and not be greater, grows at most: 1 to 86400; the same for both is the same delay each time. Left out, it is an hour, or `retry_delay_seconds` where that is more.  */
+    /* The maximum retry delay in seconds, 1 to 86400. Requires `retry_delay_seconds` and must not be less than it. Set both to the same value for a constant delay. If omitted, the maximum is one hour or `retry_delay_seconds`, whichever is greater.  */
     @param:JsonProperty("retry_delay_max_seconds")
     @get:JsonProperty("retry_delay_max_seconds")
     val retryDelayMaxSeconds: kotlin.Int? = null,
 
-    /* The job ends as `dead` at once when it fails for one of these reasons, separated by commas, at most 4096 characters; empty for none. Left out, they are those of its queue.  */
+    /* Comma-separated failure reasons that make the job `dead` immediately, at most 4096 characters. An empty string means none. If omitted, the queue's setting applies.  */
     @param:JsonProperty("non_retryable_reasons")
     @get:JsonProperty("non_retryable_reasons")
     val nonRetryableReasons: kotlin.String? = null,
 
-    /* What the job is called in a graph: other jobs of the same enqueueJobs name it so in `after`, and none of them may have the same. 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.  */
+    /* The name by which other jobs in the same enqueueJobs call refer to this job in `after`, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Must be unique within the call.  */
     @param:JsonProperty("name")
     @get:JsonProperty("name")
     val name: kotlin.String? = null,
 
-    /* The job stays `queued`, and no claim takes it, until all of these have succeeded with the outcome `passed`: up to 100, each the `job_id` of a stored job or the `name` of one in the same call, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. One that there is not, or a cycle, is refused.  A server before 1.7.0 ignores this and lets the job be claimed at once: the job that it answers has no `after`.  */
+    /* Up to 100 dependencies. The job stays `queued` and cannot be claimed until all of them have succeeded with the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.  A server before 1.7.0 ignores this field, makes the job claimable immediately and returns it without `after`.  */
     @param:JsonProperty("after")
     @get:JsonProperty("after")
     val after: kotlin.collections.List<kotlin.String>? = null,
 
-    /* What becomes of the job when one of `after` ends in another way: `cancel` ends it as `cancelled`, with the reason `dependency_failed` in `last_error`; `keep` lets it wait, as for a retry of that one; `run` lets it be claimed all the same once all have ended. Defaults to cancel.  */
+    /* The action when a dependency in `after` finishes without passing. `cancel` marks this job `cancelled`, with the reason `dependency_failed` in `last_error`. `keep` leaves it waiting, so that the dependency can be retried. `run` makes it claimable once all dependencies have finished. Defaults to cancel.  */
     @param:JsonProperty("on_dependency_failure")
     @get:JsonProperty("on_dependency_failure")
     val onDependencyFailure: DependencyFailure? = null,
 
-    /* By up to how many percent, at random, the delay after a failure is shorter, so that jobs which failed together do not come back together: 0 to 100; 0 is the exact delay. Left out, it is as its queue says.  */
+    /* The maximum percentage by which the retry delay after a failure is randomly shortened, 0 to 100. Jitter spreads out the retries of jobs that failed together; 0 disables it. If omitted, the queue's setting applies.  */
     @param:JsonProperty("retry_jitter_percent")
     @get:JsonProperty("retry_jitter_percent")
     val retryJitterPercent: kotlin.Int? = null

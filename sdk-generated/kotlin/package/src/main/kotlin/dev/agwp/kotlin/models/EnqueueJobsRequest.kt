@@ -30,7 +30,7 @@ import dev.agwp.kotlin.models.EnqueueJobRequest
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * Jobs that are stored together or not at all.
+ * A batch of jobs to enqueue atomically.
  *
  * @param jobs The jobs, 1 to 1000.
  */

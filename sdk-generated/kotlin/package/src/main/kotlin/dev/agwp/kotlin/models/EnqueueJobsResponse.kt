@@ -32,10 +32,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
 /**
  * The stored jobs.
  *
- * @param jobs One job for each request, in its order.
+ * @param jobs One job per entry, in request order.
  */
 data class EnqueueJobsResponse(
-    /* One job for each request, in its order. */
+    /* One job per entry, in request order. */
     @param:JsonProperty("jobs")
     @get:JsonProperty("jobs")
     val jobs: kotlin.collections.List<Job>

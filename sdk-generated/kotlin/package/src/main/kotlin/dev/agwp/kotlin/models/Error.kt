@@ -30,7 +30,7 @@ import dev.agwp.kotlin.models.FieldError
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * What a `Problem` says, where there is no HTTP answer of its own to say it: in Protobuf, and for one call of many.
+ * The equivalent of `Problem` for Protobuf responses and for individual batch entries.
  *
  * @param code As in `Problem`.
  * @param detail As in `Problem`.

@@ -30,12 +30,12 @@ import dev.agwp.kotlin.models.JobFailure
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * Attempts that holders give up.
+ * A batch of failed attempts.
  *
- * @param failures The calls, 1 to 100, each for another job.
+ * @param failures The entries, 1 to 100, each for a different job.
  */
 data class FailJobsRequest(
-    /* The calls, 1 to 100, each for another job. */
+    /* The entries, 1 to 100, each for a different job. */
     @param:JsonProperty("failures")
     @get:JsonProperty("failures")
     val failures: kotlin.collections.List<JobFailure>

@@ -29,18 +29,18 @@ package dev.agwp.kotlin.models
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * A field at fault.
+ * A validation error for one field.
  *
- * @param `field` The field as the request names it, for example `jobs[3].queue`.
- * @param message What it must be.
+ * @param `field` The path of the field in the request, for example `jobs[3].queue`.
+ * @param message The rule that the value violates.
  */
 data class FieldError(
-    /* The field as the request names it, for example `jobs[3].queue`. */
+    /* The path of the field in the request, for example `jobs[3].queue`. */
     @param:JsonProperty("field")
     @get:JsonProperty("field")
     val `field`: kotlin.String,
 
-    /* What it must be. */
+    /* The rule that the value violates. */
     @param:JsonProperty("message")
     @get:JsonProperty("message")
     val message: kotlin.String

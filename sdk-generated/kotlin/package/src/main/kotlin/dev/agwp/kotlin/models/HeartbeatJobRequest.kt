@@ -29,42 +29,42 @@ package dev.agwp.kotlin.models
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * A sign of life of the holder.
+ * A heartbeat from the job's holder.
  *
- * @param worker The label the job was claimed with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
- * @param leaseSeconds Seconds the claim is held from now on, 1 to 86400. Defaults to 60.
- * @param progress Percent done, 0 to 100. Left as it was when not given.
- * @param statusMessage What the worker is doing, for people, at most 4096 characters. Left as it was when not given.
- * @param fencingToken The claim this call belongs to: the job's `attempts` as claimJob answered it, 1 to 4294967295. The call is applied only while that claim is the current one; otherwise it is refused with `not_found`, and changes nothing. Not given, or 0: only the worker's name is checked, or the call is refused with `failed_precondition` where the token is required. A decimal string of the number is read as the number.
- * @param omitPayload True leaves `payload` out of the job that is answered: its holder has it, and it may be 256 KiB. Defaults to false. An older server answers it all the same.
+ * @param worker The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+ * @param leaseSeconds The new lease duration in seconds from now, 1 to 86400. Defaults to 60.
+ * @param progress Percent complete, 0 to 100. Unchanged if omitted.
+ * @param statusMessage A human-readable status, at most 4096 characters. Unchanged if omitted.
+ * @param fencingToken The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
+ * @param omitPayload If true, the response omits `payload`, which the holder already has and which can be 256 KiB. Defaults to false. Older servers always return the payload.
  */
 data class HeartbeatJobRequest(
-    /* The label the job was claimed with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. */
+    /* The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. */
     @param:JsonProperty("worker")
     @get:JsonProperty("worker")
     val worker: kotlin.String,
 
-    /* Seconds the claim is held from now on, 1 to 86400. Defaults to 60. */
+    /* The new lease duration in seconds from now, 1 to 86400. Defaults to 60. */
     @param:JsonProperty("lease_seconds")
     @get:JsonProperty("lease_seconds")
     val leaseSeconds: kotlin.Int? = null,
 
-    /* Percent done, 0 to 100. Left as it was when not given. */
+    /* Percent complete, 0 to 100. Unchanged if omitted. */
     @param:JsonProperty("progress")
     @get:JsonProperty("progress")
     val progress: kotlin.Int? = null,
 
-    /* What the worker is doing, for people, at most 4096 characters. Left as it was when not given. */
+    /* A human-readable status, at most 4096 characters. Unchanged if omitted. */
     @param:JsonProperty("status_message")
     @get:JsonProperty("status_message")
     val statusMessage: kotlin.String? = null,
 
-    /* The claim this call belongs to: the job's `attempts` as claimJob answered it, 1 to 4294967295. The call is applied only while that claim is the current one; otherwise it is refused with `not_found`, and changes nothing. Not given, or 0: only the worker's name is checked, or the call is refused with `failed_precondition` where the token is required. A decimal string of the number is read as the number.  */
+    /* The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.  */
     @param:JsonProperty("fencing_token")
     @get:JsonProperty("fencing_token")
     val fencingToken: kotlin.Long? = null,
 
-    /* True leaves `payload` out of the job that is answered: its holder has it, and it may be 256 KiB. Defaults to false. An older server answers it all the same.  */
+    /* If true, the response omits `payload`, which the holder already has and which can be 256 KiB. Defaults to false. Older servers always return the payload.  */
     @param:JsonProperty("omit_payload")
     @get:JsonProperty("omit_payload")
     val omitPayload: kotlin.Boolean? = null

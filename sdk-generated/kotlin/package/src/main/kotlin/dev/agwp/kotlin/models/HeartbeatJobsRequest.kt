@@ -30,12 +30,12 @@ import dev.agwp.kotlin.models.JobHeartbeat
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * Signs of life of holders.
+ * A batch of heartbeats.
  *
- * @param heartbeats The calls, 1 to 100, each for another job.
+ * @param heartbeats The entries, 1 to 100, each for a different job.
  */
 data class HeartbeatJobsRequest(
-    /* The calls, 1 to 100, each for another job. */
+    /* The entries, 1 to 100, each for a different job. */
     @param:JsonProperty("heartbeats")
     @get:JsonProperty("heartbeats")
     val heartbeats: kotlin.collections.List<JobHeartbeat>

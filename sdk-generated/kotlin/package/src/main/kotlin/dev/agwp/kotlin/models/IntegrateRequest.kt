@@ -32,52 +32,52 @@ import com.fasterxml.jackson.annotation.JsonProperty
 /**
  * A change and the leases it relies on.
  *
- * @param repo The repo the change is of, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`.
- * @param changeDigest The change, as `sha256:` and 64 lower-case hex digits.
- * @param paths The files and folders that the change touches, 1 to 1000, each at most 1024 characters, none twice; a folder ends in `/`. The rules of acquireLease hold for them.
- * @param fencingTokens The `fencing_token` of each lease the change relies on: 1 to 1000 numbers, each 1 to 9007199254740991; a decimal string of a number is read as the number. Together the leases must cover all paths: each by its own name or by that of a folder it is in.
- * @param holder The label the leases were acquired with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
- * @param base The `integration_id` that the change builds on, 1 to 64 characters of `A-Z a-z 0-9 _ -`: the newest that its author has seen, also when that one touched other paths. Not given: what came in meanwhile is not looked at.
- * @param validation The job that is to validate the change. Without it the integration is `accepted` and no job is made.
- * @param requestId Makes the call safe to repeat: what this holder has integrated under this id is answered again. 1 to 128 characters of `A-Z a-z 0-9 . _ : -`; use a new one for each new change.
+ * @param repo The repository that the change applies to, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`.
+ * @param changeDigest The digest of the change, as `sha256:` followed by 64 lower-case hex digits.
+ * @param paths The changed files and directories, 1 to 1000, without duplicates, each at most 1024 characters. A directory ends in `/`. The path rules of acquireLease apply.
+ * @param fencingTokens The `fencing_token` of each lease that the change relies on: 1 to 1000 tokens, each 1 to 9007199254740991. Decimal strings are also accepted. Together, the leases must cover every path, directly or through a parent directory.
+ * @param holder The holder label used to acquire the leases, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+ * @param base The `integration_id` that the change is based on, 1 to 64 characters of `A-Z a-z 0-9 _ -`. Use the newest integration that the author has seen, even if it changed other paths. If omitted, the server does not check for intervening changes.
+ * @param validation The job that validates the change. If omitted, the integration is `accepted` and no job is created.
+ * @param requestId An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. A retry by the same holder returns the original integration. Use a new ID for each new change.
  */
 data class IntegrateRequest(
-    /* The repo the change is of, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. */
+    /* The repository that the change applies to, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. */
     @param:JsonProperty("repo")
     @get:JsonProperty("repo")
     val repo: kotlin.String,
 
-    /* The change, as `sha256:` and 64 lower-case hex digits. */
+    /* The digest of the change, as `sha256:` followed by 64 lower-case hex digits. */
     @param:JsonProperty("change_digest")
     @get:JsonProperty("change_digest")
     val changeDigest: kotlin.String,
 
-    /* The files and folders that the change touches, 1 to 1000, each at most 1024 characters, none twice; a folder ends in `/`. The rules of acquireLease hold for them.  */
+    /* The changed files and directories, 1 to 1000, without duplicates, each at most 1024 characters. A directory ends in `/`. The path rules of acquireLease apply.  */
     @param:JsonProperty("paths")
     @get:JsonProperty("paths")
     val paths: kotlin.collections.List<kotlin.String>,
 
-    /* The `fencing_token` of each lease the change relies on: 1 to 1000 numbers, each 1 to 9007199254740991; a decimal string of a number is read as the number. Together the leases must cover all paths: each by its own name or by that of a folder it is in.  */
+    /* The `fencing_token` of each lease that the change relies on: 1 to 1000 tokens, each 1 to 9007199254740991. Decimal strings are also accepted. Together, the leases must cover every path, directly or through a parent directory.  */
     @param:JsonProperty("fencing_tokens")
     @get:JsonProperty("fencing_tokens")
     val fencingTokens: kotlin.collections.List<kotlin.Long>,
 
-    /* The label the leases were acquired with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. */
+    /* The holder label used to acquire the leases, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. */
     @param:JsonProperty("holder")
     @get:JsonProperty("holder")
     val holder: kotlin.String,
 
-    /* The `integration_id` that the change builds on, 1 to 64 characters of `A-Z a-z 0-9 _ -`: the newest that its author has seen, also when that one touched other paths. Not given: what came in meanwhile is not looked at.  */
+    /* The `integration_id` that the change is based on, 1 to 64 characters of `A-Z a-z 0-9 _ -`. Use the newest integration that the author has seen, even if it changed other paths. If omitted, the server does not check for intervening changes.  */
     @param:JsonProperty("base")
     @get:JsonProperty("base")
     val base: kotlin.String? = null,
 
-    /* The job that is to validate the change. Without it the integration is `accepted` and no job is made. */
+    /* The job that validates the change. If omitted, the integration is `accepted` and no job is created. */
     @param:JsonProperty("validation")
     @get:JsonProperty("validation")
     val validation: Validation? = null,
 
-    /* Makes the call safe to repeat: what this holder has integrated under this id is answered again. 1 to 128 characters of `A-Z a-z 0-9 . _ : -`; use a new one for each new change.  */
+    /* An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. A retry by the same holder returns the original integration. Use a new ID for each new change.  */
     @param:JsonProperty("request_id")
     @get:JsonProperty("request_id")
     val requestId: kotlin.String? = null

@@ -32,7 +32,7 @@ import com.fasterxml.jackson.annotation.JsonValue
 import kotlin.jvm.JvmStatic
 
 /**
- * What is done to many jobs.
+ * The action of a bulk operation.
  *
  * Values: CANCEL,RETRY,RELEASE,MOVE
  */

@@ -30,18 +30,18 @@ import dev.agwp.kotlin.models.CompleteJobRequest
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * The verdict on one job.
+ * The completion of one job in a batch.
  *
- * @param jobId The `job_id` that claimJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
- * @param completion What is said of the job.
+ * @param jobId The `job_id` returned by claimJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+ * @param completion The request to apply to this job.
  */
 data class JobCompletion(
-    /* The `job_id` that claimJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`. */
+    /* The `job_id` returned by claimJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`. */
     @param:JsonProperty("job_id")
     @get:JsonProperty("job_id")
     val jobId: kotlin.String,
 
-    /* What is said of the job. */
+    /* The request to apply to this job. */
     @param:JsonProperty("completion")
     @get:JsonProperty("completion")
     val completion: CompleteJobRequest

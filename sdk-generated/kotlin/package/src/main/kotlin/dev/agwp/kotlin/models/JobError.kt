@@ -29,14 +29,14 @@ package dev.agwp.kotlin.models
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * Why an attempt ended without a verdict.
+ * The error that ended an attempt without an outcome.
  *
- * @param reason A word for programs: what the worker gave to failJob (`failed` where it gave none), `lease_expired` when the lease of the last allowed attempt ran out. Since 1.7.0 also `no_claims_left` when the job was given the last number that a claim can have, and `dependency_failed` when one of its `after` did not pass.
+ * @param reason A machine-readable reason: the value that the worker sent to failJob (`failed` by default), or `lease_expired` if the lease of the last allowed attempt expired. Since 1.7.0 it can also be `no_claims_left` if the job reached the highest possible fencing token, or `dependency_failed` if a dependency in `after` did not pass.
  * @param at When the attempt ended.
- * @param message A sentence for people.
+ * @param message A human-readable error message.
  */
 data class JobError(
-    /* A word for programs: what the worker gave to failJob (`failed` where it gave none), `lease_expired` when the lease of the last allowed attempt ran out. Since 1.7.0 also `no_claims_left` when the job was given the last number that a claim can have, and `dependency_failed` when one of its `after` did not pass.  */
+    /* A machine-readable reason: the value that the worker sent to failJob (`failed` by default), or `lease_expired` if the lease of the last allowed attempt expired. Since 1.7.0 it can also be `no_claims_left` if the job reached the highest possible fencing token, or `dependency_failed` if a dependency in `after` did not pass.  */
     @param:JsonProperty("reason")
     @get:JsonProperty("reason")
     val reason: kotlin.String,
@@ -46,7 +46,7 @@ data class JobError(
     @get:JsonProperty("at")
     val at: java.time.OffsetDateTime,
 
-    /* A sentence for people. */
+    /* A human-readable error message. */
     @param:JsonProperty("message")
     @get:JsonProperty("message")
     val message: kotlin.String? = null

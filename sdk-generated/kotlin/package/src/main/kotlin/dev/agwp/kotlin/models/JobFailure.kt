@@ -30,18 +30,18 @@ import dev.agwp.kotlin.models.FailJobRequest
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * The end of the attempt at one job.
+ * The failure of one job in a batch.
  *
- * @param jobId The `job_id` that claimJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
- * @param failure What is said of the job.
+ * @param jobId The `job_id` returned by claimJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+ * @param failure The request to apply to this job.
  */
 data class JobFailure(
-    /* The `job_id` that claimJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`. */
+    /* The `job_id` returned by claimJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`. */
     @param:JsonProperty("job_id")
     @get:JsonProperty("job_id")
     val jobId: kotlin.String,
 
-    /* What is said of the job. */
+    /* The request to apply to this job. */
     @param:JsonProperty("failure")
     @get:JsonProperty("failure")
     val failure: FailJobRequest

@@ -29,18 +29,18 @@ package dev.agwp.kotlin.models
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * Jobs that have the same of what they were counted by.
+ * The jobs that share a value of the grouping field.
  *
- * @param `value` What they have in common; empty for those that have none.
- * @param jobs How many jobs they are.
+ * @param `value` The value of the grouping field. Empty for jobs that have no value.
+ * @param jobs How many jobs are in the group.
  */
 data class JobGroup(
-    /* What they have in common; empty for those that have none. */
+    /* The value of the grouping field. Empty for jobs that have no value. */
     @param:JsonProperty("value")
     @get:JsonProperty("value")
     val `value`: kotlin.String,
 
-    /* How many jobs they are. */
+    /* How many jobs are in the group. */
     @param:JsonProperty("jobs")
     @get:JsonProperty("jobs")
     val jobs: kotlin.Long

@@ -30,18 +30,18 @@ import dev.agwp.kotlin.models.HeartbeatJobRequest
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * A sign of life for one job.
+ * The heartbeat for one job in a batch.
  *
- * @param jobId The `job_id` that claimJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
- * @param heartbeat What is said of the job.
+ * @param jobId The `job_id` returned by claimJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+ * @param heartbeat The request to apply to this job.
  */
 data class JobHeartbeat(
-    /* The `job_id` that claimJob answered, 1 to 64 characters of `A-Z a-z 0-9 _ -`. */
+    /* The `job_id` returned by claimJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`. */
     @param:JsonProperty("job_id")
     @get:JsonProperty("job_id")
     val jobId: kotlin.String,
 
-    /* What is said of the job. */
+    /* The request to apply to this job. */
     @param:JsonProperty("heartbeat")
     @get:JsonProperty("heartbeat")
     val heartbeat: HeartbeatJobRequest

@@ -32,7 +32,7 @@ import com.fasterxml.jackson.annotation.JsonValue
 import kotlin.jvm.JvmStatic
 
 /**
- * What a validation found.
+ * The outcome of a validation.
  *
  * Values: PASSED,FAILED
  */

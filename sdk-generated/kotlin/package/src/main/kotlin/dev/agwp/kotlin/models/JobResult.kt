@@ -31,18 +31,18 @@ import dev.agwp.kotlin.models.Job
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * What came of one call, a `job` or an `error`.
+ * The result of one batch entry, either a `job` or an `error`.
  *
- * @param job The job as it stands after the call. Absent when the call was refused.
- * @param error Why the call was refused and changed nothing. Absent when it was applied.
+ * @param job The state of the job after the call. Absent if the entry was rejected.
+ * @param error The error, if the entry was rejected. A rejected entry changes nothing.
  */
 data class JobResult(
-    /* The job as it stands after the call. Absent when the call was refused. */
+    /* The state of the job after the call. Absent if the entry was rejected. */
     @param:JsonProperty("job")
     @get:JsonProperty("job")
     val job: Job? = null,
 
-    /* Why the call was refused and changed nothing. Absent when it was applied. */
+    /* The error, if the entry was rejected. A rejected entry changes nothing. */
     @param:JsonProperty("error")
     @get:JsonProperty("error")
     val error: Error? = null

@@ -30,12 +30,12 @@ import dev.agwp.kotlin.models.JobResult
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * What came of each call.
+ * The result of each entry in the batch.
  *
- * @param results One result for each call, in their order.
+ * @param results One result per entry, in request order.
  */
 data class JobResults(
-    /* One result for each call, in their order. */
+    /* One result per entry, in request order. */
     @param:JsonProperty("results")
     @get:JsonProperty("results")
     val results: kotlin.collections.List<JobResult>

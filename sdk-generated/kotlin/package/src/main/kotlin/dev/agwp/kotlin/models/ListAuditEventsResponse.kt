@@ -30,12 +30,12 @@ import dev.agwp.kotlin.models.AuditEvent
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * Events of the audit log in their order.
+ * Audit log events in order.
  *
- * @param events The events, by `seq`.
+ * @param events The events, sorted by `seq`.
  */
 data class ListAuditEventsResponse(
-    /* The events, by `seq`. */
+    /* The events, sorted by `seq`. */
     @param:JsonProperty("events")
     @get:JsonProperty("events")
     val events: kotlin.collections.List<AuditEvent>

@@ -32,16 +32,16 @@ import com.fasterxml.jackson.annotation.JsonProperty
 /**
  * A page of integrations.
  *
- * @param integrations The integrations of this page, newest first.
- * @param nextPageToken Send it as `page_token` for the next page. Absent on the last page.
+ * @param integrations The integrations on this page, newest first.
+ * @param nextPageToken Pass this value as `page_token` to get the next page. Absent on the last page.
  */
 data class ListIntegrationsResponse(
-    /* The integrations of this page, newest first. */
+    /* The integrations on this page, newest first. */
     @param:JsonProperty("integrations")
     @get:JsonProperty("integrations")
     val integrations: kotlin.collections.List<Integration>,
 
-    /* Send it as `page_token` for the next page. Absent on the last page. */
+    /* Pass this value as `page_token` to get the next page. Absent on the last page. */
     @param:JsonProperty("next_page_token")
     @get:JsonProperty("next_page_token")
     val nextPageToken: kotlin.String? = null

@@ -32,16 +32,16 @@ import com.fasterxml.jackson.annotation.JsonProperty
 /**
  * A page of jobs.
  *
- * @param jobs The jobs of this page, newest first.
- * @param nextPageToken Send it as `page_token` for the next page. Absent on the last page.
+ * @param jobs The jobs on this page, newest first.
+ * @param nextPageToken Pass this value as `page_token` to get the next page. Absent on the last page.
  */
 data class ListJobsResponse(
-    /* The jobs of this page, newest first. */
+    /* The jobs on this page, newest first. */
     @param:JsonProperty("jobs")
     @get:JsonProperty("jobs")
     val jobs: kotlin.collections.List<Job>,
 
-    /* Send it as `page_token` for the next page. Absent on the last page. */
+    /* Pass this value as `page_token` to get the next page. Absent on the last page. */
     @param:JsonProperty("next_page_token")
     @get:JsonProperty("next_page_token")
     val nextPageToken: kotlin.String? = null

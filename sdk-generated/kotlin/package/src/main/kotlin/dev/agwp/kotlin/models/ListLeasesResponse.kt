@@ -32,16 +32,16 @@ import com.fasterxml.jackson.annotation.JsonProperty
 /**
  * A page of leases.
  *
- * @param leases The leases of this page, newest first.
- * @param nextPageToken Send it as `page_token` for the next page. Absent on the last page.
+ * @param leases The leases on this page, newest first.
+ * @param nextPageToken Pass this value as `page_token` to get the next page. Absent on the last page.
  */
 data class ListLeasesResponse(
-    /* The leases of this page, newest first. */
+    /* The leases on this page, newest first. */
     @param:JsonProperty("leases")
     @get:JsonProperty("leases")
     val leases: kotlin.collections.List<Lease>,
 
-    /* Send it as `page_token` for the next page. Absent on the last page. */
+    /* Pass this value as `page_token` to get the next page. Absent on the last page. */
     @param:JsonProperty("next_page_token")
     @get:JsonProperty("next_page_token")
     val nextPageToken: kotlin.String? = null

@@ -32,16 +32,16 @@ import com.fasterxml.jackson.annotation.JsonProperty
 /**
  * A page of queues.
  *
- * @param queues The queues of this page, by name.
- * @param nextPageToken Send it as `page_token` for the next page. Absent on the last page.
+ * @param queues The queues on this page, sorted by name.
+ * @param nextPageToken Pass this value as `page_token` to get the next page. Absent on the last page.
  */
 data class ListQueuesResponse(
-    /* The queues of this page, by name. */
+    /* The queues on this page, sorted by name. */
     @param:JsonProperty("queues")
     @get:JsonProperty("queues")
     val queues: kotlin.collections.List<Queue>,
 
-    /* Send it as `page_token` for the next page. Absent on the last page. */
+    /* Pass this value as `page_token` to get the next page. Absent on the last page. */
     @param:JsonProperty("next_page_token")
     @get:JsonProperty("next_page_token")
     val nextPageToken: kotlin.String? = null

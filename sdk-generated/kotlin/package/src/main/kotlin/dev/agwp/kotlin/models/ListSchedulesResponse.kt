@@ -32,16 +32,16 @@ import com.fasterxml.jackson.annotation.JsonProperty
 /**
  * A page of schedules.
  *
- * @param schedules The schedules of this page, by name.
- * @param nextPageToken Send it as `page_token` for the next page. Absent on the last page.
+ * @param schedules The schedules on this page, sorted by name.
+ * @param nextPageToken Pass this value as `page_token` to get the next page. Absent on the last page.
  */
 data class ListSchedulesResponse(
-    /* The schedules of this page, by name. */
+    /* The schedules on this page, sorted by name. */
     @param:JsonProperty("schedules")
     @get:JsonProperty("schedules")
     val schedules: kotlin.collections.List<Schedule>,
 
-    /* Send it as `page_token` for the next page. Absent on the last page. */
+    /* Pass this value as `page_token` to get the next page. Absent on the last page. */
     @param:JsonProperty("next_page_token")
     @get:JsonProperty("next_page_token")
     val nextPageToken: kotlin.String? = null

@@ -32,16 +32,16 @@ import com.fasterxml.jackson.annotation.JsonProperty
 /**
  * A page of webhooks.
  *
- * @param webhooks The webhooks of this page, by name.
- * @param nextPageToken Send it as `page_token` for the next page. Absent on the last page.
+ * @param webhooks The webhooks on this page, sorted by name.
+ * @param nextPageToken Pass this value as `page_token` to get the next page. Absent on the last page.
  */
 data class ListWebhooksResponse(
-    /* The webhooks of this page, by name. */
+    /* The webhooks on this page, sorted by name. */
     @param:JsonProperty("webhooks")
     @get:JsonProperty("webhooks")
     val webhooks: kotlin.collections.List<Webhook>,
 
-    /* Send it as `page_token` for the next page. Absent on the last page. */
+    /* Pass this value as `page_token` to get the next page. Absent on the last page. */
     @param:JsonProperty("next_page_token")
     @get:JsonProperty("next_page_token")
     val nextPageToken: kotlin.String? = null

@@ -32,7 +32,7 @@ import com.fasterxml.jackson.annotation.JsonValue
 import kotlin.jvm.JvmStatic
 
 /**
- * What becomes of runs of a schedule that no server was there for.
+ * The policy for scheduled runs missed while no server was running.
  *
  * Values: SKIP,ONE,ALL
  */

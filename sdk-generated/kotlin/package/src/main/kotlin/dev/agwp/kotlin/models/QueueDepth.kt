@@ -29,21 +29,21 @@ package dev.agwp.kotlin.models
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * Jobs by state.
+ * Job counts by state.
  *
- * @param queued How many jobs wait, those whose `run_at` has not come included.
- * @param claimed How many jobs have a holder, those whose lease ran out included.
+ * @param queued How many jobs are queued, including jobs whose `run_at` is in the future.
+ * @param claimed How many jobs are claimed, including jobs whose lease has expired.
  * @param succeeded How many jobs were completed.
- * @param dead How many jobs ended without a verdict.
+ * @param dead How many jobs failed permanently, without an outcome.
  * @param cancelled How many jobs were cancelled.
  */
 data class QueueDepth(
-    /* How many jobs wait, those whose `run_at` has not come included. */
+    /* How many jobs are queued, including jobs whose `run_at` is in the future. */
     @param:JsonProperty("queued")
     @get:JsonProperty("queued")
     val queued: kotlin.Long,
 
-    /* How many jobs have a holder, those whose lease ran out included. */
+    /* How many jobs are claimed, including jobs whose lease has expired. */
     @param:JsonProperty("claimed")
     @get:JsonProperty("claimed")
     val claimed: kotlin.Long,
@@ -53,7 +53,7 @@ data class QueueDepth(
     @get:JsonProperty("succeeded")
     val succeeded: kotlin.Long,
 
-    /* How many jobs ended without a verdict. */
+    /* How many jobs failed permanently, without an outcome. */
     @param:JsonProperty("dead")
     @get:JsonProperty("dead")
     val dead: kotlin.Long,

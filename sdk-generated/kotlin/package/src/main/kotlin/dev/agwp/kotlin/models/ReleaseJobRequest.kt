@@ -29,18 +29,18 @@ package dev.agwp.kotlin.models
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * The holder hands its claim back.
+ * A holder's request to release its claim.
  *
- * @param worker The label the job was claimed with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
- * @param fencingToken The claim this call belongs to: the job's `attempts` as claimJob answered it, 1 to 4294967295. The call is applied only while that claim is the current one; otherwise it is refused with `not_found`, and changes nothing. Not given, or 0: only the worker's name is checked, or the call is refused with `failed_precondition` where the token is required. A decimal string of the number is read as the number.
+ * @param worker The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+ * @param fencingToken The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
  */
 data class ReleaseJobRequest(
-    /* The label the job was claimed with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. */
+    /* The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. */
     @param:JsonProperty("worker")
     @get:JsonProperty("worker")
     val worker: kotlin.String,
 
-    /* The claim this call belongs to: the job's `attempts` as claimJob answered it, 1 to 4294967295. The call is applied only while that claim is the current one; otherwise it is refused with `not_found`, and changes nothing. Not given, or 0: only the worker's name is checked, or the call is refused with `failed_precondition` where the token is required. A decimal string of the number is read as the number.  */
+    /* The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.  */
     @param:JsonProperty("fencing_token")
     @get:JsonProperty("fencing_token")
     val fencingToken: kotlin.Long? = null

@@ -29,19 +29,19 @@ package dev.agwp.kotlin.models
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * The holder keeps its lease.
+ * A holder's request to renew its lease.
  *
- * @param holder The label the lease was acquired with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
- * @param fencingToken The lease's `fencing_token` as acquireLease answered it, 1 to 9007199254740991. A decimal string of the number is read as the number.
+ * @param holder The holder label used to acquire the lease, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+ * @param fencingToken The `fencing_token` returned by acquireLease, 1 to 9007199254740991. A decimal string is also accepted.
  * @param ttlSeconds Seconds until the lease expires, from when this call is applied, 1 to 86400. Defaults to 60.
  */
 data class RenewLeaseRequest(
-    /* The label the lease was acquired with, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. */
+    /* The holder label used to acquire the lease, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. */
     @param:JsonProperty("holder")
     @get:JsonProperty("holder")
     val holder: kotlin.String,
 
-    /* The lease's `fencing_token` as acquireLease answered it, 1 to 9007199254740991. A decimal string of the number is read as the number.  */
+    /* The `fencing_token` returned by acquireLease, 1 to 9007199254740991. A decimal string is also accepted.  */
     @param:JsonProperty("fencing_token")
     @get:JsonProperty("fencing_token")
     val fencingToken: kotlin.Long,

@@ -30,17 +30,17 @@ import dev.agwp.kotlin.models.ScheduledJob
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * Jobs that are enqueued at set times.
+ * A cron schedule that enqueues jobs.
  *
  * @param schedule The name of the schedule.
- * @param cron When jobs are enqueued, as UpdateScheduleRequest has it.
+ * @param cron The cron expression; see UpdateScheduleRequest.
  * @param timeZone The time zone of `cron`.
- * @param job What each of the jobs is.
- * @param missedRuns What becomes of runs that no server was there for, as UpdateScheduleRequest has it. Later releases may add values.
- * @param paused Whether no jobs are enqueued for now.
- * @param nextRuns When the next jobs are enqueued, five at most. Absent while the schedule is paused, and when no time will come any more.
- * @param lastRunAt For which time a job was enqueued last. Absent before the first.
- * @param lastJobId The job that was enqueued last, which may no longer be kept. Absent before the first.
+ * @param job The template for each job.
+ * @param missedRuns The policy for runs missed while no server was running; see UpdateScheduleRequest. Later releases may add values.
+ * @param paused True if the schedule is paused and enqueues no jobs.
+ * @param nextRuns Up to five upcoming run times. Absent if the schedule is paused or has no future runs.
+ * @param lastRunAt The scheduled time of the most recently enqueued job. Absent before the first run.
+ * @param lastJobId The ID of the most recently enqueued job, which retention may have deleted. Absent before the first run.
  */
 data class Schedule(
     /* The name of the schedule. */
@@ -48,7 +48,7 @@ data class Schedule(
     @get:JsonProperty("schedule")
     val schedule: kotlin.String,
 
-    /* When jobs are enqueued, as UpdateScheduleRequest has it. */
+    /* The cron expression; see UpdateScheduleRequest. */
     @param:JsonProperty("cron")
     @get:JsonProperty("cron")
     val cron: kotlin.String,
@@ -58,32 +58,32 @@ data class Schedule(
     @get:JsonProperty("time_zone")
     val timeZone: kotlin.String,
 
-    /* What each of the jobs is. */
+    /* The template for each job. */
     @param:JsonProperty("job")
     @get:JsonProperty("job")
     val job: ScheduledJob,
 
-    /* What becomes of runs that no server was there for, as UpdateScheduleRequest has it. Later releases may add values. */
+    /* The policy for runs missed while no server was running; see UpdateScheduleRequest. Later releases may add values. */
     @param:JsonProperty("missed_runs")
     @get:JsonProperty("missed_runs")
     val missedRuns: kotlin.String,
 
-    /* Whether no jobs are enqueued for now. */
+    /* True if the schedule is paused and enqueues no jobs. */
     @param:JsonProperty("paused")
     @get:JsonProperty("paused")
     val paused: kotlin.Boolean,
 
-    /* When the next jobs are enqueued, five at most. Absent while the schedule is paused, and when no time will come any more. */
+    /* Up to five upcoming run times. Absent if the schedule is paused or has no future runs. */
     @param:JsonProperty("next_runs")
     @get:JsonProperty("next_runs")
     val nextRuns: kotlin.collections.List<java.time.OffsetDateTime>? = null,
 
-    /* For which time a job was enqueued last. Absent before the first. */
+    /* The scheduled time of the most recently enqueued job. Absent before the first run. */
     @param:JsonProperty("last_run_at")
     @get:JsonProperty("last_run_at")
     val lastRunAt: java.time.OffsetDateTime? = null,
 
-    /* The job that was enqueued last, which may no longer be kept. Absent before the first. */
+    /* The ID of the most recently enqueued job, which retention may have deleted. Absent before the first run. */
     @param:JsonProperty("last_job_id")
     @get:JsonProperty("last_job_id")
     val lastJobId: kotlin.String? = null

@@ -29,78 +29,78 @@ package dev.agwp.kotlin.models
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * What the jobs of a schedule are, as it was said; what is absent is as enqueueJob has it.
+ * The job template of a schedule, as submitted. Absent fields use the enqueueJob defaults.
  *
- * @param queue The queue that they are put on.
- * @param payload What the worker is to do. In Protobuf the UTF-8 bytes of the JSON object.
- * @param priority Jobs with a higher priority are claimed first, -2147483648 to 2147483647.
- * @param maxAttempts How many attempts may be used up before a job ends as `dead`.
- * @param uniqueKey While a job of the queue with this key has not ended, none is enqueued.
- * @param subjectDigest What is to be validated, as `sha256:<64 lower-case hex digits>`.
- * @param concurrencyKey Jobs of the queue with the same key are claimed one at a time, or as many as the queue lets.
- * @param labels Names to find the jobs by.
- * @param retryDelaySeconds How many seconds the job waits for its second attempt. Absent where its queue decides.
- * @param retryDelayMaxSeconds To how many seconds that grows at most. Absent where the producer did not say.
- * @param nonRetryableReasons For which reasons of a failure the job ends as `dead` at once, separated by commas. Absent where its queue decides.
- * @param retryJitterPercent By up to how many percent, at random, the delay after a failure is shorter. Absent where its queue decides.
+ * @param queue The destination queue.
+ * @param payload The input for the worker. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
+ * @param priority The priority, -2147483648 to 2147483647. Jobs with a higher priority are claimed first.
+ * @param maxAttempts How many attempts are allowed before a job becomes `dead`.
+ * @param uniqueKey The deduplication key. No job is enqueued while an unfinished job in the queue has this key.
+ * @param subjectDigest The digest of the artifact to validate, as `sha256:<64 lower-case hex digits>`.
+ * @param concurrencyKey Jobs in the queue that share this key are claimed one at a time, or up to the queue's per-key limit.
+ * @param labels Labels for filtering the jobs.
+ * @param retryDelaySeconds The delay in seconds before the second attempt. Absent if the queue's setting applies.
+ * @param retryDelayMaxSeconds The maximum retry delay in seconds. Absent if the producer did not set it.
+ * @param nonRetryableReasons Comma-separated failure reasons that make the job `dead` immediately. Absent if the queue's setting applies.
+ * @param retryJitterPercent The maximum percentage by which the retry delay after a failure is randomly shortened. Absent if the queue's setting applies.
  */
 data class ScheduledJob(
-    /* The queue that they are put on. */
+    /* The destination queue. */
     @param:JsonProperty("queue")
     @get:JsonProperty("queue")
     val queue: kotlin.String,
 
-    /* What the worker is to do. In Protobuf the UTF-8 bytes of the JSON object. */
+    /* The input for the worker. In Protobuf, this field contains the UTF-8 bytes of the JSON object. */
     @param:JsonProperty("payload")
     @get:JsonProperty("payload")
     val payload: kotlin.collections.Map<kotlin.String, kotlin.Any>? = null,
 
-    /* Jobs with a higher priority are claimed first, -2147483648 to 2147483647. */
+    /* The priority, -2147483648 to 2147483647. Jobs with a higher priority are claimed first. */
     @param:JsonProperty("priority")
     @get:JsonProperty("priority")
     val priority: kotlin.Int? = null,
 
-    /* How many attempts may be used up before a job ends as `dead`. */
+    /* How many attempts are allowed before a job becomes `dead`. */
     @param:JsonProperty("max_attempts")
     @get:JsonProperty("max_attempts")
     val maxAttempts: kotlin.Long? = null,
 
-    /* While a job of the queue with this key has not ended, none is enqueued. */
+    /* The deduplication key. No job is enqueued while an unfinished job in the queue has this key. */
     @param:JsonProperty("unique_key")
     @get:JsonProperty("unique_key")
     val uniqueKey: kotlin.String? = null,
 
-    /* What is to be validated, as `sha256:<64 lower-case hex digits>`. */
+    /* The digest of the artifact to validate, as `sha256:<64 lower-case hex digits>`. */
     @param:JsonProperty("subject_digest")
     @get:JsonProperty("subject_digest")
     val subjectDigest: kotlin.String? = null,
 
-    /* Jobs of the queue with the same key are claimed one at a time, or as many as the queue lets. */
+    /* Jobs in the queue that share this key are claimed one at a time, or up to the queue's per-key limit. */
     @param:JsonProperty("concurrency_key")
     @get:JsonProperty("concurrency_key")
     val concurrencyKey: kotlin.String? = null,
 
-    /* Names to find the jobs by. */
+    /* Labels for filtering the jobs. */
     @param:JsonProperty("labels")
     @get:JsonProperty("labels")
     val labels: kotlin.collections.List<kotlin.String>? = null,
 
-    /* How many seconds the job waits for its second attempt. Absent where its queue decides. */
+    /* The delay in seconds before the second attempt. Absent if the queue's setting applies. */
     @param:JsonProperty("retry_delay_seconds")
     @get:JsonProperty("retry_delay_seconds")
     val retryDelaySeconds: kotlin.Int? = null,
 
-    /* To how many seconds that grows at most. Absent where the producer did not say. */
+    /* The maximum retry delay in seconds. Absent if the producer did not set it. */
     @param:JsonProperty("retry_delay_max_seconds")
     @get:JsonProperty("retry_delay_max_seconds")
     val retryDelayMaxSeconds: kotlin.Int? = null,
 
-    /* For which reasons of a failure the job ends as `dead` at once, separated by commas. Absent where its queue decides. */
+    /* Comma-separated failure reasons that make the job `dead` immediately. Absent if the queue's setting applies. */
     @param:JsonProperty("non_retryable_reasons")
     @get:JsonProperty("non_retryable_reasons")
     val nonRetryableReasons: kotlin.String? = null,
 
-    /* By up to how many percent, at random, the delay after a failure is shorter. Absent where its queue decides. */
+    /* The maximum percentage by which the retry delay after a failure is randomly shortened. Absent if the queue's setting applies. */
     @param:JsonProperty("retry_jitter_percent")
     @get:JsonProperty("retry_jitter_percent")
     val retryJitterPercent: kotlin.Int? = null

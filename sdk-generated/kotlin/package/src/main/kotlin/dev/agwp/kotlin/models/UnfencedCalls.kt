@@ -29,12 +29,12 @@ package dev.agwp.kotlin.models
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * The calls without a fencing token of one worker for the jobs of one queue.
+ * The calls that one worker made on one queue without a fencing token.
  *
  * @param principal The principal of the caller.
- * @param worker The worker label the calls named.
- * @param calls How many there were: those that were applied, and those refused because a token is required. Calls refused for another reason do not count.
- * @param lastAt When the latest was, by the database's clock.
+ * @param worker The worker label in the calls.
+ * @param calls How many calls were applied, or were rejected because a token is required. Calls rejected for other reasons are not counted.
+ * @param lastAt The time of the most recent occurrence, by the database clock.
  */
 data class UnfencedCalls(
     /* The principal of the caller. */
@@ -42,17 +42,17 @@ data class UnfencedCalls(
     @get:JsonProperty("principal")
     val principal: kotlin.String,
 
-    /* The worker label the calls named. */
+    /* The worker label in the calls. */
     @param:JsonProperty("worker")
     @get:JsonProperty("worker")
     val worker: kotlin.String,
 
-    /* How many there were: those that were applied, and those refused because a token is required. Calls refused for another reason do not count.  */
+    /* How many calls were applied, or were rejected because a token is required. Calls rejected for other reasons are not counted.  */
     @param:JsonProperty("calls")
     @get:JsonProperty("calls")
     val calls: kotlin.Long,
 
-    /* When the latest was, by the database's clock. */
+    /* The time of the most recent occurrence, by the database clock. */
     @param:JsonProperty("last_at")
     @get:JsonProperty("last_at")
     val lastAt: java.time.OffsetDateTime

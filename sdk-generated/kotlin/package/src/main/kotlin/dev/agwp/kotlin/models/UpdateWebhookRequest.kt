@@ -29,42 +29,42 @@ package dev.agwp.kotlin.models
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * What to set of a webhook. What is not given is left as it was.
+ * The webhook settings to update. Omitted fields are unchanged.
  *
- * @param url Where to send events, 1 to 2048 characters: an https address without a user, on a host that the server was started with as `--webhook-host`. Private addresses, and http, only within its `--webhook-network`.
- * @param secret What deliveries are signed with, 1 to 256 characters: `whsec_` and 24 to 64 random bytes in base64. After a change they carry the signature of the one before too, for 24 hours.
- * @param queue Only events of this queue, at most 128 characters of `A-Z a-z 0-9 . _ : -`; empty for all events, as a new webhook has it.
- * @param kinds Only events of these kinds (AuditEvent), separated by commas, at most 1024 characters; empty for all but `job_heartbeat`, as a new webhook has it.
- * @param paused True lets events wait, false sends them from where it had stopped.
- * @param after The `seq` after which to go on, 0 to 9007199254740991: an earlier one replays events, 0 all that are kept, and a later one skips. A new webhook begins now.
+ * @param url The https URL that receives events, 1 to 2048 characters, without user information. The server must allow the host with `--webhook-host`. Private addresses and plain http are allowed only within a `--webhook-network`.
+ * @param secret The signing secret, 1 to 256 characters: `whsec_` followed by 24 to 64 random bytes in base64. For 24 hours after a rotation, deliveries are also signed with the previous secret.
+ * @param queue Only events in this queue, at most 128 characters of `A-Z a-z 0-9 . _ : -`. An empty string, the initial value, selects all events.
+ * @param kinds Only events of these kinds (see AuditEvent), comma-separated, at most 1024 characters. An empty string, the initial value, selects all kinds except `job_heartbeat`.
+ * @param paused True pauses delivery, and false resumes it where it stopped.
+ * @param after Continue delivery after this `seq`, 0 to 9007199254740991. A lower value replays events, 0 replays all retained events, and a higher value skips events. By default, a new webhook starts at the current end of the log.
  */
 data class UpdateWebhookRequest(
-    /* Where to send events, 1 to 2048 characters: an https address without a user, on a host that the server was started with as `--webhook-host`. Private addresses, and http, only within its `--webhook-network`.  */
+    /* The https URL that receives events, 1 to 2048 characters, without user information. The server must allow the host with `--webhook-host`. Private addresses and plain http are allowed only within a `--webhook-network`.  */
     @param:JsonProperty("url")
     @get:JsonProperty("url")
     val url: kotlin.String? = null,
 
-    /* What deliveries are signed with, 1 to 256 characters: `whsec_` and 24 to 64 random bytes in base64. After a change they carry the signature of the one before too, for 24 hours.  */
+    /* The signing secret, 1 to 256 characters: `whsec_` followed by 24 to 64 random bytes in base64. For 24 hours after a rotation, deliveries are also signed with the previous secret.  */
     @param:JsonProperty("secret")
     @get:JsonProperty("secret")
     val secret: kotlin.String? = null,
 
-    /* Only events of this queue, at most 128 characters of `A-Z a-z 0-9 . _ : -`; empty for all events, as a new webhook has it. */
+    /* Only events in this queue, at most 128 characters of `A-Z a-z 0-9 . _ : -`. An empty string, the initial value, selects all events.  */
     @param:JsonProperty("queue")
     @get:JsonProperty("queue")
     val queue: kotlin.String? = null,
 
-    /* Only events of these kinds (AuditEvent), separated by commas, at most 1024 characters; empty for all but `job_heartbeat`, as a new webhook has it.  */
+    /* Only events of these kinds (see AuditEvent), comma-separated, at most 1024 characters. An empty string, the initial value, selects all kinds except `job_heartbeat`.  */
     @param:JsonProperty("kinds")
     @get:JsonProperty("kinds")
     val kinds: kotlin.String? = null,
 
-    /* True lets events wait, false sends them from where it had stopped. */
+    /* True pauses delivery, and false resumes it where it stopped. */
     @param:JsonProperty("paused")
     @get:JsonProperty("paused")
     val paused: kotlin.Boolean? = null,
 
-    /* The `seq` after which to go on, 0 to 9007199254740991: an earlier one replays events, 0 all that are kept, and a later one skips. A new webhook begins now.  */
+    /* Continue delivery after this `seq`, 0 to 9007199254740991. A lower value replays events, 0 replays all retained events, and a higher value skips events. By default, a new webhook starts at the current end of the log.  */
     @param:JsonProperty("after")
     @get:JsonProperty("after")
     val after: kotlin.Long? = null

@@ -29,24 +29,24 @@ package dev.agwp.kotlin.models
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * The job that is to validate a change.
+ * The job that validates a change.
  *
- * @param queue The queue to put the job on, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
- * @param payload What the worker is to do: a JSON object, at most 256 KiB as UTF-8 JSON, nested at most 64 deep. Defaults to the empty object. In Protobuf the UTF-8 bytes of the JSON object.
- * @param maxAttempts How many attempts may be used up before the job ends as `dead`, 1 to 1000000. Defaults to 5, unless its queue says otherwise.
+ * @param queue The destination queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+ * @param payload The input for the worker: a JSON object of at most 256 KiB in UTF-8, nested at most 64 levels deep. Defaults to the empty object. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
+ * @param maxAttempts How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, unless the queue sets another default.
  */
 data class Validation(
-    /* The queue to put the job on, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. */
+    /* The destination queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. */
     @param:JsonProperty("queue")
     @get:JsonProperty("queue")
     val queue: kotlin.String,
 
-    /* What the worker is to do: a JSON object, at most 256 KiB as UTF-8 JSON, nested at most 64 deep. Defaults to the empty object. In Protobuf the UTF-8 bytes of the JSON object.  */
+    /* The input for the worker: a JSON object of at most 256 KiB in UTF-8, nested at most 64 levels deep. Defaults to the empty object. In Protobuf, this field contains the UTF-8 bytes of the JSON object.  */
     @param:JsonProperty("payload")
     @get:JsonProperty("payload")
     val payload: kotlin.collections.Map<kotlin.String, kotlin.Any>? = null,
 
-    /* How many attempts may be used up before the job ends as `dead`, 1 to 1000000. Defaults to 5, unless its queue says otherwise. */
+    /* How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, unless the queue sets another default.  */
     @param:JsonProperty("max_attempts")
     @get:JsonProperty("max_attempts")
     val maxAttempts: kotlin.Long? = null

@@ -30,18 +30,18 @@ import dev.agwp.kotlin.models.AuditEvent
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * The next events that were asked for.
+ * The next events that match the filters.
  *
- * @param events The events by `seq`, 1,000 at most.
- * @param lastSeq How many events of the log were looked at or passed over: send it as `after` to go on.
+ * @param events Up to 1,000 events, ordered by `seq`.
+ * @param lastSeq The log position: how many events have been scanned or skipped. Pass this value as `after` to continue.
  */
 data class WatchEventsResponse(
-    /* The events by `seq`, 1,000 at most. */
+    /* Up to 1,000 events, ordered by `seq`. */
     @param:JsonProperty("events")
     @get:JsonProperty("events")
     val events: kotlin.collections.List<AuditEvent>,
 
-    /* How many events of the log were looked at or passed over: send it as `after` to go on. */
+    /* The log position: how many events have been scanned or skipped. Pass this value as `after` to continue. */
     @param:JsonProperty("last_seq")
     @get:JsonProperty("last_seq")
     val lastSeq: kotlin.Long

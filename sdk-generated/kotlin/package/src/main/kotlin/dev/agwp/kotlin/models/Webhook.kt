@@ -29,17 +29,17 @@ package dev.agwp.kotlin.models
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * An address to which events are sent. Its secret is never answered.
+ * An endpoint that receives events. The secret is never returned.
  *
  * @param webhook The name of the webhook.
- * @param url Where events are sent.
- * @param paused Whether events wait until it is resumed.
- * @param after How many events of the audit log it is done with: the next is the one behind this `seq`.
- * @param failures How many times the next event was tried in vain.
- * @param queue Whose events are sent. Absent for all events.
- * @param kinds Which kinds of events are sent, separated by commas. Absent for all but `job_heartbeat`.
- * @param lastError Why that failed last. Absent while all is well.
- * @param nextAttemptAt When it is tried again at the latest. Absent while all is well, and while it is paused.
+ * @param url The URL that receives events.
+ * @param paused True if delivery is paused. Events wait until the webhook is resumed.
+ * @param after The delivery position: how many audit log events have been processed. Delivery continues after this `seq`.
+ * @param failures How many times delivery of the next event has failed.
+ * @param queue The queue whose events are sent. Absent if events are not filtered by queue.
+ * @param kinds The comma-separated event kinds to send. If absent, all kinds except `job_heartbeat` are sent.
+ * @param lastError The most recent delivery error. Absent while deliveries succeed.
+ * @param nextAttemptAt The latest time at which delivery will be retried. Absent while deliveries succeed or the webhook is paused.
  */
 data class Webhook(
     /* The name of the webhook. */
@@ -47,42 +47,42 @@ data class Webhook(
     @get:JsonProperty("webhook")
     val webhook: kotlin.String,
 
-    /* Where events are sent. */
+    /* The URL that receives events. */
     @param:JsonProperty("url")
     @get:JsonProperty("url")
     val url: kotlin.String,
 
-    /* Whether events wait until it is resumed. */
+    /* True if delivery is paused. Events wait until the webhook is resumed. */
     @param:JsonProperty("paused")
     @get:JsonProperty("paused")
     val paused: kotlin.Boolean,
 
-    /* How many events of the audit log it is done with: the next is the one behind this `seq`. */
+    /* The delivery position: how many audit log events have been processed. Delivery continues after this `seq`. */
     @param:JsonProperty("after")
     @get:JsonProperty("after")
     val after: kotlin.Long,
 
-    /* How many times the next event was tried in vain. */
+    /* How many times delivery of the next event has failed. */
     @param:JsonProperty("failures")
     @get:JsonProperty("failures")
     val failures: kotlin.Int,
 
-    /* Whose events are sent. Absent for all events. */
+    /* The queue whose events are sent. Absent if events are not filtered by queue. */
     @param:JsonProperty("queue")
     @get:JsonProperty("queue")
     val queue: kotlin.String? = null,
 
-    /* Which kinds of events are sent, separated by commas. Absent for all but `job_heartbeat`. */
+    /* The comma-separated event kinds to send. If absent, all kinds except `job_heartbeat` are sent. */
     @param:JsonProperty("kinds")
     @get:JsonProperty("kinds")
     val kinds: kotlin.String? = null,
 
-    /* Why that failed last. Absent while all is well. */
+    /* The most recent delivery error. Absent while deliveries succeed. */
     @param:JsonProperty("last_error")
     @get:JsonProperty("last_error")
     val lastError: kotlin.String? = null,
 
-    /* When it is tried again at the latest. Absent while all is well, and while it is paused. */
+    /* The latest time at which delivery will be retried. Absent while deliveries succeed or the webhook is paused. */
     @param:JsonProperty("next_attempt_at")
     @get:JsonProperty("next_attempt_at")
     val nextAttemptAt: java.time.OffsetDateTime? = null
