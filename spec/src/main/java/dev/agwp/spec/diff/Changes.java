@@ -2,17 +2,20 @@ package dev.agwp.spec.diff;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 
 /** Gathers changes; one that is met on several ways is told once. */
 final class Changes {
-  /** Not a set of changes: the JVM generates a dozen classes for the first hashCode of a record, at every start. */
-  private final Map<List<Object>, Change> found = new LinkedHashMap<>();
+  private final Set<Change> found = new LinkedHashSet<>();
 
   void add(Rule rule, String place, String before, String after) {
-    found.putIfAbsent(List.of(rule, place, before, after), new Change(rule, place, before, after));
+    add(rule, place, before, after, "");
+  }
+
+  void add(Rule rule, String place, String before, String after, String detail) {
+    found.add(new Change(rule, place, before, after, detail));
   }
 
   void added(Rule rule, String place, String after) {
@@ -35,8 +38,8 @@ final class Changes {
 
   /** Breaking ones first, else in the order of the contract. */
   List<Change> list() {
-    List<Change> ordered = new ArrayList<>(found.values().stream().filter(change -> change.rule().isBreaking()).toList());
-    found.values().stream().filter(change -> !change.rule().isBreaking()).forEach(ordered::add);
+    List<Change> ordered = new ArrayList<>(found.stream().filter(change -> change.rule().isBreaking()).toList());
+    found.stream().filter(change -> !change.rule().isBreaking()).forEach(ordered::add);
     return ordered;
   }
 }
