@@ -3,9 +3,7 @@ package dev.agwp.spec.diff;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.spec.diff.SchemaDiff.Direction;
-import dev.agwp.spec.diff.document.Document;
 import dev.agwp.spec.diff.document.SchemaForm;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +50,6 @@ final class ConditionDiff {
     }
     WHOLE.forEach(keyword -> changes.changed(Rule.VARIANTS_CHANGED, place + " " + keyword, old.path(keyword), now.path(keyword)));
     dependencies(place + " dependentRequired", old.path("dependentRequired"), now.path("dependentRequired"), direction);
-    discriminator(place + " discriminator", old, now);
   }
 
   private void part(String place, JsonNode old, JsonNode now, Direction direction) {
@@ -84,32 +81,6 @@ final class ConditionDiff {
     Set<JsonNode> elements = new LinkedHashSet<>();
     list.forEach(elements::add);
     return elements;
-  }
-
-  /** Names that come with a new variant say nothing of the others. */
-  private void discriminator(String place, ObjectNode old, ObjectNode now) {
-    changes.changed(old.has("discriminator") ? Rule.VARIANTS_CHANGED : Rule.VARIANTS_HARMLESS, place,
-        old.path("discriminator").path("propertyName"), now.path("discriminator").path("propertyName"));
-    if (!old.has("discriminator") || !now.has("discriminator")) {
-      return;
-    }
-    Map<String, String> is = mapping(now);
-    mapping(old).forEach((value, schema) -> {
-      // A variant that is gone altogether is reported as such.
-      if (is.containsKey(value) ? !is.get(value).equals(schema) : is.containsValue(schema)) {
-        changes.add(Rule.VARIANTS_CHANGED, place + " " + value, schema, is.getOrDefault(value, ""));
-      }
-    });
-  }
-
-  /** Which value selects which schema. A variant that the mapping leaves out is selected by its own name. */
-  private static Map<String, String> mapping(ObjectNode schema) {
-    Map<String, String> mapping = new LinkedHashMap<>();
-    schema.at("/discriminator/mapping").forEachEntry((value, target) -> mapping.put(value, Document.nameOf(target.asText())));
-    schema.path(SchemaForm.VARIANTS).valueStream().flatMap(JsonNode::valueStream).flatMap(JsonNode::valueStream).filter(each -> each.has("$ref"))
-        .map(variant -> Document.nameOf(variant.get("$ref").asText())).filter(name -> !mapping.containsValue(name))
-        .forEach(name -> mapping.putIfAbsent(name, name));
-    return mapping;
   }
 
   private static List<String> names(JsonNode all) {

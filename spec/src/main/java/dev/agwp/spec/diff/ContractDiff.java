@@ -3,17 +3,20 @@ package dev.agwp.spec.diff;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.spec.Contract;
 import dev.agwp.spec.diff.SchemaDiff.Direction;
+import dev.agwp.spec.diff.ServerDiff.Match;
 import dev.agwp.spec.diff.document.Alike;
 import dev.agwp.spec.diff.document.Document;
 import dev.agwp.spec.diff.document.Document.Operation;
 import dev.agwp.spec.diff.document.SchemaForm;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /**
- * What changed from one contract to another, each change with the rule that judges it. Knows OpenAPI 3.0 and 3.1, and the Protobuf
+ * What changed from one contract to another, each change with the rule that judges it. Knows OpenAPI 3.0 to 3.2, and the Protobuf
  * extensions of this project where a document has them.
  */
 public final class ContractDiff {
@@ -29,6 +32,7 @@ public final class ContractDiff {
   private final AccessDiff access;
   private final Lifetimes lifetimes;
   private final ExtensionDiff extensions;
+  private final SdkExtensionDiff sdkExtensions;
 
   private ContractDiff(Contract before, Contract after, Policy policy, boolean readsBeside, Changes changes) {
     this.before = new Document(before, readsBeside);
@@ -36,10 +40,11 @@ public final class ContractDiff {
     this.changes = changes;
     lifetimes = new Lifetimes(changes, policy.deprecationDays());
     extensions = new ExtensionDiff(this.before, this.after, changes, policy.extensions());
+    sdkExtensions = new SdkExtensionDiff(changes, policy);
     alike = new Alike(this.before, this.after);
-    schemas = new SchemaDiff(this.before, this.after, changes, lifetimes, alike);
+    schemas = new SchemaDiff(this.before, this.after, changes, policy, alike);
     messages = new MessageDiff(this.before, this.after, changes, schemas);
-    parameters = new ParameterDiff(this.before, this.after, changes, schemas, messages, lifetimes);
+    parameters = new ParameterDiff(this.before, this.after, changes, schemas, messages, policy);
     callbacks = new CallbackDiff(this.before, this.after, changes, messages, lifetimes);
     servers = new ServerDiff(this.before, this.after, changes);
     access = new AccessDiff(this.before, this.after, changes);
@@ -69,8 +74,6 @@ public final class ContractDiff {
   private void compare() {
     before.requireContent();
     after.requireContent();
-    servers.ofAll();
-    access.schemes();
     operations();
     callbacks.compare("webhook ", before.webhooks(), after.webhooks(), Rule.WEBHOOK_ADDED, Rule.WEBHOOK_REMOVED);
     extensions.outsideOfOperations();
@@ -84,16 +87,25 @@ public final class ContractDiff {
     twins.addAll(after.twins());
     Map<String, Operation> was = before.operations(twins);
     Map<String, Operation> is = after.operations(twins);
+    Map<String, Match> matches = servers.match(was, is);
+    servers.ofAll(matches.values());
+    access.schemes();
+    Set<Operation> kept = Collections.newSetFromMap(new IdentityHashMap<>());
     was.forEach((key, old) -> {
-      Operation now = is.get(key);
-      if (now == null) {
+      Match match = matches.get(key);
+      if (match == null) {
         changes.removed(lifetimes.isOver(old.node()) ? Rule.OPERATION_RETIRED : Rule.OPERATION_REMOVED, old.name(), old.method() + " " + old.path());
       } else {
-        operation(old, now);
+        if (match.hasMoved() && !old.node().has("operationId")) {
+          changes.add(Rule.GENERATED_METHOD_RENAMED, old.name(), old.method() + " " + old.path(), "",
+              "The new path is `" + match.now().path() + "`.");
+        }
+        kept.add(match.now());
+        operation(old, match.now());
       }
     });
     is.forEach((key, now) -> {
-      if (!was.containsKey(key)) {
+      if (!kept.contains(now)) {
         changes.added(Rule.OPERATION_ADDED, now.name(), now.method() + " " + now.path());
         lifetimes.added(now.name(), now.node());
       }
@@ -109,6 +121,7 @@ public final class ContractDiff {
     lifetimes.compare(Rule.OPERATION_DEPRECATED, place, old.node(), now.node());
     access.compare(place, old.node(), now.node());
     extensions.operation(place, old, now);
+    sdkExtensions.compare(place, old.node(), now.node());
     errorCodes(place, old.node().path("x-error-codes"), now.node().path("x-error-codes"));
     if (!old.path().equals(now.path()) || !alike.are(old.item(), now.item())) {
       parameters.compare(place, old, now);
@@ -137,12 +150,18 @@ public final class ContractDiff {
   private void components() {
     Map<String, JsonNode> came = new LinkedHashMap<>(after.schemas());
     came.keySet().removeAll(before.schemas().keySet());
+    came.keySet().removeIf(before::hasSchemaInFile);
+    came.replaceAll((name, schema) -> after.withoutLayout(schema));
     before.schemas().forEach((name, schema) -> {
       if (after.schemas().containsKey(name)) {
         lifetimes.compare(Rule.SCHEMA_DEPRECATED, name, schema, after.schemas().get(name));
         return;
       }
-      String renamed = came.entrySet().stream().filter(entry -> entry.getValue().equals(schema)).map(Map.Entry::getKey).findFirst().orElse(null);
+      if (after.hasSchemaInFile(name)) {
+        return;
+      }
+      JsonNode old = before.withoutLayout(schema);
+      String renamed = came.entrySet().stream().filter(entry -> entry.getValue().equals(old)).map(Map.Entry::getKey).findFirst().orElse(null);
       came.remove(renamed);
       changes.add(renamed == null ? Rule.SCHEMA_REMOVED : Rule.SCHEMA_RENAMED, name, name, renamed == null ? "" : renamed);
     });
@@ -162,7 +181,7 @@ public final class ContractDiff {
       if (collection) {
         schemas.compare(name, Document.toSchema(name), Document.toSchema(name), Direction.REQUEST);
         schemas.compare(name, Document.toSchema(name), Document.toSchema(name), Direction.RESPONSE);
-      } else if (!SchemaForm.withoutWords(old).equals(SchemaForm.withoutWords(now))) {
+      } else if (!SchemaForm.withoutWords(before.withoutLayout(old)).equals(SchemaForm.withoutWords(after.withoutLayout(now)))) {
         changes.add(Rule.UNUSED_SCHEMA_CHANGED, name, name, name);
       }
     });

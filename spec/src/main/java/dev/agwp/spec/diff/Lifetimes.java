@@ -6,6 +6,8 @@ import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Compares since when something is there, since when it is deprecated and when it ends (compatibility.md). */
 final class Lifetimes {
@@ -30,6 +32,17 @@ final class Lifetimes {
 
   /** @param deprecated the rule for something of this kind that is deprecated */
   void compare(Rule deprecated, String place, JsonNode old, JsonNode now) {
+    compare(new Change(deprecated, place, "", DEPRECATED), place, old, now);
+  }
+
+  /** Enum values have a lifetime only with {@code --deprecation-days}. */
+  void compareValue(String schemaPlace, JsonNode value, JsonNode old, JsonNode now) {
+    if (deprecationDays != null && !old.equals(now)) {
+      compare(new Change(Rule.ENUM_VALUE_DEPRECATED, schemaPlace, "", Change.text(value)), schemaPlace + " enum " + Change.text(value), old, now);
+    }
+  }
+
+  private void compare(Change deprecation, String place, JsonNode old, JsonNode now) {
     if (!old.path(SINCE).equals(now.path(SINCE))) {
       changes.changed(old.has(SINCE) ? Rule.SINCE_CHANGED : Rule.SINCE_ADDED, place, old.path(SINCE), now.path(SINCE));
     }
@@ -37,7 +50,7 @@ final class Lifetimes {
     boolean was = isDeprecated(old);
     boolean is = isDeprecated(now);
     if (is && !was) {
-      changes.added(deprecated, place, DEPRECATED);
+      changes.added(deprecation.rule(), deprecation.place(), deprecation.after());
     } else if (was && !is) {
       changes.removed(Rule.DEPRECATION_TAKEN_BACK, place, DEPRECATED);
     } else if (is) {
@@ -88,6 +101,15 @@ final class Lifetimes {
 
   private LocalDate endOfNotice(LocalDate start) {
     return deprecationDays == null ? start.plusMonths(NOTICE_MONTHS_MIN) : start.plusDays(deprecationDays);
+  }
+
+  /** The rule for removing this element: with {@code --deprecation-days} and after its sunset, the retirement that refines {@code removed}. */
+  Rule removal(Rule removed, JsonNode element) {
+    if (deprecationDays == null || !isDeprecated(element)) {
+      return removed;
+    }
+    return Stream.of(Rule.values()).filter(rule -> rule.isRetirement() && rule.earlier().equals(Optional.of(removed)) && isOver(element)).findFirst()
+        .orElse(removed);
   }
 
   /** Whether the last day that callers were told of is gone, and they had the whole period of notice. */

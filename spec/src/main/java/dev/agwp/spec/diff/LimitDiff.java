@@ -11,12 +11,13 @@ final class LimitDiff {
   /** Where a larger number allows more. */
   private static final List<String> UPPER = List.of("maxLength", "maxItems", "maxProperties", "maxContains");
   private static final List<String> LOWER = List.of("minLength", "minItems", "minProperties", "minContains");
-  private static final List<String> OTHERS = List.of("pattern", "uniqueItems");
 
   private final Changes changes;
+  private final PatternDiff patterns;
 
   LimitDiff(Changes changes) {
     this.changes = changes;
+    patterns = new PatternDiff(changes);
   }
 
   /** @param keyword that says it; null where nothing does */
@@ -31,14 +32,9 @@ final class LimitDiff {
     limit(place, bound(place, old, "minimum", "exclusiveMinimum", -1), bound(place, now, "minimum", "exclusiveMinimum", -1), direction, -1);
     UPPER.forEach(keyword -> limit(place, of(place, old, keyword), of(place, now, keyword), direction, 1));
     LOWER.forEach(keyword -> limit(place, of(place, old, keyword), of(place, now, keyword), direction, -1));
-    for (String keyword : OTHERS) {
-      if (!old.path(keyword).equals(now.path(keyword))) {
-        // Whether another pattern allows more or less nobody can tell.
-        tell(place, keyword, old.path(keyword), now.path(keyword), direction, now.path(keyword).isMissingNode());
-        if (direction == Direction.RESPONSE && old.has(keyword)) {
-          tell(place, keyword, old.path(keyword), now.path(keyword), direction, true);
-        }
-      }
+    patterns.compare(place, old, now, direction);
+    if (!old.path("uniqueItems").equals(now.path("uniqueItems"))) {
+      tell(place, "uniqueItems", old.path("uniqueItems"), now.path("uniqueItems"), direction, !now.has("uniqueItems"));
     }
     multiples(place, old.path("multipleOf"), now.path("multipleOf"), direction);
   }

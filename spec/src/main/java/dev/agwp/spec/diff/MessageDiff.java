@@ -1,29 +1,30 @@
 package dev.agwp.spec.diff;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.agwp.spec.diff.SchemaDiff.Direction;
 import dev.agwp.spec.diff.document.Document;
+import dev.agwp.spec.diff.document.SchemaForm;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /** Compares bodies in all their formats, answers by their status, headers and links. What is shared is told once, under its name. */
 final class MessageDiff {
-  private static final Pattern SEMICOLON = Pattern.compile("\\s*;\\s*");
-
   private final Document before;
   private final Document after;
   private final Changes changes;
   private final SchemaDiff schemas;
+  private final ContentDiff contents;
 
   MessageDiff(Document before, Document after, Changes changes, SchemaDiff schemas) {
     this.before = before;
     this.after = after;
     this.changes = changes;
     this.schemas = schemas;
+    contents = new ContentDiff(before, after, changes, schemas);
   }
 
   private static String place(String own, JsonNode old, JsonNode now) {
@@ -58,52 +59,7 @@ final class MessageDiff {
   }
 
   void content(String place, JsonNode old, JsonNode now, Direction direction) {
-    boolean request = direction == Direction.REQUEST;
-    Map<String, JsonNode> was = mediaTypes(old);
-    Map<String, JsonNode> is = mediaTypes(now);
-    was.forEach((type, body) -> {
-      if (!is.containsKey(type)) {
-        changes.removed(request ? Rule.REQUEST_MEDIA_TYPE_REMOVED : Rule.RESPONSE_MEDIA_TYPE_REMOVED, place, type);
-      } else {
-        schemas.compare(place + " " + type, body.path("schema"), is.get(type).path("schema"), direction);
-        encoding(place + " " + type + " encoding ", body.path("encoding"), is.get(type).path("encoding"));
-      }
-    });
-    is.keySet().stream().filter(type -> !was.containsKey(type)).forEach(type -> {
-      changes.added(request ? Rule.REQUEST_MEDIA_TYPE_ADDED : Rule.RESPONSE_MEDIA_TYPE_ADDED, place, type);
-      JsonNode range = was.getOrDefault(type.replaceFirst("/.*", "/*"), was.get("*/*"));
-      if (range != null) {
-        schemas.compare(place + " " + type, range.path("schema"), is.get(type).path("schema"), direction);
-      }
-    });
-    String first = was.isEmpty() ? "" : was.keySet().iterator().next();
-    if (is.containsKey(first) && !is.keySet().iterator().next().equals(first)) {
-      changes.add(request ? Rule.REQUEST_MEDIA_TYPE_ORDER_CHANGED : Rule.RESPONSE_MEDIA_TYPE_ORDER_CHANGED, place, first,
-          is.keySet().iterator().next());
-    }
-  }
-
-  /** Case and blanks do not tell media types apart. */
-  private static Map<String, JsonNode> mediaTypes(JsonNode content) {
-    Map<String, JsonNode> types = new LinkedHashMap<>();
-    content.forEachEntry((type, body) -> types.put(SEMICOLON.matcher(type.toLowerCase(Locale.ROOT)).replaceAll("; "), body));
-    return types;
-  }
-
-  /** How each part of a body of several parts is written. */
-  private void encoding(String place, JsonNode old, JsonNode now) {
-    List<String> parts = new ArrayList<>();
-    old.fieldNames().forEachRemaining(parts::add);
-    now.fieldNames().forEachRemaining(part -> {
-      if (!old.has(part)) {
-        parts.add(part);
-      }
-    });
-    for (String part : parts) {
-      for (String keyword : List.of("contentType", "style", "explode", "allowReserved")) {
-        changes.changed(Rule.ENCODING_CHANGED, place + part + " " + keyword, old.path(part).path(keyword), now.path(part).path(keyword));
-      }
-    }
+    contents.compare(place, old, now, direction);
   }
 
   void responses(String place, JsonNode old, JsonNode now) {
@@ -119,7 +75,7 @@ final class MessageDiff {
       same.forEach(each -> response(where, response.getValue(), now.get(each)));
     });
     now.fieldNames().forEachRemaining(status -> {
-      if (!old.has(status) && !status.startsWith("x-")) {
+      if (old.propertyStream().map(Map.Entry::getKey).noneMatch(status::equalsIgnoreCase) && !status.startsWith("x-")) {
         boolean known = !status.startsWith("2") || !regrouped(old, status).isEmpty();
         changes.added(known ? Rule.RESPONSE_STATUS_ADDED : Rule.RESPONSE_SUCCESS_STATUS_ADDED, place + " " + status, status);
         String range = status.replaceFirst("..$", "XX");
@@ -145,6 +101,10 @@ final class MessageDiff {
   private static List<String> regrouped(JsonNode responses, String status) {
     List<String> statuses = new ArrayList<>();
     responses.fieldNames().forEachRemaining(statuses::add);
+    List<String> respelled = statuses.stream().filter(status::equalsIgnoreCase).toList();
+    if (!respelled.isEmpty()) {
+      return respelled;
+    }
     String digit = status.substring(0, 1);
     List<String> range = statuses.stream().filter(status.endsWith("XX") ? each -> each.startsWith(digit) : (digit + "XX")::equals).toList();
     return range.isEmpty() && responses.has("default") && digit.matches("[45]") ? List.of("default") : range;
@@ -156,7 +116,10 @@ final class MessageDiff {
     now.properties().forEach(header -> is.put(header.getKey().toLowerCase(Locale.ROOT), header.getValue()));
     old.properties().forEach(written -> {
       JsonNode same = is.remove(written.getKey().toLowerCase(Locale.ROOT));
-      if (same == null) {
+      if (isIgnored(written.getKey(), written.getValue())) {
+        ignoredHeader(place + " header " + written.getKey(), written.getKey(), before.follow(written.getValue()),
+            same == null ? MissingNode.getInstance() : after.follow(same));
+      } else if (same == null) {
         changes.removed(Rule.RESPONSE_HEADER_REMOVED, place, written.getKey());
       } else {
         header(place(place + " header " + written.getKey(), written.getValue(), same), before.follow(written.getValue()), after.follow(same),
@@ -168,6 +131,18 @@ final class MessageDiff {
         changes.added(Rule.RESPONSE_HEADER_ADDED, place, header);
       }
     });
+  }
+
+  /** The parameters of a callback are compared as headers too. */
+  private static boolean isIgnored(String name, JsonNode header) {
+    return header.has("in") ? HttpNames.isIgnoredParameter(header) : name.equalsIgnoreCase("content-type");
+  }
+
+  /** Reported, because the author may not know that OpenAPI ignores the definition. */
+  void ignoredHeader(String place, String name, JsonNode old, JsonNode now) {
+    if (!SchemaForm.withoutWords(old).equals(SchemaForm.withoutWords(now))) {
+      changes.add(Rule.IGNORED_HEADER_CHANGED, place, old.isMissingNode() ? "" : name, now.isMissingNode() ? "" : name);
+    }
   }
 
   private void header(String place, JsonNode old, JsonNode now, Direction direction) {

@@ -1,16 +1,20 @@
 package dev.agwp.spec.diff;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.spec.diff.SchemaDiff.Direction;
 import dev.agwp.spec.diff.document.Document;
 import dev.agwp.spec.diff.document.Document.Operation;
 import dev.agwp.spec.diff.document.SchemaForm;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Compares the parameters of one operation. Path parameters are known by their place, the others by their name. */
 final class ParameterDiff {
@@ -22,14 +26,16 @@ final class ParameterDiff {
   private final SchemaDiff schemas;
   private final MessageDiff messages;
   private final Lifetimes lifetimes;
+  private final SdkExtensionDiff sdkExtensions;
 
-  ParameterDiff(Document before, Document after, Changes changes, SchemaDiff schemas, MessageDiff messages, Lifetimes lifetimes) {
+  ParameterDiff(Document before, Document after, Changes changes, SchemaDiff schemas, MessageDiff messages, Policy policy) {
     this.before = before;
     this.after = after;
     this.changes = changes;
     this.schemas = schemas;
     this.messages = messages;
-    this.lifetimes = lifetimes;
+    lifetimes = new Lifetimes(changes, policy.deprecationDays());
+    sdkExtensions = new SdkExtensionDiff(changes, policy);
   }
 
   void compare(String place, Operation old, Operation now) {
@@ -37,12 +43,15 @@ final class ParameterDiff {
     Map<String, JsonNode> isWritten = byKey(after, now);
     Map<String, JsonNode> was = followed(before, wasWritten);
     Map<String, JsonNode> is = followed(after, isWritten);
+    Map<QueryField, QueryField> moved = new HashMap<>();
     was.forEach((key, parameter) -> {
-      if (is.containsKey(key)) {
+      if (HttpNames.isIgnoredParameter(parameter)) {
+        messages.ignoredHeader(place + " " + name(parameter), name(parameter), parameter, is.getOrDefault(key, MissingNode.getInstance()));
+      } else if (is.containsKey(key)) {
         String shared = Document.shared(wasWritten.get(key), isWritten.get(key));
         kept(shared == null ? place + " " + name(is.get(key)) : shared, parameter, is.get(key));
       } else {
-        changes.removed(Rule.PARAMETER_REMOVED, place + " " + name(parameter), parameter.path("in").asText());
+        moved.putAll(removedOrRegrouped(place, parameter, is.values()));
       }
     });
     boolean oldOnesShift = false;
@@ -52,6 +61,8 @@ final class ParameterDiff {
       String key = order.get(i);
       if (was.containsKey(key)) {
         oldOnesShift |= positions.indexOf(key) != i;
+      } else if (moved.keySet().stream().anyMatch(field -> field.owner().equals(is.get(key)))) {
+        addedGroup(place, is.get(key), moved);
       } else {
         added(place, is.get(key), oldOnesShift);
       }
@@ -63,7 +74,58 @@ final class ParameterDiff {
     }
   }
 
+  /** Returns the new fields that replace fields of this parameter, each mapped to the old one. */
+  private Map<QueryField, QueryField> removedOrRegrouped(String place, JsonNode old, Collection<JsonNode> parameters) {
+    List<QueryField> fields = QueryField.of(before, old);
+    Map<QueryField, QueryField> moved = new LinkedHashMap<>();
+    parameters.stream().flatMap(parameter -> QueryField.of(after, parameter).stream())
+        .forEach(now -> fields.stream().filter(field -> field.name().equals(now.name())).forEach(field -> moved.put(now, field)));
+    if (moved.isEmpty() || isOpenObject(before, old) && moved.keySet().stream().noneMatch(now -> isOpenObject(after, now.owner()))) {
+      removed(place, old);
+      return Map.of();
+    }
+    String owners = moved.keySet().stream().map(field -> "`" + name(field.owner()) + "`").distinct().collect(Collectors.joining(", "));
+    changes.add(Rule.PARAMETER_REGROUPED, place + " " + name(old), old.path("in").asText(), "", "It is now declared by " + owners + ".");
+    fields.stream().filter(field -> !moved.containsValue(field)).forEach(field -> removed(place, field.parameter()));
+    moved.forEach((now, field) -> {
+      ObjectNode was = field.parameter().deepCopy();
+      // Callers that omitted a whole optional object can still do so if it was only renamed.
+      if (Document.isRequired(now.owner()) || !moved.keySet().containsAll(QueryField.of(after, now.owner()))) {
+        was.put("required", field.isAlwaysSent());
+      }
+      // A single value is written the same way with or without explode.
+      if (SCALARS.contains(type(before, was))) {
+        was.put("explode", effective(now.parameter(), "explode"));
+      }
+      kept(place + " " + now.name(), was, now.parameter());
+    });
+    return moved;
+  }
+
+  private static boolean isOpenObject(Document document, JsonNode parameter) {
+    JsonNode holder = parameter.path("content").valueStream().findFirst().map(document::follow).orElse(parameter);
+    return document.schema(holder.path("schema")).path("additionalProperties").asBoolean();
+  }
+
+  private void addedGroup(String place, JsonNode group, Map<QueryField, QueryField> moved) {
+    List<QueryField> fields = QueryField.of(after, group);
+    fields.stream().filter(field -> !moved.containsKey(field)).forEach(field -> added(place, field.parameter(), false));
+    // A required object needs at least one field, even if each is optional.
+    if (Document.isRequired(group) && fields.stream().noneMatch(
+        field -> field.isAlwaysSent() || moved.containsKey(field) && Document.isRequired(moved.get(field).owner()))) {
+      added(place, group, false);
+    }
+  }
+
+  private void removed(String place, JsonNode parameter) {
+    changes.removed(lifetimes.removal(Rule.PARAMETER_REMOVED, parameter), place + " " + name(parameter), parameter.path("in").asText());
+  }
+
   private void added(String place, JsonNode parameter, boolean beforeOthers) {
+    if (Document.isRequired(parameter) && HttpNames.isIgnoredParameter(parameter)) {
+      messages.ignoredHeader(place + " " + name(parameter), name(parameter), MissingNode.getInstance(), parameter);
+      return;
+    }
     Rule rule = Document.isRequired(parameter) ? Rule.PARAMETER_REQUIRED
         : beforeOthers ? Rule.PARAMETER_ADDED_BEFORE_OTHERS : Rule.PARAMETER_ADDED;
     changes.added(rule, place + " " + name(parameter), parameter.path("in").asText());
@@ -87,6 +149,7 @@ final class ParameterDiff {
     }
     changes.words(where, old, now);
     lifetimes.compare(Rule.PARAMETER_DEPRECATED, where, old, now);
+    sdkExtensions.compare(where, old, now);
     String serverDefault = "x-server-default";
     if (old.has(serverDefault) || now.has(serverDefault)) {
       changes.changed(!old.has(serverDefault) ? Rule.DEFAULT_ADDED : now.has(serverDefault) ? Rule.DEFAULT_CHANGED : Rule.DEFAULT_REMOVED,
@@ -130,7 +193,8 @@ final class ParameterDiff {
     for (JsonNode written : document.parameters(operation)) {
       JsonNode parameter = document.follow(written);
       String in = parameter.path("in").asText();
-      String which = in.equals("path") ? ordinal(operation.path(), name(parameter)) : name(parameter);
+      // An operation has at most one querystring parameter, whose name is not sent.
+      String which = in.equals("path") ? ordinal(operation.path(), name(parameter)) : in.equals("querystring") ? "0" : name(parameter);
       byKey.put(in + " " + (in.equals("header") ? which.toLowerCase(Locale.ROOT) : which), written);
     }
     return byKey;
@@ -148,7 +212,7 @@ final class ParameterDiff {
     String style = parameter.path("style").asText(inForm ? "form" : "simple");
     return switch (keyword) {
       case "style" -> style;
-      case "explode" -> parameter.path(keyword).asText(String.valueOf(style.equals("form")));
+      case "explode" -> parameter.path(keyword).asText(String.valueOf(style.equals("form") || style.equals("cookie")));
       default -> parameter.path(keyword).asText("false");
     };
   }

@@ -14,13 +14,15 @@ final class PropertyDiff {
   private final Document after;
   private final Changes changes;
   private final Lifetimes lifetimes;
+  private final SdkExtensionDiff sdkExtensions;
   private final SchemaDiff schemas;
 
-  PropertyDiff(Document before, Document after, Changes changes, Lifetimes lifetimes, SchemaDiff schemas) {
+  PropertyDiff(Document before, Document after, Changes changes, Policy policy, SchemaDiff schemas) {
     this.before = before;
     this.after = after;
     this.changes = changes;
-    this.lifetimes = lifetimes;
+    lifetimes = new Lifetimes(changes, policy.deprecationDays());
+    sdkExtensions = new SdkExtensionDiff(changes, policy);
     this.schemas = schemas;
   }
 
@@ -36,8 +38,9 @@ final class PropertyDiff {
       boolean was = isSent(before, property.getValue(), request);
       boolean is = isSent(after, same, request);
       if (was && same.isMissingNode()) {
-        changes.removed(request ? Rule.REQUEST_PROPERTY_REMOVED : Rule.RESPONSE_PROPERTY_REMOVED, where, kind(before, property.getValue()));
-        if (request && now.path("additionalProperties").isObject()) {
+        Rule rule = lifetimes.removal(request ? Rule.REQUEST_PROPERTY_REMOVED : Rule.RESPONSE_PROPERTY_REMOVED, property.getValue());
+        changes.removed(rule, where, kind(before, property.getValue()));
+        if (request && !rule.isRetirement() && now.path("additionalProperties").isObject()) {
           schemas.compare(where, property.getValue(), now.get("additionalProperties"), direction);
         }
         if (isRequired.contains(name) && !wasRequired.contains(name)) {
@@ -97,6 +100,7 @@ final class PropertyDiff {
       required(place, isRequired, direction == Direction.REQUEST);
     }
     lifetimes.compare(Rule.PROPERTY_DEPRECATED, place, old, now);
+    sdkExtensions.compare(place, old, now);
     schemas.compare(place, old, now, direction);
   }
 

@@ -2,11 +2,14 @@ package dev.agwp.spec.diff;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agwp.spec.diff.SchemaDiff.Direction;
 import dev.agwp.spec.diff.document.Alike;
 import dev.agwp.spec.diff.document.Document;
 import dev.agwp.spec.diff.document.Reference;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -28,19 +31,27 @@ final class SchemaDiff {
   private final PropertyDiff properties;
   private final Alike alike;
   private final Set<List<Object>> compared = new HashSet<>();
+  private final Map<List<Object>, Boolean> compatible = new HashMap<>();
+  private final boolean trial;
 
-  SchemaDiff(Document before, Document after, Changes changes, Lifetimes lifetimes, Alike alike) {
+  SchemaDiff(Document before, Document after, Changes changes, Policy policy, Alike alike) {
+    this(before, after, changes, policy, alike, false);
+  }
+
+  private SchemaDiff(Document before, Document after, Changes changes, Policy policy, Alike alike, boolean trial) {
+    Lifetimes lifetimes = new Lifetimes(changes, policy.deprecationDays());
+    this.trial = trial;
     this.before = before;
     this.after = after;
     this.changes = changes;
     this.alike = alike;
     types = new TypeDiff(changes);
-    values = new ValueDiff(changes);
+    values = new ValueDiff(changes, lifetimes);
     limits = new LimitDiff(changes);
-    variants = new VariantDiff(before, after, changes, this);
+    variants = new VariantDiff(before, after, changes, lifetimes, this);
     overlaps = new OverlapDiff(before, after, changes);
     conditions = new ConditionDiff(changes, this);
-    properties = new PropertyDiff(before, after, changes, lifetimes, this);
+    properties = new PropertyDiff(before, after, changes, policy, this);
   }
 
   /** @param place the place of an inline schema; a named one is reported under its name */
@@ -69,6 +80,18 @@ final class SchemaDiff {
     if (!refers || compared.add(List.of(direction, old, now))) {
       contents(place, old, now, direction);
     }
+  }
+
+  /**
+   * Whether replacing one schema with another breaks no existing client, found by a trial comparison that reports nothing. Within a trial the
+   * result is true, which ends recursion; the caller then compares the schemas, so their breaks still fail the trial.
+   */
+  boolean isCompatible(JsonNode old, JsonNode now, Direction direction) {
+    return trial || compatible.computeIfAbsent(List.of(direction, old, now), none -> {
+      Changes found = new Changes();
+      new SchemaDiff(before, after, found, Policy.DEFAULT, alike, true).compare("", old, now, direction);
+      return found.list().stream().noneMatch(change -> change.rule().breaks().contains(Breaks.OLD_CLIENTS));
+    });
   }
 
   private static boolean isVariant(Reference reference, JsonNode schema) {

@@ -3,14 +3,22 @@ package dev.agwp.spec.diff;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.spec.diff.document.Document;
 import dev.agwp.spec.diff.document.Document.Operation;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Compares where clients call: an operation's own servers go before those of its path, and these before those of the document. */
 final class ServerDiff {
   private final Document before;
   private final Document after;
   private final Changes changes;
+  private final Map<JsonNode, Map<String, String>> urlsByServers = new HashMap<>();
 
   ServerDiff(Document before, Document after, Changes changes) {
     this.before = before;
@@ -18,13 +26,58 @@ final class ServerDiff {
     this.changes = changes;
   }
 
-  void ofAll() {
-    compare("servers", urlsOrRoot(before.root().path("servers")), urlsOrRoot(after.root().path("servers")));
+  /** An operation in both documents. */
+  record Match(Operation old, Operation now) {
+    boolean hasMoved() {
+      return !Document.shape(old.path()).equals(Document.shape(now.path()));
+    }
+  }
+
+  /** Pairs operations by full URL, or else by key, so that a prefix can move between the paths and the server URL. The keys are the old ones. */
+  Map<String, Match> match(Map<String, Operation> was, Map<String, Operation> is) {
+    Map<String, Operation> byUrl = new HashMap<>();
+    is.forEach((key, now) -> urls(servers(after, now)).values().forEach(base -> byUrl.putIfAbsent(withBase(key, base), now)));
+    Map<String, Match> matches = new LinkedHashMap<>();
+    was.forEach((key, old) -> {
+      Collection<String> bases = urls(servers(before, old)).values();
+      Operation same = is.get(key);
+      boolean stays = same != null && !Collections.disjoint(bases, urls(servers(after, same)).values());
+      Operation now = stays ? same : bases.stream().map(base -> byUrl.get(withBase(key, base)))
+          .filter(found -> found != null && keepsSharedServers(new Match(old, found))).findFirst().orElse(same);
+      if (now != null) {
+        matches.put(key, new Match(old, now));
+      }
+    });
+    return matches;
+  }
+
+  private static String withBase(String key, String base) {
+    int path = key.indexOf(' ') + 1;
+    return key.substring(0, path) + base + key.substring(path);
+  }
+
+  /** A server that is still listed is not reported as removed, so the operation must keep its URL there. */
+  private boolean keepsSharedServers(Match match) {
+    Map<String, String> is = urls(servers(after, match.now()));
+    return urls(servers(before, match.old())).entrySet().stream().filter(url -> is.containsKey(url.getKey()) || is.containsValue(url.getValue()))
+        .allMatch(url -> successor(url.getValue(), match).isPresent());
+  }
+
+  /** The new server under which the operation has the same full URL as under this old one. */
+  private Optional<String> successor(String base, Match match) {
+    String full = base + Document.shape(match.old().path());
+    return urls(servers(after, match.now())).entrySet().stream().filter(url -> full.equals(url.getValue() + Document.shape(match.now().path())))
+        .map(Map.Entry::getKey).findFirst();
+  }
+
+  void ofAll(Collection<Match> matches) {
+    compare("servers", urls(before.root().path("servers")), urls(after.root().path("servers")),
+        matches.stream().filter(match -> !hasOwn(match.old())).toList());
   }
 
   void of(String place, Operation old, Operation now) {
     if (hasOwn(old) || hasOwn(now)) {
-      compare(place + " servers", urlsOrRoot(servers(before, old)), urlsOrRoot(servers(after, now)));
+      compare(place + " servers", urls(servers(before, old)), urls(servers(after, now)), List.of(new Match(old, now)));
     }
   }
 
@@ -37,30 +90,53 @@ final class ServerDiff {
     return (operation.node().has("servers") ? operation.node() : around).path("servers");
   }
 
-  private void compare(String place, Set<String> was, Set<String> is) {
-    was.stream().filter(url -> !is.contains(url)).forEach(url -> changes.removed(Rule.SERVER_URL_REMOVED, place, url));
-    is.stream().filter(url -> !was.contains(url)).forEach(url -> changes.added(Rule.SERVER_URL_ADDED, place, url));
+  /** @param users the operations that the old servers apply to */
+  private void compare(String place, Map<String, String> was, Map<String, String> is, List<Match> users) {
+    Map<String, String> added = new TreeMap<>(is);
+    added.keySet().removeAll(was.keySet());
+    was.forEach((url, base) -> {
+      if (is.containsKey(url) || added.entrySet().removeIf(other -> other.getKey().equalsIgnoreCase(url) && other.getValue().equals(base))) {
+        return;
+      }
+      Optional<String> moved = users.stream().filter(Match::hasMoved).findFirst().flatMap(match -> successor(base, match));
+      if (moved.isPresent() && users.stream().allMatch(match -> successor(base, match).isPresent())) {
+        changes.add(Rule.PATH_PREFIX_MOVED, place, url, moved.get());
+        added.values().removeIf(other -> other.equals(is.get(moved.get())));
+      } else {
+        changes.removed(Rule.SERVER_URL_REMOVED, place, url);
+      }
+    });
+    added.keySet().forEach(url -> changes.added(Rule.SERVER_URL_ADDED, place, url));
   }
 
-  /** Where none is said, it is the server that the document came from. */
-  private static Set<String> urlsOrRoot(JsonNode servers) {
-    return servers.isEmpty() ? Set.of("/") : urls(servers);
+  /**
+   * Each server, and each value of its variables, as reports name it, mapped to the URL that results. Without servers, clients call the host that
+   * the document came from.
+   */
+  private Map<String, String> urls(JsonNode servers) {
+    return servers.isEmpty() ? Map.of("/", "") : urlsByServers.computeIfAbsent(servers, ServerDiff::expand);
   }
 
-  /** With each value that a variable may have, or has where a client sets none. */
-  private static Set<String> urls(JsonNode servers) {
-    Set<String> urls = new TreeSet<>();
+  private static Map<String, String> expand(JsonNode servers) {
+    Map<String, String> urls = new TreeMap<>();
     servers.forEach(server -> {
       String url = withoutSlash(server.path("url").asText());
-      urls.add(url);
+      urls.put(url, withDefaults(url, server));
       server.path("variables").forEachEntry((name, variable) -> {
-        variable.path("enum").forEach(value -> urls.add(url + " " + name + "=" + value.asText()));
-        if (variable.has("default") && url.contains("{" + name + "}")) {
-          urls.add(url + " " + name + "=" + variable.get("default").asText());
-        }
+        String placeholder = "{" + name + "}";
+        Stream.concat(variable.path("enum").valueStream(), Stream.ofNullable(url.contains(placeholder) ? variable.get("default") : null))
+            .map(JsonNode::asText).forEach(value -> urls.put(url + " " + name + "=" + value, withDefaults(url.replace(placeholder, value), server)));
       });
     });
     return urls;
+  }
+
+  private static String withDefaults(String template, JsonNode server) {
+    String url = template;
+    for (Map.Entry<String, JsonNode> variable : server.path("variables").properties()) {
+      url = url.replace("{" + variable.getKey() + "}", variable.getValue().path("default").asText());
+    }
+    return HttpNames.baseUrl(url);
   }
 
   /** Paths begin with one. */

@@ -1,20 +1,25 @@
 package dev.agwp.spec.diff;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.spec.diff.SchemaDiff.Direction;
 import dev.agwp.spec.diff.document.SchemaForm;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Compares the values that two schemas allow, or know of. */
 final class ValueDiff {
   private static final String OPEN_SET = "x-extensible-enum";
+  private static final String DEPRECATED_VALUES = "x-deprecated-enum-values";
 
   private final Changes changes;
+  private final Lifetimes lifetimes;
 
-  ValueDiff(Changes changes) {
+  ValueDiff(Changes changes, Lifetimes lifetimes) {
     this.changes = changes;
+    this.lifetimes = lifetimes;
   }
 
   void compare(String place, ObjectNode old, ObjectNode now, Direction direction) {
@@ -24,7 +29,7 @@ final class ValueDiff {
     } else if (!old.has("enum") && now.has("enum")) {
       changes.added(request ? Rule.REQUEST_ENUM_CLOSED : Rule.RESPONSE_ENUM_CLOSED, place, Change.text(now.get("enum")));
     } else {
-      sets(place, old.path("enum"), now.path("enum"),
+      sets(place, old, old.path("enum"), now.path("enum"),
           request ? Rule.REQUEST_ENUM_VALUE_ADDED : Rule.RESPONSE_ENUM_VALUE_ADDED,
           request ? Rule.REQUEST_ENUM_VALUE_REMOVED : Rule.RESPONSE_ENUM_VALUE_REMOVED);
     }
@@ -33,9 +38,13 @@ final class ValueDiff {
       listedNull(place, old, now, direction);
     }
     openValues(place, old, now, request);
+    if (old.has(DEPRECATED_VALUES) || now.has(DEPRECATED_VALUES)) {
+      Stream.of("enum", OPEN_SET).flatMap(keyword -> now.path(keyword).valueStream())
+          .forEach(value -> lifetimes.compareValue(place, value, lifetime(old, value), lifetime(now, value)));
+    }
     if (!old.has("enum") && !now.has("enum")) {
       // Any text fits, known or not.
-      sets(place, old.path(SchemaForm.KNOWN), now.path(SchemaForm.KNOWN),
+      sets(place, old, old.path(SchemaForm.KNOWN), now.path(SchemaForm.KNOWN),
           request ? Rule.REQUEST_ENUM_VALUE_ADDED : Rule.RESPONSE_KNOWN_VALUE_ADDED,
           request ? Rule.VARIANTS_HARMLESS : Rule.RESPONSE_ENUM_VALUE_REMOVED);
     }
@@ -64,18 +73,29 @@ final class ValueDiff {
     } else if (request && old.has(OPEN_SET) && !isSaid) {
       changes.removed(Rule.REQUEST_ENUM_OPENED, place, Change.text(old.get(OPEN_SET)));
     } else if (request && now.has(OPEN_SET)) {
-      sets(place, old.path(old.has(OPEN_SET) ? OPEN_SET : "enum"), now.get(OPEN_SET), Rule.REQUEST_ENUM_VALUE_ADDED, Rule.REQUEST_ENUM_VALUE_REMOVED);
+      sets(place, old, old.path(old.has(OPEN_SET) ? OPEN_SET : "enum"), now.get(OPEN_SET), Rule.REQUEST_ENUM_VALUE_ADDED,
+          Rule.REQUEST_ENUM_VALUE_REMOVED);
     } else if (!request) {
-      sets(place, old.path(OPEN_SET), now.path(OPEN_SET), Rule.RESPONSE_KNOWN_VALUE_ADDED, Rule.RESPONSE_KNOWN_VALUE_REMOVED);
+      sets(place, old, old.path(OPEN_SET), now.path(OPEN_SET), Rule.RESPONSE_KNOWN_VALUE_ADDED, Rule.RESPONSE_KNOWN_VALUE_REMOVED);
     }
   }
 
-  private void sets(String place, JsonNode old, JsonNode now, Rule added, Rule removed) {
+  /** An enum has no room for annotations, so an extension lists its deprecated values with their dates. A constant carries its own. */
+  private static JsonNode lifetime(ObjectNode schema, JsonNode value) {
+    JsonNode dates = schema.path(DEPRECATED_VALUES).path(value.asText());
+    if (dates instanceof ObjectNode listed) {
+      return listed.deepCopy().put("deprecated", true);
+    }
+    return schema.path("enum").size() == 1 && schema.has("deprecated") ? schema : MissingNode.getInstance();
+  }
+
+  private void sets(String place, ObjectNode oldSchema, JsonNode old, JsonNode now, Rule added, Rule removed) {
     Set<JsonNode> was = new LinkedHashSet<>();
     old.forEach(was::add);
     Set<JsonNode> is = new LinkedHashSet<>();
     now.forEach(is::add);
-    was.stream().filter(value -> !is.contains(value)).forEach(value -> changes.removed(removed, place, Change.text(value)));
+    was.stream().filter(value -> !is.contains(value))
+        .forEach(value -> changes.removed(lifetimes.removal(removed, lifetime(oldSchema, value)), place, Change.text(value)));
     is.stream().filter(value -> !was.contains(value)).forEach(value -> changes.added(added, place, Change.text(value)));
   }
 }

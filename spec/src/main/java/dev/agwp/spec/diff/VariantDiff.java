@@ -2,7 +2,9 @@ package dev.agwp.spec.diff;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agwp.spec.diff.DiscriminatorDiff.Rename;
 import dev.agwp.spec.diff.SchemaDiff.Direction;
 import dev.agwp.spec.diff.document.Document;
 import dev.agwp.spec.diff.document.Reference;
@@ -20,12 +22,16 @@ final class VariantDiff {
   private final Document after;
   private final Changes changes;
   private final SchemaDiff schemas;
+  private final Lifetimes lifetimes;
+  private final DiscriminatorDiff discriminators;
 
-  VariantDiff(Document before, Document after, Changes changes, SchemaDiff schemas) {
+  VariantDiff(Document before, Document after, Changes changes, Lifetimes lifetimes, SchemaDiff schemas) {
     this.before = before;
     this.after = after;
     this.changes = changes;
     this.schemas = schemas;
+    this.lifetimes = lifetimes;
+    discriminators = new DiscriminatorDiff(before, after, changes, schemas);
   }
 
   /** One schema on one side is one of several on the other: tells which came or went, and returns true when that is so. */
@@ -84,6 +90,7 @@ final class VariantDiff {
   }
 
   void compare(String place, ObjectNode old, ObjectNode now, Direction direction) {
+    List<Rename> renames = discriminators.compare(place, old, now, direction);
     int was = old.path(SchemaForm.VARIANTS).size();
     int is = now.path(SchemaForm.VARIANTS).size();
     for (int i = 0; i < Math.min(was, is); i++) {
@@ -91,7 +98,13 @@ final class VariantDiff {
         boolean refuses = direction == Direction.REQUEST && keyword(now, i).equals("oneOf") && !now.has("discriminator") && overlap(list(now, i));
         changes.add(refuses ? Rule.VARIANTS_CHANGED : Rule.VARIANTS_HARMLESS, place, keyword(old, i), keyword(now, i));
       }
-      members(place + " " + keyword(now, i), list(old, i), list(now, i), direction);
+      List<JsonNode> oldMembers = list(old, i);
+      List<JsonNode> newMembers = list(now, i);
+      renames.forEach(rename -> {
+        removeUnlessKept(rename.from(), before, oldMembers, after, newMembers);
+        removeUnlessKept(rename.to(), after, newMembers, before, oldMembers);
+      });
+      members(place + " " + keyword(now, i), oldMembers, newMembers, direction);
     }
     for (int i = is; i < was; i++) {
       // Beside what else is said they allowed less, so that without them more fits.
@@ -101,6 +114,12 @@ final class VariantDiff {
     for (int i = was; i < is; i++) {
       changes.added(direction == Direction.REQUEST ? Rule.VARIANTS_CHANGED : Rule.VARIANTS_HARMLESS, place + " " + keyword(now, i),
           names(after, list(now, i)));
+    }
+  }
+
+  private static void removeUnlessKept(String name, Document document, List<JsonNode> members, Document other, List<JsonNode> otherMembers) {
+    if (otherMembers.stream().noneMatch(member -> name(other, member).equals(name))) {
+      members.removeIf(member -> name(document, member).equals(name));
     }
   }
 
@@ -161,11 +180,26 @@ final class VariantDiff {
     }
     boolean request = direction == Direction.REQUEST;
     gone.forEach(variant -> changes.removed(!request ? Rule.RESPONSE_VARIANT_REMOVED
-        : takesAllOfItsType(after, now, before.schema(variant)) ? Rule.VARIANTS_HARMLESS : Rule.REQUEST_VARIANT_REMOVED,
+        : takesAllOfItsType(after, now, before.schema(variant)) ? Rule.VARIANTS_HARMLESS : removal(variant),
         place, name(before, variant)));
     come.forEach(variant -> changes.added(request ? Rule.REQUEST_VARIANT_ADDED
         : takesAllOfItsType(before, old, after.schema(variant)) ? Rule.VARIANTS_HARMLESS : Rule.RESPONSE_VARIANT_ADDED,
         place, name(after, variant)));
+  }
+
+  private Rule removal(JsonNode variant) {
+    return constant(before, variant).isMissingNode() ? Rule.REQUEST_VARIANT_REMOVED : lifetimes.removal(Rule.REQUEST_VARIANT_REMOVED, variant);
+  }
+
+  /** The only value of an inline variant, which is how OpenAPI annotates an enum value; a missing node for any other variant. */
+  private static JsonNode constant(Document document, JsonNode variant) {
+    boolean single = variant.has("const") || variant.path("enum").size() == 1;
+    return single ? document.schema(variant).path("enum").path(0) : MissingNode.getInstance();
+  }
+
+  private boolean isSameConstant(JsonNode old, JsonNode now) {
+    JsonNode value = constant(before, old);
+    return !value.isMissingNode() && value.equals(constant(after, now));
   }
 
   /** Whether the other side is one schema that says nothing but the type of this variant. */
@@ -179,7 +213,7 @@ final class VariantDiff {
 
   /** Compares those that are alike, and takes them out of both lists. */
   private void pair(String place, List<JsonNode> gone, List<JsonNode> come, Direction direction) {
-    List<BiPredicate<JsonNode, JsonNode>> alike = List.of(this::isSameName, this::isEqual, this::isOfOneKind);
+    List<BiPredicate<JsonNode, JsonNode>> alike = List.of(this::isSameName, this::isEqual, this::isSameConstant, this::isOfOneKind);
     for (BiPredicate<JsonNode, JsonNode> same : alike) {
       for (JsonNode variant : List.copyOf(gone)) {
         Optional<JsonNode> other = come.stream().filter(each -> same.test(variant, each)).findFirst();
@@ -188,6 +222,9 @@ final class VariantDiff {
           come.remove(other.get());
           String name = after.reference(other.get()) == null ? other.get().path("title").asText() : "";
           schemas.compare(name.isEmpty() ? place : place + " " + name, variant, other.get(), direction);
+          if (isSameConstant(variant, other.get())) {
+            lifetimes.compareValue(place, constant(before, variant), variant, other.get());
+          }
         }
       }
     }

@@ -50,6 +50,7 @@ final class Widening {
           .anyMatch(value -> !allows(was, value) && allows(sent, value) && allows(is, value));
       case "required" -> was.required().anyMatch(name -> both.stream().flatMap(Values::required).noneMatch(name::equals));
       case "properties" -> names(was).filter(sent::declares).anyMatch(name -> newlyFits(sent.property(name), was.property(name), is.property(name)));
+      case "pattern" -> PatternDiff.mayNewlyMatch(sent.schema(), was.schema(), is.schema());
       case "items" -> newlyFits(part(sent, keyword), part(was, keyword), part(is, keyword));
       case "additionalProperties" -> names(sent).anyMatch(name -> was.refuses(name) && !is.refuses(name))
           || newlyFits(part(sent, keyword), part(was, keyword), part(is, keyword));
@@ -59,7 +60,7 @@ final class Widening {
     };
   }
 
-  /** Of what is no bound, such as a pattern, any other may be looser. */
+  /** Of what is no bound, such as a format, any other may be looser. */
   private static boolean isLooser(String keyword, JsonNode limit, JsonNode old) {
     if (!limit.isNumber() || !old.isNumber() || keyword.equals("multipleOf")) {
       return !SchemaForm.withoutWords(limit).equals(SchemaForm.withoutWords(old));

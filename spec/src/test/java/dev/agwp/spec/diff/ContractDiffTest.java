@@ -48,12 +48,13 @@ final class ContractDiffTest {
   }
 
   @Test
-  void every_rule_is_shown_at_work() {
+  void every_rule_is_shown_at_work() throws IOException {
     Set<Rule> shown = Stream.concat(breaking().stream(), compatible().stream()).map(Mutation::rule).collect(Collectors.toSet());
     // Judged by the gate, when it is asked to: with_the_version_rule_the_version_tells_what_changed.
     shown.add(Rule.VERSION_TOO_LOW);
     // These need a policy: an_extension_breaks_in_the_direction_that_the_configuration_names.
     shown.addAll(List.of(Rule.EXTENSION_TIGHTENED, Rule.EXTENSION_LOOSENED));
+    RuleCasesTest.cases().forEach(each -> shown.addAll(each.rules()));
 
     assertThat(Arrays.stream(Rule.values()).filter(rule -> !shown.contains(rule))).isEmpty();
     assertThat(compatible()).hasSizeGreaterThanOrEqualTo(20);

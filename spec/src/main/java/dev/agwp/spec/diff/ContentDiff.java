@@ -1,0 +1,127 @@
+package dev.agwp.spec.diff;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agwp.spec.diff.SchemaDiff.Direction;
+import dev.agwp.spec.diff.document.Document;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Compares the media types of a body, parameter or header, with their schemas and encodings. */
+final class ContentDiff {
+  private static final Pattern SEMICOLON = Pattern.compile("\\s*;\\s*");
+  private static final String SCHEMA = "schema";
+  private static final String ITEM_SCHEMA = "itemSchema";
+
+  private final Document before;
+  private final Document after;
+  private final Changes changes;
+  private final SchemaDiff schemas;
+
+  ContentDiff(Document before, Document after, Changes changes, SchemaDiff schemas) {
+    this.before = before;
+    this.after = after;
+    this.changes = changes;
+    this.schemas = schemas;
+  }
+
+  void compare(String place, JsonNode old, JsonNode now, Direction direction) {
+    boolean request = direction == Direction.REQUEST;
+    Map<String, JsonNode> was = mediaTypes(before, old);
+    Map<String, JsonNode> is = mediaTypes(after, now);
+    Map<String, JsonNode> added = new LinkedHashMap<>(is);
+    was.forEach((type, body) -> successor(type, is).ifPresentOrElse(same -> {
+      added.remove(same.getKey());
+      if (!same.getKey().equals(type)) {
+        changes.add(Rule.MEDIA_TYPE_REWRITTEN, place, type, same.getKey());
+      }
+      bodies(place + " " + same.getKey(), body, same.getValue(), direction);
+      encodings(place + " " + same.getKey(), body, same.getValue());
+    }, () -> changes.removed(request ? Rule.REQUEST_MEDIA_TYPE_REMOVED : Rule.RESPONSE_MEDIA_TYPE_REMOVED, place, type)));
+    added.forEach((type, body) -> {
+      changes.added(request ? Rule.REQUEST_MEDIA_TYPE_ADDED : Rule.RESPONSE_MEDIA_TYPE_ADDED, place, type);
+      JsonNode range = was.getOrDefault(type.replaceFirst("/.*", "/*"), was.get("*/*"));
+      if (range != null) {
+        bodies(place + " " + type, range, body, direction);
+      }
+    });
+    String oldFirst = was.keySet().stream().findFirst().orElse("");
+    String newFirst = is.keySet().stream().findFirst().orElse("");
+    successor(oldFirst, is).filter(same -> !areEquivalent(oldFirst, newFirst) || !same.getValue().equals(is.get(newFirst))).ifPresent(
+        same -> changes.add(request ? Rule.REQUEST_MEDIA_TYPE_ORDER_CHANGED : Rule.RESPONSE_MEDIA_TYPE_ORDER_CHANGED, place, oldFirst, newFirst));
+  }
+
+  private static Optional<Map.Entry<String, JsonNode>> successor(String type, Map<String, JsonNode> types) {
+    return types.entrySet().stream().filter(each -> types.containsKey(type) ? each.getKey().equals(type) : areEquivalent(type, each.getKey()))
+        .findFirst();
+  }
+
+  private static boolean areEquivalent(String one, String other) {
+    return one.equals(other) || HttpNames.mediaType(one).equals(HttpNames.mediaType(other));
+  }
+
+  private static Map<String, JsonNode> mediaTypes(Document document, JsonNode content) {
+    Map<String, JsonNode> types = new LinkedHashMap<>();
+    content.forEachEntry((type, body) -> types.put(SEMICOLON.matcher(type.toLowerCase(Locale.ROOT)).replaceAll("; "), document.follow(body)));
+    return types;
+  }
+
+  private void bodies(String place, JsonNode old, JsonNode now, Direction direction) {
+    if (old.has(ITEM_SCHEMA) || now.has(ITEM_SCHEMA)) {
+      Sequence was = Sequence.of(before, old);
+      Sequence is = Sequence.of(after, now);
+      schemas.compare(place, was.whole(), is.whole(), direction);
+      schemas.compare(place + " " + ITEM_SCHEMA, was.item(), is.item(), direction);
+    } else {
+      schemas.compare(place, old.path(SCHEMA), now.path(SCHEMA), direction);
+    }
+  }
+
+  /**
+   * A sequential media type such as JSON Lines. Without {@code itemSchema}, documents describe it as an array, as one item or as an opaque string.
+   *
+   * @param whole the constraints on the sequence, without type and items
+   */
+  private record Sequence(JsonNode whole, JsonNode item) {
+    static Sequence of(Document document, JsonNode body) {
+      ObjectNode whole = document.schema(body.path(SCHEMA)).deepCopy();
+      String type = whole.path("type").asText();
+      if (!body.has(ITEM_SCHEMA) && !type.equals("array") && !type.equals("string") && !whole.has("items")) {
+        return new Sequence(whole.objectNode(), body.path(SCHEMA));
+      }
+      JsonNode item = body.has(ITEM_SCHEMA) ? body.get(ITEM_SCHEMA) : whole.path("items");
+      if (whole.has("items") && !whole.get("items").equals(item)) {
+        item = whole.objectNode().set("allOf", whole.arrayNode().add(whole.get("items")).add(item));
+      }
+      return new Sequence(whole.remove(List.of("type", "format", "items")), item);
+    }
+  }
+
+  /** Compares how the parts of a form or multipart body are written. Parts can be nested. */
+  private void encodings(String place, JsonNode old, JsonNode now) {
+    Stream.of(old, now).flatMap(body -> body.path("encoding").propertyStream()).map(Map.Entry::getKey).distinct()
+        .forEach(part -> encoding(place + " encoding " + part, old.path("encoding").path(part), now.path("encoding").path(part)));
+    for (int i = 0; i < Math.max(old.path("prefixEncoding").size(), now.path("prefixEncoding").size()); i++) {
+      encoding(place + " prefixEncoding " + i, old.path("prefixEncoding").path(i), now.path("prefixEncoding").path(i));
+    }
+    encoding(place + " itemEncoding", old.path("itemEncoding"), now.path("itemEncoding"));
+  }
+
+  private void encoding(String place, JsonNode old, JsonNode now) {
+    if (old.equals(now)) {
+      return;
+    }
+    if (!HttpNames.mediaTypes(old.path("contentType").asText()).equals(HttpNames.mediaTypes(now.path("contentType").asText()))) {
+      changes.changed(Rule.ENCODING_CHANGED, place + " contentType", old.path("contentType"), now.path("contentType"));
+    }
+    for (String keyword : List.of("style", "explode", "allowReserved")) {
+      changes.changed(Rule.ENCODING_CHANGED, place + " " + keyword, old.path(keyword), now.path(keyword));
+    }
+    encodings(place, old, now);
+  }
+}

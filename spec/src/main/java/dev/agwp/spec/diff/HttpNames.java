@@ -1,0 +1,41 @@
+package dev.agwp.spec.diff;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Spellings that HTTP or OpenAPI treats as equivalent, and headers that OpenAPI ignores. */
+final class HttpNames {
+  private static final Set<String> IGNORED_PARAMETERS = Set.of("accept", "content-type", "authorization");
+  private static final Pattern INSIGNIFICANT = Pattern.compile("charset=utf-?8|(boundary|q)=.*|");
+  private static final Pattern ORIGIN = Pattern.compile("^([\\w+.-]+:)?//[^/]*");
+
+  private HttpNames() {}
+
+  static boolean isIgnoredParameter(JsonNode parameter) {
+    return parameter.path("in").asText().equals("header") && IGNORED_PARAMETERS.contains(parameter.path("name").asText().toLowerCase(Locale.ROOT));
+  }
+
+  /** A canonical media type. It keeps the parameters that can select another format, such as a version or a charset other than UTF-8. */
+  static String mediaType(String written) {
+    List<String> parts = Stream.of(written.toLowerCase(Locale.ROOT).replace("\"", "").split(";", -1)).map(String::strip).toList();
+    Stream<String> parameters = parts.stream().skip(1).filter(parameter -> !INSIGNIFICANT.matcher(parameter).matches()).sorted();
+    return Stream.concat(Stream.of(parts.get(0)), parameters).collect(Collectors.joining(";"));
+  }
+
+  /** The canonical media types of a comma-separated list. */
+  static Set<String> mediaTypes(String list) {
+    return Stream.of(list.split(",", -1)).map(HttpNames::mediaType).collect(Collectors.toSet());
+  }
+
+  /** A server URL to which a path can be appended, with its scheme and host in lower case. */
+  static String baseUrl(String url) {
+    String canonical = ORIGIN.matcher(url).replaceFirst(origin -> Matcher.quoteReplacement(origin.group().toLowerCase(Locale.ROOT)));
+    return canonical.endsWith("/") ? canonical.substring(0, canonical.length() - 1) : canonical;
+  }
+}
