@@ -26,7 +26,7 @@ final class ExtensionDiff {
   private static final Set<String> DATA = Set.of("example", "examples", "enum", "const");
   /** Keywords whose members have free names, each with what a place writes before such a name. */
   private static final Map<String, String> NAMED =
-      Map.of("properties", ".", "responses", " ", "content", " ", "headers", " header ", "links", " link ", "callbacks", " callback ");
+      Map.of("properties", ".", "responses", " ", "headers", " header ", "links", " link ", "callbacks", " callback ");
   private static final Map<String, String> STEPS =
       Map.of("schema", "", "items", "[]", "additionalProperties", ".*", "requestBody", " request");
 
@@ -137,7 +137,9 @@ final class ExtensionDiff {
   private void contents(String place, JsonNode old, JsonNode now) {
     values(place, old, now);
     old.fieldNames().forEachRemaining(key -> {
-      if (NAMED.containsKey(key)) {
+      if (key.equals("content")) {
+        mediaTypes(place, old.get(key), now.path(key));
+      } else if (NAMED.containsKey(key)) {
         members(place + NAMED.get(key), old.get(key), now.path(key));
       } else if (key.equals(SchemaForm.VARIANTS)) {
         elements(place, variants(old), variants(now));
@@ -155,6 +157,14 @@ final class ExtensionDiff {
 
   private void members(String prefix, JsonNode old, JsonNode now) {
     old.properties().forEach(member -> walk(prefix + member.getKey(), member.getValue(), now.path(member.getKey())));
+  }
+
+  private void mediaTypes(String place, JsonNode old, JsonNode now) {
+    old.forEachEntry((type, body) -> now.forEachEntry((other, same) -> {
+      if (now.has(type) ? other.equals(type) : HttpNames.mediaType(other).equals(HttpNames.mediaType(type))) {
+        walk(place + " " + other, body, same);
+      }
+    }));
   }
 
   private void elements(String place, JsonNode old, JsonNode now) {

@@ -14,15 +14,13 @@ final class PropertyDiff {
   private final Document after;
   private final Changes changes;
   private final Lifetimes lifetimes;
-  private final SdkExtensionDiff sdkExtensions;
   private final SchemaDiff schemas;
 
-  PropertyDiff(Document before, Document after, Changes changes, Policy policy, SchemaDiff schemas) {
+  PropertyDiff(Document before, Document after, Changes changes, Lifetimes lifetimes, SchemaDiff schemas) {
     this.before = before;
     this.after = after;
     this.changes = changes;
-    lifetimes = new Lifetimes(changes, policy.deprecationDays());
-    sdkExtensions = new SdkExtensionDiff(changes, policy);
+    this.lifetimes = lifetimes;
     this.schemas = schemas;
   }
 
@@ -100,7 +98,6 @@ final class PropertyDiff {
       required(place, isRequired, direction == Direction.REQUEST);
     }
     lifetimes.compare(Rule.PROPERTY_DEPRECATED, place, old, now);
-    sdkExtensions.compare(place, old, now);
     schemas.compare(place, old, now, direction);
   }
 

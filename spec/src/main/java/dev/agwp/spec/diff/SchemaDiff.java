@@ -29,6 +29,7 @@ final class SchemaDiff {
   private final OverlapDiff overlaps;
   private final ConditionDiff conditions;
   private final PropertyDiff properties;
+  private final SdkExtensionDiff sdkExtensions;
   private final Alike alike;
   private final Set<List<Object>> compared = new HashSet<>();
   private final Map<List<Object>, Boolean> compatible = new HashMap<>();
@@ -51,7 +52,8 @@ final class SchemaDiff {
     variants = new VariantDiff(before, after, changes, lifetimes, this);
     overlaps = new OverlapDiff(before, after, changes);
     conditions = new ConditionDiff(changes, this);
-    properties = new PropertyDiff(before, after, changes, policy, this);
+    properties = new PropertyDiff(before, after, changes, lifetimes, this);
+    sdkExtensions = new SdkExtensionDiff(changes, policy);
   }
 
   /** @param place the place of an inline schema; a named one is reported under its name */
@@ -139,6 +141,7 @@ final class SchemaDiff {
     variants.compare(place, old, now, direction);
     conditions.compare(place, old, now, direction);
     changes.words(place, old, now);
+    sdkExtensions.compare(place, old, now);
     elements(place + "[]", old.path("items"), now.path("items"), direction);
     elements(place + ".*", old.path("additionalProperties"), now.path("additionalProperties"), direction);
     properties.compare(place, old, now, direction);

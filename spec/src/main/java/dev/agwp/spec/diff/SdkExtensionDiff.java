@@ -16,7 +16,7 @@ final class SdkExtensionDiff {
     names = NAMES.stream().filter(name -> !policy.extensions().containsKey(name)).toList();
   }
 
-  /** Compares the extensions of an operation, a parameter or a property. */
+  /** Compares the extensions of an operation, a parameter or a schema. */
   void compare(String place, JsonNode old, JsonNode now) {
     for (String name : names) {
       if (old.has(name) || now.has(name)) {

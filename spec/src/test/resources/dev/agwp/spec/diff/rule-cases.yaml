@@ -200,7 +200,11 @@ default mapping removed:
   rules: [variants-changed]
 
 # SDK extensions
-pagination added: {operation: "«¦x-page: {items: pets}»", rules: [sdk-extension-added]}
+configured extension under a rewritten media type:
+  extension: x-unit
+  content: "'text/csv«¦; charset=utf-8»': {schema: {x-unit: «g¦kg»}}"
+  rules: [media-type-rewritten, extension-tightened]
+pagination added: {response: "«¦x-page: {items: pets}»", rules: [sdk-extension-added]}
 retry changed: {operation: "x-repeat: {«always¦never»: true}", rules: [sdk-extension-changed]}
 generated value removed: {request: "properties: {a: {«x-made-by-client: true¦»}}", rules: [sdk-extension-removed]}
 configured extension: {extension: x-long-poll, operation: "x-long-poll: «wait¦timeout»", rules: [extension-tightened]}
