@@ -71,6 +71,9 @@
     <cron-utils.version>9.2.1</cron-utils.version>
     <httpclient.version>5.6.5</httpclient.version>
     <picocli.version>4.7.7</picocli.version>
+    <automaton.version>1.12-4</automaton.version>
+    <swagger-parser.version>2.1.46</swagger-parser.version>
+    <commons-lang3.version>3.20.0</commons-lang3.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
     <logstash-encoder.version>8.1</logstash-encoder.version>
@@ -170,6 +173,49 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dk.brics</groupId>
+        <artifactId>automaton</artifactId>
+        <version>${automaton.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.swagger.parser.v3</groupId>
+        <artifactId>swagger-parser-v2-converter</artifactId>
+        <version>${swagger-parser.version}</version>
+        <!-- Used only to load files, URLs and Swagger 1.x, and to scan Java classes. contract-diff passes the converter a parsed tree. -->
+        <exclusions>
+          <exclusion>
+            <groupId>io.swagger</groupId>
+            <artifactId>swagger-compat-spec-parser</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>swagger-parser-safe-url-resolver</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>commons-io</groupId>
+            <artifactId>commons-io</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.google.guava</groupId>
+            <artifactId>guava</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>jakarta.xml.bind</groupId>
+            <artifactId>jakarta.xml.bind-api</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>jakarta.validation</groupId>
+            <artifactId>jakarta.validation-api</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <!-- Pinned so that contract-diff.jar is the same with and without the test dependencies. -->
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-lang3</artifactId>
+        <version>${commons-lang3.version}</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>
@@ -386,7 +432,7 @@
               <licenseMerge>Apache-2.0|The Apache License, Version 2.0|The Apache Software License, Version 2.0</licenseMerge>
               <licenseMerge>Apache-2.0|The Apache Software License, version 2.0</licenseMerge>
               <licenseMerge>BSD-2-Clause|BSD 2-Clause</licenseMerge>
-              <licenseMerge>BSD-3-Clause|EDL 1.0|Eclipse Distribution License - v 1.0|Modified BSD</licenseMerge>
+              <licenseMerge>BSD-3-Clause|BSD|EDL 1.0|Eclipse Distribution License - v 1.0|Modified BSD</licenseMerge>
               <licenseMerge>EPL-2.0|EPL 2.0|Eclipse Public License v. 2.0</licenseMerge>
               <licenseMerge>GPL-2.0-with-classpath-exception|GPL2 w/ CPE</licenseMerge>
               <licenseMerge>GPL-2.0-with-classpath-exception|GNU General Public License, version 2 with the GNU Classpath Exception</licenseMerge>

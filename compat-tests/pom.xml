@@ -35,6 +35,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- For the tests that run contract-diff. -->
+      <groupId>dk.brics</groupId>
+      <artifactId>automaton</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>dev.agwp</groupId>
       <artifactId>agwp-sdk</artifactId>
       <scope>test</scope>

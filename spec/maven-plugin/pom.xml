@@ -28,6 +28,15 @@
       <groupId>dev.agwp</groupId>
       <artifactId>agwp-spec</artifactId>
     </dependency>
+    <!-- These two are optional in agwp-spec. -->
+    <dependency>
+      <groupId>dk.brics</groupId>
+      <artifactId>automaton</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.swagger.parser.v3</groupId>
+      <artifactId>swagger-parser-v2-converter</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.apache.maven</groupId>
       <artifactId>maven-plugin-api</artifactId>
