@@ -70,7 +70,7 @@ public final class Contract {
    */
   public static Contract joined(Function<String, ObjectNode> files, UnaryOperator<String> texts) {
     ObjectNode document = files.apply("");
-    SplitDocument.join(document, files, texts);
+    SplitDocument.join(document, "", files, texts);
     return of(document);
   }
 

@@ -1,18 +1,31 @@
 package dev.agwp.spec;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.agwp.spec.ReferenceResolver.Target;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.HashSet;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
-/** Puts together a document that is split over files: each other file stands under a key of its own, and references lead there. */
+/**
+ * Joins a document that is split over files. Each other file is stored under {@code x-files}, and references to components are redirected there. A
+ * reference at a position where OpenAPI allows none is replaced by its target, as bundlers do.
+ */
 public final class SplitDocument {
   /** How a reference to something of another file begins. */
   public static final String FILES = "#/x-files/";
@@ -20,29 +33,41 @@ public final class SplitDocument {
   public static final List<String> CALLS = List.of("paths", "webhooks", "x-webhooks");
 
   private static final String KEY = "x-files";
+  private static final String REF = "$ref";
+  /** Like YAML aliases, nested inlining can grow exponentially. */
+  private static final int MAX_INLINED_NODES = 2_000_000;
+  private static final Pattern URL = Pattern.compile("[a-z]+:.*");
+  private static final Pattern NAMED_COMPONENT = Pattern.compile("/(components/(?!mediaTypes/)[^/]+|definitions)/[^/]+");
+  private static final Pattern MAPPED_REFERENCE = Pattern.compile(".*[/#].*|.*\\.(ya?ml|json)");
 
   private final ObjectNode document;
-  private final Function<String, ObjectNode> read;
-  private final TextReferences texts;
-  private final Set<String> joined = new HashSet<>();
+  private final ReferenceResolver resolver;
+  private final Deque<Runnable> pending = new ArrayDeque<>();
+  private final Map<ReferencePosition, Set<JsonNode>> queued = new EnumMap<>(ReferencePosition.class);
+  private final Set<JsonNode> beingInlined = identitySet();
+  // Edits are deferred, so that every reference is resolved against the files as they were written.
+  private final List<Runnable> inlinings = new ArrayList<>();
+  private final List<Runnable> redirects = new ArrayList<>();
+  private int inlinedNodes;
 
-  private SplitDocument(ObjectNode document, Function<String, ObjectNode> read, UnaryOperator<String> readText) {
+  private SplitDocument(ObjectNode document, ReferenceResolver resolver) {
     this.document = document;
-    this.read = read;
-    this.texts = new TextReferences(read, readText);
+    this.resolver = resolver;
   }
 
-  /** @param read gives a file by its path from the folder of the document */
-  static void join(ObjectNode document, Function<String, ObjectNode> read, UnaryOperator<String> readText) {
-    SplitDocument split = new SplitDocument(document, read, readText);
-    split.texts.inline(document, "");
-    split.rewrite(document, "");
-    CALLS.forEach(split::bringIn);
+  /**
+   * Changes the document in place.
+   *
+   * @param name the file name by which other files refer back to the document; empty if it has none
+   * @param read returns a file by its path from the directory of the document
+   */
+  public static void join(ObjectNode document, String name, Function<String, ? extends JsonNode> read, UnaryOperator<String> readText) {
+    new SplitDocument(document, new ReferenceResolver(document, name, read, readText)).join();
   }
 
   /** What is elsewhere on the network may be another tomorrow, and is never read. */
   public static boolean isUrl(String reference) {
-    return reference.matches("[a-z]+:.*");
+    return reference.contains(":") && URL.matcher(reference).matches();
   }
 
   /** The file that a reference names, from the folder of the document. */
@@ -52,49 +77,147 @@ public final class SplitDocument {
 
   /** A part of a reference without its escapes. A per cent sign that begins none stands for itself. */
   public static String decoded(String text) {
-    return URLDecoder.decode(text.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), StandardCharsets.UTF_8);
+    return text.contains("%") ? URLDecoder.decode(text.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), StandardCharsets.UTF_8) : text;
   }
 
-  /** OpenAPI allows no reference in place of all paths, but bundlers take one. */
-  private void bringIn(String section) {
-    String reference = document.path(section).path("$ref").asText();
-    if (reference.startsWith(FILES) && document.at(decoded(reference.substring(1))) instanceof ObjectNode referred) {
-      document.withObject("/" + section).remove("$ref");
-      referred.forEachEntry(document.withObject("/" + section)::putIfAbsent);
+  private void join() {
+    visit(document, "", ReferencePosition.EMBEDDED, value -> {});
+    while (!pending.isEmpty()) {
+      pending.remove().run();
     }
-  }
-
-  private void rewrite(JsonNode node, String file) {
-    if (node.path("$ref") instanceof TextNode reference && node instanceof ObjectNode referring) {
-      referring.put("$ref", rewritten(reference.asText(), file));
-    }
-    // The document gains the other files meanwhile.
-    Iterable<JsonNode> parts = node == document ? node.valueStream().filter(part -> part != document.get(KEY)).toList() : node;
-    for (JsonNode part : parts) {
-      rewrite(part, file);
-    }
-  }
-
-  private String rewritten(String reference, String file) {
-    int end = reference.contains("#") ? reference.indexOf('#') : reference.length();
-    String pointer = reference.substring(Math.min(end + 1, reference.length()));
-    if (isUrl(reference)) {
-      return reference;
-    }
-    String target = file(reference.substring(0, end), file);
-    if (target.isEmpty()) {
-      return "#" + pointer;
-    }
-    // Not by what stands under the key: the document may have brought that itself.
-    if (joined.add(target)) {
+    inlinings.forEach(Runnable::run);
+    if (!resolver.files().isEmpty()) {
       if (document.has(KEY) && !document.get(KEY).isObject()) {
         throw new IllegalArgumentException("a document that refers to other files cannot have an " + KEY + " of its own; rename that");
       }
-      ObjectNode content = read.apply(target);
-      document.withObject("/" + KEY).set(target, content);
-      texts.inline(content, target);
-      rewrite(content, target);
+      document.putObject(KEY).setAll(resolver.files());
     }
-    return FILES + target.replace("~", "~0").replace("/", "~1").replace("%", "%25") + pointer;
+    redirects.forEach(Runnable::run);
+  }
+
+  /** @param replace puts another value in the place of the node */
+  private void visit(JsonNode node, String file, ReferencePosition position, Consumer<JsonNode> replace) {
+    if (!beingInlined.isEmpty() && (inlinedNodes += node.size()) > MAX_INLINED_NODES) {
+      throw new IllegalArgumentException("the references expand to more than " + MAX_INLINED_NODES + " values; refer to whole schemas instead");
+    }
+    if (node instanceof ObjectNode object) {
+      for (Map.Entry<String, JsonNode> member : object.properties()) {
+        if (!member.getKey().equals(REF) || !member.getValue().isTextual()) {
+          visit(member.getValue(), file, position.member(member.getKey()), member::setValue);
+        }
+      }
+      if (object.path(REF).isTextual() && !resolver.isRemote(object.get(REF).asText())) {
+        reference(object, file, position, replace);
+      }
+    } else if (node instanceof ArrayNode list) {
+      for (int i = 0; i < list.size(); i++) {
+        int index = i;
+        visit(list.get(i), file, position.element(), value -> list.set(index, value));
+      }
+    } else if (position == ReferencePosition.MAPPING_TARGET) {
+      mapping(node.asText(), file, replace);
+    }
+  }
+
+  private void reference(ObjectNode node, String file, ReferencePosition position, Consumer<JsonNode> replace) {
+    Target written;
+    Target target;
+    try {
+      written = resolver.locate(node.get(REF).asText(), file, position);
+      target = resolver.resolve(written);
+    } catch (IllegalArgumentException unreadable) {
+      if (position == ReferencePosition.EXAMPLE) {
+        return;
+      }
+      throw file.isEmpty() ? unreadable : new IllegalArgumentException(unreadable.getMessage() + " (referenced from " + file + ")", unreadable);
+    }
+    if (position == ReferencePosition.OTHER && target.node().isMissingNode() && !target.file().isEmpty()) {
+      throw new IllegalArgumentException("the reference " + target.file() + "#" + target.pointer() + " leads nowhere");
+    }
+    if (position == ReferencePosition.COMPONENT || position.inlinesObjects()) {
+      requireStructure(target, position);
+    }
+    if (isInlined(target, position)) {
+      inline(node, target, position, replace);
+      return;
+    }
+    enqueue(target, position.inlinesObjects() ? ReferencePosition.COMPONENT : position);
+    redirects.add(() -> {
+      if (node.has(REF)) {
+        node.put(REF, redirected(written, target));
+      }
+    });
+  }
+
+  /** A truncated or mistaken file must not pass for a schema without constraints or for an empty list. */
+  private static void requireStructure(Target target, ReferencePosition position) {
+    JsonNode value = target.node();
+    if (target.pointer().isEmpty() && !value.isObject() && !(position == ReferencePosition.COMPONENT ? value.isBoolean() : value.isArray())) {
+      throw new IllegalArgumentException("it refers to " + target.file() + ", which is not a YAML object");
+    }
+  }
+
+  private static boolean isInlined(Target target, ReferencePosition position) {
+    if (target.node().isMissingNode() || position == ReferencePosition.COMPONENT) {
+      return false;
+    }
+    // A named component in place of a map is a common mistake, and its keywords are not the entries of that map.
+    boolean isNamedComponent = target.file().isEmpty() && NAMED_COMPONENT.matcher(target.pointer()).matches();
+    return !target.node().isObject() || (position.inlinesObjects() && !isNamedComponent);
+  }
+
+  private void inline(ObjectNode node, Target target, ReferencePosition position, Consumer<JsonNode> replace) {
+    JsonNode value = target.node();
+    if (beingInlined.add(value)) {
+      visit(value, target.file(), position, replace);
+      beingInlined.remove(value);
+      inlinings.add(value.isObject() ? () -> merge(value, node) : () -> replace.accept(value));
+    } else if (position == ReferencePosition.COMPONENTS && value.isObject() && !value.has(REF)) {
+      // A recursive map cannot contain itself, but it can refer to each of its entries.
+      ObjectNode entries = node.objectNode();
+      value.fieldNames().forEachRemaining(key -> entries.putObject(key).put(REF, target.member(key).reference()));
+      inlinings.add(() -> merge(entries, node));
+    } else if (position != ReferencePosition.EXAMPLE && position != ReferencePosition.TEXT) {
+      throw new IllegalArgumentException("the reference " + node.get(REF).asText() + " is circular; only schemas can be recursive");
+    }
+  }
+
+  /** Members beside the reference override those of its target. */
+  private static void merge(JsonNode target, ObjectNode referring) {
+    referring.remove(REF);
+    target.forEachEntry(referring::putIfAbsent);
+  }
+
+  private void mapping(String value, String file, Consumer<JsonNode> replace) {
+    if (!MAPPED_REFERENCE.matcher(value).matches() || resolver.isRemote(value)) {
+      return;
+    }
+    try {
+      Target written = resolver.locate(value, file, ReferencePosition.COMPONENT);
+      Target target = resolver.resolve(written);
+      if (target.node().isObject()) {
+        enqueue(target, ReferencePosition.COMPONENT);
+        inlinings.add(() -> replace.accept(TextNode.valueOf(written.file().isEmpty() ? written.reference() : target.reference())));
+      }
+    } catch (IllegalArgumentException unreadable) {
+      // Bundlers leave stale file names in mappings. Such a value is compared as a string.
+    }
+  }
+
+  private void enqueue(Target target, ReferencePosition position) {
+    if (queued.computeIfAbsent(position, key -> identitySet()).add(target.node())) {
+      pending.add(() -> visit(target.node(), target.file(), position, value -> {}));
+    }
+  }
+
+  /** Prefers the reference as it was written, which inlining may have made valid. */
+  private String redirected(Target written, Target target) {
+    boolean isIndirect = written.node().isMissingNode() && !target.node().isMissingNode();
+    boolean isValid = !isIndirect || written.pointer().startsWith("/") && !document.at(decoded(written.reference().substring(1))).isMissingNode();
+    return (isValid ? written : target).reference();
+  }
+
+  private static Set<JsonNode> identitySet() {
+    return Collections.newSetFromMap(new IdentityHashMap<>());
   }
 }

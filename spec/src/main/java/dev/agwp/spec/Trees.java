@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -44,14 +43,28 @@ public final class Trees {
 
   /** @throws IllegalArgumentException when the text is not one YAML or JSON object without duplicate keys */
   public static ObjectNode object(String text, Listener listener) {
-    try {
-      if ((JSON_BEGINS.matcher(text).lookingAt() ? read(JSON, text, listener) : Yaml.read(text, listener)) instanceof ObjectNode object) {
-        return object;
-      }
-    } catch (IOException malformed) {
-      throw new IllegalArgumentException("not YAML: " + firstLine(malformed), malformed);
+    if (value(text, listener) instanceof ObjectNode object) {
+      return object;
     }
     throw new IllegalArgumentException("not a YAML object");
+  }
+
+  /** @throws IllegalArgumentException with the line and the cause, if the text is not one YAML or JSON value without duplicate keys */
+  public static JsonNode value(String text, Listener listener) {
+    return parse(text, JSON_BEGINS.matcher(text).lookingAt(), listener);
+  }
+
+  /** As {@link #yaml}, but a syntax error is an IllegalArgumentException with the line and the cause. */
+  public static JsonNode parseYaml(String text) {
+    return parse(text, false, Listener.NONE);
+  }
+
+  private static JsonNode parse(String text, boolean isJson, Listener listener) {
+    try {
+      return isJson ? read(JSON, text, listener) : Yaml.read(text, listener);
+    } catch (IOException malformed) {
+      throw new IllegalArgumentException((isJson ? "not JSON: " : "not YAML: ") + SyntaxErrors.describe(malformed, text), malformed);
+    }
   }
 
   /** A missing node for an empty text. */
@@ -171,12 +184,5 @@ public final class Trees {
       case LONG -> NODES.numberNode(parser.getLongValue());
       default -> NODES.numberNode(parser.getBigIntegerValue());
     };
-  }
-
-  private static String firstLine(IOException malformed) {
-    return malformed instanceof JsonProcessingException json && json.getLocation() != null
-        ? json.getOriginalMessage().lines().findFirst().orElse("").replaceFirst(" \\([^(]*\\[Source: .*", "")
-            + " (line " + json.getLocation().getLineNr() + ")"
-        : String.valueOf(malformed.getMessage());
   }
 }

@@ -133,7 +133,8 @@ final class YamlAliases {
   private List<Event> meantBy(AliasEvent alias) {
     List<Event> meant = named.get(alias.getAnchor());
     if (meant == null) {
-      throw new IllegalArgumentException("the YAML alias *" + alias.getAnchor() + " stands within what it stands for");
+      String cause = named.containsKey(alias.getAnchor()) ? " stands within what it stands for" : " has no anchor before it";
+      throw new IllegalArgumentException("line " + (alias.getStartMark().getLine() + 1) + ": the YAML alias *" + alias.getAnchor() + cause);
     }
     return meant;
   }

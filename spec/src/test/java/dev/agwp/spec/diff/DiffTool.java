@@ -36,7 +36,7 @@ enum DiffTool {
   }
 
   private static Contract contract(Path file) {
-    return Contract.joined(new SourceFiles(path -> Measure.text(path.isEmpty() ? file : file.resolveSibling(path)))::tree);
+    return new SourceFiles(path -> Measure.text(path.isEmpty() ? file : file.resolveSibling(path))).join(file.getFileName().toString());
   }
 
   /** As a process of its own. */

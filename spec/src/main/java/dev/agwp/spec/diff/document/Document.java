@@ -11,8 +11,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -20,13 +22,15 @@ import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** An OpenAPI document 3.0 or 3.1 as the comparison sees it: references followed, and one form for what can be written in several. */
+/** An OpenAPI document 3.0 to 3.2 as the comparison sees it: references followed, and one form for what can be written in several. */
 public final class Document {
+  /** The methods that are keys of a path item. Any other is under {@code additionalOperations}. */
+  public static final Set<String> METHODS = Set.of("get", "put", "post", "delete", "options", "head", "patch", "trace", "query");
+
   static final int REFERENCES_MAX = 50;
   static final String SCHEMAS = "#/components/schemas/";
 
   private static final int CIRCLES_MAX = 200_000;
-  private static final Set<String> METHODS = Set.of("get", "put", "post", "delete", "options", "head", "patch", "trace");
   private static final Pattern PATH_PARAMETER = Pattern.compile("\\{[^}]*}");
 
   private final Contract contract;
@@ -36,6 +40,8 @@ public final class Document {
   private final Set<String> flattening = new HashSet<>();
   private final boolean readsBeside;
   private final Subtypes subtypes;
+  private Set<String> referencesInUse;
+  private Set<String> namesInFiles;
   private boolean hasBeside;
   private int circles;
   private int circlesOfOthers;
@@ -77,7 +83,7 @@ public final class Document {
       throw new IllegalArgumentException("a document has no paths, no webhooks and no components: there is nothing to compare");
     }
     SplitDocument.CALLS.stream().filter(calls -> root().path(calls).has("$ref")).findFirst().ifPresent(calls -> {
-      throw new IllegalArgumentException(calls + " is a reference, and not one straight to another file; bundle the document first");
+      throw new IllegalArgumentException(calls + " is a reference that cannot be resolved; correct it, or bundle the document first");
     });
   }
 
@@ -88,10 +94,46 @@ public final class Document {
 
   /** Names of schemas that some call leads to. */
   public Set<String> schemasInUse() {
-    Set<String> reached = Reach.references(this, SplitDocument.CALLS.stream().map(root()::path).toList());
+    Set<String> reached = referencesInUse();
     Set<String> names = new HashSet<>();
     reached.stream().filter(reference -> reference.startsWith(SCHEMAS)).forEach(reference -> names.add(reference.substring(SCHEMAS.length())));
+    // Calls can refer directly to the file in which a component is defined.
+    Set<JsonNode> inFiles = Collections.newSetFromMap(new IdentityHashMap<>());
+    reached.stream().filter(reference -> reference.startsWith(SplitDocument.FILES)).map(this::target).forEach(inFiles::add);
+    schemas.keySet().stream().filter(name -> inFiles.contains(definition(schemas.get(name)))).forEach(names::add);
     return names;
+  }
+
+  /** Whether calls use a schema of this name that is defined in another file. Bundlers and generators make it a component. */
+  public boolean hasSchemaInFile(String name) {
+    if (namesInFiles == null) {
+      namesInFiles = referencesInUse().stream().filter(to -> to.startsWith(SplitDocument.FILES)).map(Document::nameOf).collect(Collectors.toSet());
+    }
+    return namesInFiles.contains(name);
+  }
+
+  /** A copy of a component's definition that is equal for all file layouts: each reference is reduced to the name of its target. */
+  public JsonNode withoutLayout(JsonNode component) {
+    JsonNode copy = definition(component).deepCopy();
+    for (JsonNode referring : copy.findParents("$ref")) {
+      if (referring.get("$ref").isTextual()) {
+        String to = referring.get("$ref").asText();
+        ((ObjectNode) referring).put("$ref", to.contains("/properties/") ? to : nameOf(to));
+      }
+    }
+    return copy;
+  }
+
+  private JsonNode definition(JsonNode component) {
+    String reference = component.path("$ref").asText();
+    return component.size() == 1 && reference.startsWith(SplitDocument.FILES) ? target(reference) : component;
+  }
+
+  private Set<String> referencesInUse() {
+    if (referencesInUse == null) {
+      referencesInUse = Reach.references(this, SplitDocument.CALLS.stream().map(root()::path).toList());
+    }
+    return referencesInUse;
   }
 
   /** What these parts of an operation share with others, by the names under which changes are told. */
@@ -161,6 +203,12 @@ public final class Document {
     JsonNode item = withWhatIsBeside(written, false);
     item.properties().stream().filter(member -> METHODS.contains(member.getKey())).forEach(
         member -> found.accept(member.getKey(), new Operation(member.getKey(), path, item, withWhatIsBeside(member.getValue(), true))));
+    item.path("additionalOperations").forEachEntry((name, operation) -> {
+      String method = name.toLowerCase(Locale.ROOT);
+      if (!METHODS.contains(method) || !item.has(method)) {
+        found.accept(method, new Operation(method, path, item, withWhatIsBeside(operation, true)));
+      }
+    });
   }
 
   /**
@@ -230,14 +278,23 @@ public final class Document {
     for (int i = 0; found.path("$ref").isTextual(); i++) {
       String reference = found.get("$ref").asText();
       if (!reference.startsWith("#/") || i == REFERENCES_MAX) {
-        throw new IllegalArgumentException("the reference " + reference + " leads out of the document or in a circle; bundle it first");
+        throw new IllegalArgumentException("the reference " + readable(reference) + " leads out of the document or in a circle; bundle it first");
       }
       found = target(reference);
       if (found.isMissingNode()) {
-        throw new IllegalArgumentException("the reference " + reference + " leads nowhere");
+        throw new IllegalArgumentException("the reference " + readable(reference) + " leads nowhere");
       }
     }
     return found;
+  }
+
+  /** A reference to another file in the form {@code file#/pointer}. */
+  private static String readable(String reference) {
+    if (!reference.startsWith(SplitDocument.FILES)) {
+      return reference;
+    }
+    String[] parts = reference.substring(SplitDocument.FILES.length()).split("/", 2);
+    return parts[0].replace("~1", "/").replace("~0", "~") + (parts.length == 1 ? "" : "#/" + parts[1]);
   }
 
   /** As {@link #follow}, but no further than a schema that says more than words beside its reference: in 3.1 both hold. */

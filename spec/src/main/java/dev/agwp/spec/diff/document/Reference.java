@@ -21,7 +21,9 @@ public record Reference(String to, ObjectNode beside) {
     if (!last.contains(".") && !last.contains("~")) {
       return last;
     }
-    return last.replace("~1", "/").replace("~0", "~").replaceFirst("^.*/(?=[^/]+\\.(?:ya?ml|json)$)", "").replaceFirst("\\.(?:ya?ml|json)$", "");
+    String name = last.replace("~1", "/").replace("~0", "~");
+    boolean isFile = name.endsWith(".yaml") || name.endsWith(".yml") || name.endsWith(".json");
+    return isFile ? name.substring(name.lastIndexOf('/') + 1, name.lastIndexOf('.')) : name;
   }
 
   /** The schema as if nothing were said beside it. */
@@ -36,15 +38,18 @@ public record Reference(String to, ObjectNode beside) {
 
   static Reference of(JsonNode schema, boolean aloneOnly) {
     if (schema.path("$ref").isTextual()) {
-      ObjectNode beside = aloneOnly ? JsonNodeFactory.instance.objectNode() : schema.deepCopy();
+      ObjectNode beside = aloneOnly ? JsonNodeFactory.instance.objectNode() : shallowCopy(schema);
       beside.remove("$ref");
       return onlyTells(beside) ? new Reference(schema.get("$ref").asText(), SchemaForm.of(beside)) : null;
+    }
+    if (!schema.isObject()) {
+      return null;
     }
     List<String> lists = LISTS.stream().filter(schema::has).toList();
     if (lists.size() != 1) {
       return null;
     }
-    ObjectNode beside = schema.deepCopy();
+    ObjectNode beside = shallowCopy(schema);
     beside.remove(lists.get(0));
     JsonNode referring = null;
     List<JsonNode> parts = new ArrayList<>();
@@ -68,6 +73,10 @@ public record Reference(String to, ObjectNode beside) {
     // That it is an object stands in the schema itself.
     said.remove("type");
     return new Reference(referring.get("$ref").asText(), said);
+  }
+
+  private static ObjectNode shallowCopy(JsonNode schema) {
+    return JsonNodeFactory.instance.objectNode().setAll((ObjectNode) schema);
   }
 
   private static boolean onlyTells(ObjectNode beside) {

@@ -9,8 +9,10 @@ import dev.agwp.spec.diff.report.Finding;
 import dev.agwp.spec.diff.source.Background;
 import dev.agwp.spec.diff.source.ChangeLines;
 import dev.agwp.spec.diff.source.ChangeLines.Lines;
+import dev.agwp.spec.diff.source.GitBatch;
 import dev.agwp.spec.diff.source.Location;
 import dev.agwp.spec.diff.source.SourceFiles;
+import dev.agwp.spec.diff.swagger.SwaggerConversion;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -28,27 +30,32 @@ final class Input {
   private final Origin origin;
   private final InputStream standardInput;
   private final Map<String, String> texts = new ConcurrentHashMap<>();
-  private final SourceFiles files = new SourceFiles(this::text);
+  private final SourceFiles files;
   private final Contract contract;
 
-  /** @throws IllegalArgumentException when it cannot be read or is not OpenAPI 3 */
+  /** @throws IllegalArgumentException when it cannot be read or is neither OpenAPI 3 nor Swagger 2.0 */
   Input(Origin origin, InputStream standardInput, LeftOut without) {
     this.origin = origin;
     this.standardInput = standardInput;
-    contract = origin.parse(standardInput, text -> openApi3(text, without));
+    try (GitBatch git = new GitBatch(origin.folder())) {
+      files = new SourceFiles(path -> text(path, git));
+      contract = origin.parse(standardInput, text -> openApi3(text, without));
+    }
   }
 
   private Contract openApi3(String text, LeftOut without) {
     texts.put(origin.name(), text);
-    Contract read = Contract.joined(files::tree, files::text);
-    if (!read.document().path("openapi").asText().matches("3\\.[01](\\..*)?")) {
-      throw new IllegalArgumentException("not an OpenAPI 3 document: it must say openapi: 3.0.x or 3.1.x");
+    Contract read = files.join(origin.fileName());
+    boolean isSwagger = !read.document().has("openapi") && read.document().path("swagger").asText().equals("2.0");
+    if (!isSwagger && !read.document().path("openapi").asText().matches("3\\.[012](\\..*)?")) {
+      throw new IllegalArgumentException("not an OpenAPI document: expected openapi: 3.0.x, 3.1.x or 3.2.x, or swagger: 2.0");
     }
     if (read.document().path("paths").isValueNode()) {
       throw new IllegalArgumentException("nothing stands under paths, as in a file that was cut off: write paths: {} where there are none");
     }
-    without.removeFrom(read);
-    return read;
+    Contract converted = isSwagger ? SwaggerConversion.toOpenApi3(read) : read;
+    without.removeFrom(converted);
+    return converted;
   }
 
   Contract contract() {
@@ -56,9 +63,9 @@ final class Input {
   }
 
   /** @param path from the folder of the document; empty for the document itself */
-  String text(String path) {
+  private String text(String path, GitBatch git) {
     Origin file = path.isEmpty() ? origin : origin.referred(path);
-    return texts.computeIfAbsent(file.name(), name -> file.read(standardInput));
+    return texts.computeIfAbsent(file.name(), name -> file.read(standardInput, git));
   }
 
   /** The files that two documents have both read: the parts of an old copy, or of standard input, are those of the working tree. */

@@ -1,6 +1,7 @@
 package dev.agwp.spec.diff.gate;
 
 import dev.agwp.spec.diff.source.Git;
+import dev.agwp.spec.diff.source.GitBatch;
 import dev.agwp.spec.diff.source.Location;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,8 +30,15 @@ record Origin(Path folder, String name) {
 
   /** @throws IllegalArgumentException when it cannot be read; it says why */
   String read(InputStream standardInput) {
+    try (GitBatch git = new GitBatch(folder)) {
+      return read(standardInput, git);
+    }
+  }
+
+  /** As {@link #read(InputStream)}, for one of many files of the same revision. */
+  String read(InputStream standardInput, GitBatch git) {
     try {
-      String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes(standardInput))).toString();
+      String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes(standardInput, git))).toString();
       return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
     } catch (NoSuchFileException missing) {
       throw new IllegalArgumentException(name + ": there is no such file", missing);
@@ -51,17 +59,17 @@ record Origin(Path folder, String name) {
     }
   }
 
-  private byte[] bytes(InputStream standardInput) throws IOException {
+  private byte[] bytes(InputStream standardInput, GitBatch git) throws IOException {
     if (isStandardInput()) {
       return standardInput.readAllBytes();
     }
-    if (name.matches("https?://.*")) {
+    if (name.startsWith("http://") || name.startsWith("https://")) {
       throw new IOException("give - for it, and pipe it in with curl");
     }
     if (isOfGit()) {
-      return Git.file(folder, name);
+      return git.file(name);
     }
-    if (OF_GIT.matcher(name).matches() && Git.has(folder, name)) {
+    if (namesRevision() && Git.has(folder, name)) {
       // A pull request could bring its own base.
       throw new IOException("git has it, and there is a file of that very name; remove that, or write ./ before it");
     }
@@ -77,7 +85,16 @@ record Origin(Path folder, String name) {
   }
 
   private boolean isOfGit() {
-    return OF_GIT.matcher(name).matches() && !Files.exists(file());
+    return namesRevision() && !Files.exists(file());
+  }
+
+  private boolean namesRevision() {
+    return name.contains(":") && OF_GIT.matcher(name).matches();
+  }
+
+  /** The name without its revision and directory. */
+  String fileName() {
+    return name.replaceFirst(".*[:/\\\\]", "");
   }
 
   boolean isSameFile(Origin other) {
@@ -108,7 +125,7 @@ record Origin(Path folder, String name) {
   /** A document may itself be a pipe, but must not refer to one or to a device: reading those may never end. */
   Origin referred(String path) {
     Origin other = sibling(path);
-    if (Files.exists(other.file()) && !Files.isRegularFile(other.file())) {
+    if (!Files.isRegularFile(other.file()) && Files.exists(other.file())) {
       throw new IllegalArgumentException(other + ": a reference must lead to a regular file");
     }
     return other;
@@ -124,7 +141,7 @@ record Origin(Path folder, String name) {
       return plain(Path.of(name).resolveSibling(path).toString());
     }
     // Git counts a path from the folder in which it runs only when it begins with ./ or ../.
-    String dot = ofGit.group(2).matches("\\.\\.?/.*") ? "./" : "";
+    String dot = ofGit.group(2).startsWith("./") || ofGit.group(2).startsWith("../") ? "./" : "";
     return new Origin(folder, ofGit.group(1) + dot + Path.of(ofGit.group(2)).resolveSibling(path).normalize());
   }
 

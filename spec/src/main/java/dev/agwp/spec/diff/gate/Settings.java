@@ -2,10 +2,8 @@ package dev.agwp.spec.diff.gate;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.spec.Trees;
-import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -21,9 +19,10 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The file contract-diff.yaml of the folder in which the command runs. It says what the command line would, which goes before it. */
+/** The file contract-diff.yaml (or .yml) of the folder in which the command runs. It says what the command line would, which goes before it. */
 final class Settings implements IDefaultValueProvider {
   static final String FILE = "contract-diff.yaml";
+  private static final String ALTERNATIVE_FILE = "contract-diff.yml";
   private static final String LINT = "lint";
   private static final Set<String> NO_SETTINGS = Set.of("help", "version");
 
@@ -35,8 +34,9 @@ final class Settings implements IDefaultValueProvider {
 
   /** @throws IllegalArgumentException when there is a file that cannot be read, or says what no option of the command does */
   static Settings of(Path folder, CommandSpec command) {
-    ObjectNode all = read(folder);
-    ObjectNode settings = command.userObject() instanceof LintCommand ? options(all.path(LINT)) : all.without(LINT);
+    String file = !exists(folder, FILE) && exists(folder, ALTERNATIVE_FILE) ? ALTERNATIVE_FILE : FILE;
+    ObjectNode all = read(folder, file);
+    ObjectNode settings = command.userObject() instanceof LintCommand ? options(all.path(LINT), file) : all.without(LINT);
     List<String> known = Stream.concat(command.positionalParameters().stream(), command.options().stream())
         .map(Settings::name).filter(name -> !NO_SETTINGS.contains(name)).toList();
     if (command.userObject() instanceof ChangelogCommand) {
@@ -45,28 +45,30 @@ final class Settings implements IDefaultValueProvider {
     }
     settings.fieldNames().forEachRemaining(name -> {
       if (!known.contains(name)) {
-        throw new IllegalArgumentException(FILE + ": " + name + " is none of " + String.join(", ", known));
+        throw new IllegalArgumentException(file + ": " + name + " is none of " + String.join(", ", known));
       }
     });
     return new Settings(settings);
   }
 
-  private static ObjectNode read(Path folder) {
+  private static ObjectNode read(Path folder, String file) {
     if (Files.notExists(folder.toAbsolutePath())) {
       throw new IllegalArgumentException("java cannot find the folder that it runs in; if its name has more than ASCII, set LC_ALL=C.UTF-8");
     }
-    try {
-      // A link that leads nowhere is not to switch the settings off.
-      boolean isThere = Files.exists(folder.resolve(FILE), LinkOption.NOFOLLOW_LINKS);
-      return options(isThere ? Trees.yaml(new Origin(folder, FILE).read(InputStream.nullInputStream())) : MissingNode.getInstance());
-    } catch (IOException malformed) {
-      throw new IllegalArgumentException(FILE + ": it cannot be read: " + malformed.getMessage(), malformed);
+    if (!exists(folder, file)) {
+      return JsonNodeFactory.instance.objectNode();
     }
+    return options(new Origin(folder, file).parse(InputStream.nullInputStream(), Trees::parseYaml), file);
   }
 
-  private static ObjectNode options(JsonNode written) {
+  /** A link that leads nowhere is not to switch the settings off. */
+  private static boolean exists(Path folder, String file) {
+    return Files.exists(folder.resolve(file), LinkOption.NOFOLLOW_LINKS);
+  }
+
+  private static ObjectNode options(JsonNode written, String file) {
     if (!written.isObject() && !isUnset(written)) {
-      throw new IllegalArgumentException(FILE + ": write names of options with what they are to be, such as breaks: [old-clients]");
+      throw new IllegalArgumentException(file + ": write names of options with what they are to be, such as breaks: [old-clients]");
     }
     return written instanceof ObjectNode options ? options : JsonNodeFactory.instance.objectNode();
   }

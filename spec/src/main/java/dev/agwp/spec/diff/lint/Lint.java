@@ -70,8 +70,11 @@ public final class Lint {
     String place = Objects.requireNonNullElse(Document.shared(written, written), own);
     JsonNode message = document.follow(written);
     schema(place, message.path("schema"), usage);
-    message.path("content")
-        .forEachEntry((type, body) -> schema(place + " " + type, body.path("schema"), new Usage(usage.sent(), type.contains("json"))));
+    message.path("content").forEachEntry((type, body) -> {
+      Usage ofBody = new Usage(usage.sent(), type.contains("json"));
+      schema(place + " " + type, document.follow(body).path("schema"), ofBody);
+      schema(place + " " + type + " itemSchema", document.follow(body).path("itemSchema"), ofBody);
+    });
     message.path("headers").forEachEntry((name, header) -> message(place + " header " + name, header, usage));
   }
 

@@ -1,13 +1,17 @@
 package dev.agwp.spec.diff.source;
 
+import dev.agwp.spec.ReferencePosition;
 import dev.agwp.spec.SplitDocument;
 import dev.agwp.spec.diff.document.Document;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -15,20 +19,24 @@ import java.util.stream.Stream;
 
 /** The text of an OpenAPI document, in which operations, parameters and schemas are found with all that they refer to. */
 final class DocumentSource {
-  private static final Set<String> METHODS = Set.of("get", "put", "post", "delete", "options", "head", "patch", "trace");
   private static final Pattern FRAGMENT = Pattern.compile("#/?");
 
   private final SourceFiles source;
   private final Map<String, SourceNode> files = new HashMap<>();
   private final SourceNode root;
   private final Map<String, Operation> operations = new LinkedHashMap<>();
-  private Map<SourceNode, List<SourceNode>> references;
+  private final Map<SourceNode, List<SourceNode>> references = new LinkedHashMap<>();
+  private final Map<SourceNode, SourceNode> targets = new HashMap<>();
 
   DocumentSource(SourceFiles source) {
     this.source = source;
     root = file("");
+    new ReferenceWalk().run();
     Stream.ofNullable(root.get("paths")).flatMap(paths -> chain(paths).stream()).flatMap(paths -> members(paths).stream())
         .forEach(this::gatherOperations);
+    if (root.get("swagger") != null && root.get("openapi") == null) {
+      SwaggerLines.addAliases(this);
+    }
   }
 
   /**
@@ -39,18 +47,23 @@ final class DocumentSource {
   record Operation(SourceNode path, SourceNode node) {
     /** Method and path, where names of path parameters do not tell paths apart. */
     String key() {
-      return node.key() + " " + Document.shape(path.key());
+      return method() + " " + Document.shape(path.key());
     }
 
     String methodAndPath() {
-      return node.key() + " " + path.key();
+      return method() + " " + path.key();
+    }
+
+    private String method() {
+      return node.key().toLowerCase(Locale.ROOT);
     }
   }
 
   private void gatherOperations(SourceNode path) {
     Map<String, SourceNode> methods = new LinkedHashMap<>();
     chain(path).forEach(item -> methods.putAll(item.members()));
-    methods.values().stream().filter(node -> METHODS.contains(node.key())).map(node -> new Operation(path, node)).forEach(
+    Stream<SourceNode> standard = methods.values().stream().filter(node -> Document.METHODS.contains(node.key()));
+    Stream.concat(standard, members(methods.get("additionalOperations")).stream()).map(node -> new Operation(path, node)).forEach(
         // Paths that differ only in the names of their parameters each keep their lines.
         operation -> operations.put(operations.containsKey(operation.key()) ? operation.methodAndPath() : operation.key(), operation));
   }
@@ -96,7 +109,7 @@ final class DocumentSource {
 
   /** The node itself where its reference leads nowhere. */
   SourceNode follow(SourceNode node) {
-    SourceNode target = node.get("$ref") == null ? null : referred(node.text("$ref"), node.file());
+    SourceNode target = node.get("$ref") == null ? null : targets.computeIfAbsent(node, each -> referred(each.text("$ref"), each.file()));
     return target == null ? node : target;
   }
 
@@ -127,27 +140,50 @@ final class DocumentSource {
 
   /** What is referred to, with what refers to it. */
   Map<SourceNode, List<SourceNode>> references() {
-    if (references == null) {
-      references = new LinkedHashMap<>();
-      gatherReferences(root, new HashSet<>());
-    }
     return references;
   }
 
-  /** Visits each node once, because references can form cycles. */
-  private void gatherReferences(SourceNode node, Set<SourceNode> visited) {
-    if (!visited.add(node)) {
-      return;
-    }
-    SourceNode target = follow(node);
-    if (target != node) {
-      List<SourceNode> referrers = references.computeIfAbsent(target, each -> new ArrayList<>());
-      if (!target.file().isEmpty()) {
-        gatherReferences(target, visited);
+  /** Collects the references, and inlines those that {@link SplitDocument} inlines. Visits each node once, because references can form cycles. */
+  private final class ReferenceWalk {
+    private final Set<SourceNode> visited = new HashSet<>();
+    private final Set<SourceNode> finished = new HashSet<>();
+    private final Deque<Runnable> pending = new ArrayDeque<>();
+
+    void run() {
+      visit(root, ReferencePosition.EMBEDDED);
+      while (!pending.isEmpty()) {
+        pending.remove().run();
       }
-      referrers.add(node);
     }
-    members(node).forEach(member -> gatherReferences(member, visited));
+
+    private void visit(SourceNode node, ReferencePosition position) {
+      if (position == ReferencePosition.MAPPING_TARGET && source.isJoined()) {
+        pending.add(() -> add(node, referred(node.text(), node.file()), ReferencePosition.COMPONENT));
+      }
+      if (node.members().isEmpty() || position == ReferencePosition.EXAMPLE || position == ReferencePosition.CODE_SAMPLE || !visited.add(node)) {
+        return;
+      }
+      node.members().forEach((key, member) -> visit(member, node.isList() ? position.element() : position.member(key)));
+      if (node.get("$ref") != null) {
+        SourceNode target = follow(node);
+        if (position.inlinesObjects() || target.isList()) {
+          visit(target, position);
+          if (finished.contains(target)) {
+            node.inline(target);
+          }
+        } else {
+          pending.add(() -> add(node, follow(node), position));
+        }
+      }
+      finished.add(node);
+    }
+
+    private void add(SourceNode node, SourceNode target, ReferencePosition position) {
+      if (target != null && target != node && (target.parent() != null || !target.members().isEmpty())) {
+        references.computeIfAbsent(target, each -> new ArrayList<>()).add(node);
+        visit(target, position);
+      }
+    }
   }
 
   /** All in which a keyword of this node may stand, nearest first: itself, its schema, what it refers to, what allOf brings, elements of a list. */
@@ -168,7 +204,7 @@ final class DocumentSource {
     List<SourceNode> around = new ArrayList<>(layers(node));
     references().getOrDefault(node, List.of()).forEach(reference -> {
       around.add(reference);
-      if (reference.parent().key().equals("allOf")) {
+      if (reference.parent() != null && reference.parent().key().equals("allOf")) {
         around.add(reference.parent().parent());
       }
     });

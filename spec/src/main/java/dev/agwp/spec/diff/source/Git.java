@@ -60,12 +60,24 @@ public final class Git {
 
   /** @throws IOException with what git says, when it fails */
   private static byte[] run(Path folder, String input, String... arguments) throws IOException {
+    return output(inWorkTree(folder, arguments), input);
+  }
+
+  /** Starts a process that responds to each line such as {@code revisionAndPath} with the type, size and content of that object. */
+  static Process batch(Path folder, String revisionAndPath) throws IOException {
+    String revision = revisionAndPath.split("[:~^]", 2)[0];
+    refuseAmbiguous(folder, revision);
+    String links = revision.isEmpty() ? "--no-follow-symlinks" : "--follow-symlinks";
+    return start(inWorkTree(folder, "cat-file", "--batch=%(objecttype) %(objectsize)", links).redirectError(ProcessBuilder.Redirect.DISCARD));
+  }
+
+  private static ProcessBuilder inWorkTree(Path folder, String... arguments) {
     ProcessBuilder git = command(folder, arguments);
     // A hook of a linked worktree has it, and with it git takes any folder for the top of the tree.
     if (System.getenv(GIT_DIR) != null && System.getenv("GIT_WORK_TREE") == null && isInRepository(folder, System.getenv(GIT_DIR))) {
       git.environment().remove(GIT_DIR);
     }
-    return output(git, input);
+    return git;
   }
 
   private static boolean isInRepository(Path folder, String gitDir) {
@@ -82,13 +94,16 @@ public final class Git {
     return new ProcessBuilder(Stream.concat(Stream.of("git"), Stream.of(arguments)).toList()).directory(folder.toAbsolutePath().toFile());
   }
 
-  private static byte[] output(ProcessBuilder command, String input) throws IOException {
-    Process git;
+  private static Process start(ProcessBuilder command) throws IOException {
     try {
-      git = command.start();
+      return command.start();
     } catch (IOException missing) {
       throw new IOException("revisions need git on the PATH", missing);
     }
+  }
+
+  private static byte[] output(ProcessBuilder command, String input) throws IOException {
+    Process git = start(command);
     try (OutputStream toGit = git.getOutputStream()) {
       toGit.write(input.getBytes(StandardCharsets.UTF_8));
     }

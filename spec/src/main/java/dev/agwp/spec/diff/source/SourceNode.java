@@ -11,13 +11,16 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 
 /** A part of a document with the line on which it begins. Elements of a list are members by their number. */
 final class SourceNode {
+  private static final Pattern EXTENSION = Pattern.compile("\\.(?:ya?ml|json)$");
+
   private final SourceNode parent;
   private final String key;
   private final int line;
-  private final boolean isList;
+  private boolean isList;
   private String text;
   private Map<String, SourceNode> members = Map.of();
 
@@ -49,6 +52,7 @@ final class SourceNode {
       JsonToken token = parser.currentToken();
       if (open == null) {
         open = root;
+        root.isList = token == JsonToken.START_ARRAY;
       } else if (token == JsonToken.FIELD_NAME) {
         keyLine = parser.currentTokenLocation().getLineNr();
       } else if (token.isStructEnd()) {
@@ -94,6 +98,57 @@ final class SourceNode {
     }
   }
 
+  /** Copies the root of a file. */
+  SourceNode deepCopy() {
+    return copyUnder(null, new HashMap<>());
+  }
+
+  /** @param copies keeps a node that YAML aliases share a single node */
+  private SourceNode copyUnder(SourceNode newParent, Map<SourceNode, SourceNode> copies) {
+    SourceNode copy = new SourceNode(newParent, key, line, isList);
+    copies.put(this, copy);
+    copy.text = text;
+    if (!members.isEmpty()) {
+      copy.members = new LinkedHashMap<>();
+      members.forEach((name, member) -> copy.members.put(name, copies.containsKey(member) ? copies.get(member) : member.copyUnder(copy, copies)));
+    }
+    return copy;
+  }
+
+  /** Replaces the reference of this node by the content of its target. The members keep their own files and lines. */
+  void inline(SourceNode target) {
+    members = new LinkedHashMap<>(members);
+    members.remove("$ref");
+    target.members.forEach(members::putIfAbsent);
+    isList = target.isList;
+    text = target.text;
+  }
+
+  /** Makes a node reachable under another key, unless that key exists. */
+  void alias(String name, SourceNode node) {
+    if (node != null) {
+      members = new LinkedHashMap<>(members);
+      members.putIfAbsent(name, node);
+    }
+  }
+
+  /** Adds a member with the content and location of a node, but with another key. */
+  void addRenamed(String name, SourceNode node) {
+    SourceNode renamed = new SourceNode(node, name, node.line, node.isList);
+    renamed.members = node.members;
+    alias(name, renamed);
+  }
+
+  /** The member of this name. If there is none, an empty one is added at the line of this node. */
+  SourceNode getOrAdd(String name) {
+    return members.containsKey(name) ? members.get(name) : add(name, line, JsonToken.START_OBJECT);
+  }
+
+  /** The text of a single value, else an empty string. */
+  String text() {
+    return text == null ? "" : text;
+  }
+
   /** Counted from 1. */
   int line() {
     return line;
@@ -114,7 +169,7 @@ final class SourceNode {
 
   /** As a change calls what others refer to: by its key, or by its file when it is the whole of that. */
   String name() {
-    return parent == null ? key.replaceFirst("^.*/", "").replaceFirst("\\.(?:ya?ml|json)$", "") : key;
+    return parent == null ? EXTENSION.matcher(key.substring(key.lastIndexOf('/') + 1)).replaceFirst("") : key;
   }
 
   boolean isList() {
