@@ -50,11 +50,11 @@ final class ConsumerTrafficTest {
     String named = languages.stream().limit(NAMED_MAX).map(language -> language + " (completeJob, summary)").collect(Collectors.joining(", "));
     String more = languages.size() > NAMED_MAX ? " and " + (languages.size() - NAMED_MAX) + " more" : "";
 
-    assertThat(without("CompleteJobRequest", "summary", "traffic.har")).contains("breaks " + languages.size() + ofAll + ": " + named + more + ";");
-    assertThat(without("EnqueueJobRequest", "queue", "traffic.har")).contains("breaks 1" + ofAll + ": producer (enqueueJob, queue);");
-    assertThat(without("EnqueueJobRequest", "run_at", "traffic.har")).contains("breaks 0" + ofAll + ";");
-    assertThat(without("CompleteJobRequest", "summary", "metrics.txt")).contains("breaks 1 of 1 consumer: local (completeJob, summary);");
-    assertThat(without("FailJobRequest", "message", "metrics.txt")).contains("breaks 0 of 1 consumer;");
+    assertThat(without("CompleteJobRequest", "summary", "traffic.har")).contains("Affects " + languages.size() + ofAll + ": " + named + more + ".");
+    assertThat(without("EnqueueJobRequest", "queue", "traffic.har")).contains("Affects 1" + ofAll + ": producer (enqueueJob, queue).");
+    assertThat(without("EnqueueJobRequest", "run_at", "traffic.har")).contains("Affects 0" + ofAll + ".");
+    assertThat(without("CompleteJobRequest", "summary", "metrics.txt")).contains("Affects 1 of 1 consumer: local (completeJob, summary).");
+    assertThat(without("FailJobRequest", "message", "metrics.txt")).contains("Affects 0 of 1 consumer.");
   }
 
   private void work(HostedServer server, String language, String jobId) {

@@ -99,7 +99,7 @@ public final class Consumers {
     }
     uses.forEach(this::add);
     if (consumers.isEmpty()) {
-      throw new IllegalArgumentException("--consumers: no call is in either document; give traffic of this API, got " + uses.get(0).called());
+      throw new IllegalArgumentException("--consumers: no call matches either document; expected traffic for this API, got " + uses.get(0).called());
     }
   }
 

@@ -42,7 +42,7 @@ public final class Traffic {
         : OF_METRICS.matcher(text).find() ? lines.filter(line -> line.startsWith(METRIC + "{")).map(Traffic::series) : lines.map(Traffic::line))
         .distinct().toList();
     if (uses.isEmpty()) {
-      throw new IllegalArgumentException("it names no call: give a HAR file, an access log, metrics with " + METRIC + ", or a list");
+      throw new IllegalArgumentException("no calls found: expected a HAR file, an access log, metrics with " + METRIC + ", or a list");
     }
     return uses;
   }
@@ -66,7 +66,7 @@ public final class Traffic {
     }
     List<String> words = List.of(line.split("\\s+"));
     if (words.size() < 2) {
-      throw new IllegalArgumentException("write a consumer, then the operationId or the method and the path that it calls, got " + line);
+      throw new IllegalArgumentException("expected a consumer followed by an operationId, or by a method and a path, got " + line);
     }
     int firstField = words.size() > 2 && words.get(2).contains("/") ? 3 : 2;
     Set<String> fields = words.size() == firstField ? null : Set.copyOf(words.subList(firstField, words.size()));
@@ -81,7 +81,7 @@ public final class Traffic {
     try {
       return JSON.readTree(text).at("/log/entries").valueStream().map(Traffic::entry);
     } catch (JsonProcessingException malformed) {
-      throw new IllegalArgumentException("it begins like a HAR file but is not JSON: " + malformed.getOriginalMessage(), malformed);
+      throw new IllegalArgumentException("invalid JSON in HAR file: " + malformed.getOriginalMessage(), malformed);
     }
   }
 

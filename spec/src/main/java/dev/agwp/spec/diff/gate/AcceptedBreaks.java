@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.spec.Trees;
 import dev.agwp.spec.diff.Change;
 import dev.agwp.spec.diff.Rule;
-import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -36,7 +35,8 @@ public final class AcceptedBreaks {
       int number, Rule rule, String place, String before, String after, VersionRange versions, LocalDate expires, String justification) {
     boolean names(Change change) {
       // Older files know one rule for what is removed.
-      boolean sameRule = change.rule() == rule || change.rule() == Rule.OPERATION_RETIRED && rule == Rule.OPERATION_REMOVED;
+      boolean sameRule = change.rule() == rule || change.rule() == Rule.OPERATION_RETIRED && rule == Rule.OPERATION_REMOVED
+          || change.rule().earlier().orElse(null) == rule;
       return sameRule && change.place().equals(place)
           && (before == null || change.before().equals(before) && change.after().equals(after));
     }
@@ -61,17 +61,12 @@ public final class AcceptedBreaks {
 
   /** @throws IllegalArgumentException when the text is no list of entries, or an entry is not whole; it says which and what to write */
   public static AcceptedBreaks parse(String yaml) {
-    JsonNode list;
-    try {
-      list = Trees.yaml(yaml);
-    } catch (IOException malformed) {
-      throw new IllegalArgumentException("not YAML: " + malformed.getMessage(), malformed);
-    }
+    JsonNode list = Trees.parseYaml(yaml);
     if (!list.isContainerNode() && list.asText("").isEmpty()) {
       return none();
     }
     if (!list.isArray()) {
-      throw new IllegalArgumentException("write a list of entries with rule, place, before, after, version and justification");
+      throw new IllegalArgumentException("expected a list of entries with rule, place, before, after, version and justification");
     }
     List<Entry> entries = new ArrayList<>();
     list.forEach(entry -> entries.add(entry(entries.size() + 1, entry)));
@@ -91,11 +86,12 @@ public final class AcceptedBreaks {
     });
     if (entry.has("before") != entry.has("after")) {
       throw new IllegalArgumentException(
-          "entry " + number + " needs both before and after, as the JSON report gives them; \"\" where there is nothing");
+          "entry " + number + " needs both before and after, as in the JSON report; use \"\" for an empty value");
     }
     String justification = entry.get("justification").asText().strip();
     if (justification.length() < JUSTIFICATION_CHARS_MIN) {
-      throw new IllegalArgumentException("entry " + number + ": say in the justification who is hurt and why that is right");
+      throw new IllegalArgumentException("entry " + number + ": the justification needs at least " + JUSTIFICATION_CHARS_MIN
+          + " characters; state who is affected and why that is acceptable");
     }
     return new Entry(number, rule(number, entry.get("rule").asText()), entry.get("place").asText(), text(entry, "before"), text(entry, "after"),
         versions(number, entry.get("version").asText()), date(number, entry), justification);
@@ -103,7 +99,7 @@ public final class AcceptedBreaks {
 
   private static Rule rule(int number, String id) {
     return Arrays.stream(Rule.values()).filter(rule -> rule.id().equals(id) && rule.isBreaking()).findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("entry " + number + ": " + id + " is no rule that breaks anybody"));
+        .orElseThrow(() -> new IllegalArgumentException("entry " + number + ": " + id + " is not the id of a breaking rule"));
   }
 
   private static String text(JsonNode entry, String field) {
@@ -153,13 +149,13 @@ public final class AcceptedBreaks {
     List<String> warnings = new ArrayList<>();
     for (Entry entry : entries) {
       if (changes.stream().noneMatch(entry::names)) {
-        warnings.add(entry + " accepts what is no change here: remove it, or correct its place, before and after");
+        warnings.add(entry + " matches no change: remove it, or correct its place, before and after");
       } else if (!entry.versions().holds(version)) {
-        warnings.add(entry + " is for version " + entry.versions() + ", and this is " + version);
+        warnings.add(entry + " is for version " + entry.versions() + ", but the document has version " + version);
       } else if (entry.isOver(today)) {
         warnings.add(entry + " expired on " + entry.expires());
       } else if (entry.before() == null) {
-        warnings.add(entry + " accepts whatever changes there: add before and after, as the JSON report gives them");
+        warnings.add(entry + " accepts any change at that place: add before and after from the JSON report");
       }
     }
     return warnings;

@@ -1,5 +1,6 @@
 package dev.agwp.spec.diff.gate;
 
+import dev.agwp.spec.diff.report.Explanation;
 import dev.agwp.spec.diff.report.MarkdownReport;
 import dev.agwp.spec.diff.source.Git;
 import java.io.IOException;
@@ -22,10 +23,10 @@ import picocli.CommandLine.Spec;
     usageHelpAutoWidth = true, description = "Prints a changelog in Markdown, newest release first. Breaking changes do not fail it.")
 final class ChangelogCommand implements Callable<Integer> {
   @Parameters(arity = "1..*", paramLabel = "DOCUMENT",
-      description = "One file, whose history git has: a release is a commit that changes info.version. Or two or more releases, oldest first.")
+      description = "One file tracked by git, where each commit that changes info.version is a release; or two or more releases, oldest first.")
   private List<String> documents;
 
-  @Option(names = "--tags", paramLabel = "PATTERN", description = "With one file: its releases are the git tags that match, such as 'v*'.")
+  @Option(names = "--tags", paramLabel = "PATTERN", description = "With one file, use the matching git tags as releases, such as 'v*'.")
   private String tags;
 
   @Mixin
@@ -51,7 +52,7 @@ final class ChangelogCommand implements Callable<Integer> {
     } else if (tags == null) {
       given();
     } else {
-      throw new IllegalArgumentException("--tags takes one file, got " + documents.size());
+      throw new IllegalArgumentException("--tags requires exactly one file, got " + documents.size());
     }
     command.commandLine().getOut().append("# Changelog\n\n").append(String.join("\n", sections)).flush();
     return 0;
@@ -70,7 +71,7 @@ final class ChangelogCommand implements Callable<Integer> {
   private void history(String file) throws IOException {
     Input working = read(file);
     if (Git.isShallow(folder)) {
-      throw new IllegalArgumentException("this clone has only a part of the history: run git fetch --unshallow --tags");
+      throw new IllegalArgumentException("this is a shallow clone: run git fetch --unshallow --tags");
     }
     for (Revision revision : tags == null ? commits(file) : tagged(file)) {
       try {
@@ -85,7 +86,7 @@ final class ChangelogCommand implements Callable<Integer> {
       }
     }
     if (released == null) {
-      throw new IllegalArgumentException("git has no release of " + file + ": commit it, check --tags, or give two or more documents");
+      throw new IllegalArgumentException("git has no release of " + file + ": commit it, check --tags, or specify two or more documents");
     }
     unreleased(working);
   }
@@ -121,7 +122,8 @@ final class ChangelogCommand implements Callable<Integer> {
 
   private void release(String heading, Input document) {
     sections.addFirst(released == null ? MarkdownReport.firstRelease(heading)
-        : MarkdownReport.release(heading, released.changesTo(document, scope.policy())));
+        : MarkdownReport.release(heading, released.changesTo(document, scope.policy()),
+            Explanation.between(released.contract(), document.contract())));
     released = document;
   }
 }

@@ -8,6 +8,7 @@ import dev.agwp.spec.diff.consumers.Consumers;
 import dev.agwp.spec.diff.consumers.Traffic;
 import dev.agwp.spec.diff.consumers.Traffic.Use;
 import dev.agwp.spec.diff.lint.LintRule;
+import dev.agwp.spec.diff.report.Explanation;
 import dev.agwp.spec.diff.report.Finding;
 import dev.agwp.spec.diff.report.Format;
 import dev.agwp.spec.diff.report.Severity;
@@ -48,55 +49,56 @@ import picocli.CommandLine.TypeConversionException;
     versionProvider = ContractDiffCommand.Version.class,
     usageHelpAutoWidth = true,
     description = {
-        "Compares two OpenAPI documents (3.0 or 3.1, YAML or JSON, also split over files) and prints each change with whom it breaks "
-            + "and why.",
+        "Compares two OpenAPI documents and reports what changed and what each change breaks. Reads OpenAPI 3.0 to 3.2 and Swagger 2.0, "
+            + "as YAML or JSON, in one or several files.",
         ""},
     footer = {"", "Other commands, each with --help: changelog, lint.",
-        "", "The file contract-diff.yaml of the current folder may say the same by the names above; what the command line says goes before.",
-        "", "Exit status: 0 nothing breaks, or all that does is accepted; 1 something breaks; 2 wrong usage, or a file that cannot "
-            + "be read."})
+        "", "Options can also be set in contract-diff.yaml (or .yml) in the working directory. The command line overrides that file.",
+        "", "Exit status: 0 if the check passes, 1 if a change fails it, 2 for invalid usage or input."})
 public final class ContractDiffCommand implements Callable<Integer> {
   private static final int BREAKS = 1;
   private static final int UNKNOWN_CALLS_MAX = 10;
 
   @Parameters(index = "0", paramLabel = "BEFORE",
-      description = "The older document: a file, a file of a git revision such as origin/main:api/openapi.yaml, or - for standard input.")
+      description = "The old document: a file, a file in a git revision such as origin/main:api/openapi.yaml, or - for standard input.")
   private String before;
 
-  @Parameters(index = "1", paramLabel = "AFTER", description = "The newer document, given alike.")
+  @Parameters(index = "1", paramLabel = "AFTER", description = "The new document, in any of the same forms.")
   private String after;
 
   @Option(names = "--format", paramLabel = "FORMAT", defaultValue = "table",
-      description = "table or oneline (for a terminal), markdown (for a pull request), changelog, html (a page on its own), json (for programs), "
-          + "sarif (for code scanning), github (annotations of a workflow), junit (for a CI server) or accepted (entries for --accepted). "
+      description = "table (terminal), oneline (editors), markdown (pull requests), changelog, html (standalone page), json (scripts), "
+          + "sarif (code scanning), github (workflow annotations), junit (test reports) or accepted (entries for --accepted). "
           + "Default: ${DEFAULT-VALUE}.")
   private Format format;
 
   @Option(names = "--accepted", paramLabel = "FILE",
-      description = "Breaking changes to let pass: a YAML list of entries with rule, place, before and after (as the JSON report gives them), "
-          + "version (info.version of AFTER, or a range such as \">=2.0.0 <3.0.0\"), justification and, if it ends, expires (a date). "
+      description = "Breaking changes to allow: a YAML list of entries with rule, place, before and after (as --format accepted prints them), "
+          + "version (info.version of AFTER, or a range such as \">=2.0.0 <3.0.0\"), justification and optionally expires (a date). "
           + "Default: none.")
   private Path accepted;
 
-  @Option(names = "--breaks", paramLabel = "WHOM", split = ",",
-      description = "Whose breaks fail the run, of old-clients, old-servers, generated-source and wire-only. Others are told. Default: all.")
+  @Option(names = "--breaks", paramLabel = "KIND", split = ",",
+      description = "The kinds of break that fail the check: old-clients, old-servers, generated-source or wire-only (Protobuf). "
+          + "Other kinds are warnings. Default: all.")
   private Set<Breaks> breaks = EnumSet.allOf(Breaks.class);
 
   @Option(names = "--severity", paramLabel = "RULE=SEVERITY", split = ",",
-      description = "What a rule means here: error (the run fails), warning, info, or none (not told). Default: breaks are errors, all else is info.")
+      description = "The severity for a rule id: error (fails the check), warning, info or none (not reported). "
+          + "Default: error for breaking changes, otherwise info.")
   private Map<Rule, Severity> severities = Map.of();
 
   @Mixin
   private ScopeOptions scope;
 
   @Option(names = "--consumers", paramLabel = "FILE", split = ",",
-      description = "Who calls what, so that each break names whom it touches: an access log, a HAR file, /metrics of an AGWP server, or lines "
+      description = "Traffic that shows which clients each break affects: an access log, a HAR file, /metrics of an AGWP server, or lines "
           + "such as \"billing-worker completeJob outcome summary\". Default: none.")
   private List<String> consumers = List.of();
 
   @Option(names = "--version-rule",
-      description = "info.version must tell what changed, as Semantic Versioning reads it: a break needs a new major version, and passes with one; "
-          + "an addition needs a new minor version. After a pre-release such as 2.0.0-rc.1 all may change that its release may change. "
+      description = "Check info.version against Semantic Versioning: a breaking change requires a new major version and then passes; "
+          + "an addition requires a new minor version. After a pre-release such as 2.0.0-rc.1, the same changes are allowed as in its release. "
           + "Default: versions are not compared.")
   private boolean versionRule;
 
@@ -108,6 +110,7 @@ public final class ContractDiffCommand implements Callable<Integer> {
 
   private final Path folder;
   private final InputStream standardInput;
+  private boolean printsToProcessOutput;
 
   ContractDiffCommand(Path folder, InputStream standardInput) {
     this.folder = folder;
@@ -140,6 +143,9 @@ public final class ContractDiffCommand implements Callable<Integer> {
       case "lint" -> new LintCommand(folder, in);
       default -> new ContractDiffCommand(folder, in);
     };
+    if (chosen instanceof ContractDiffCommand comparison) {
+      comparison.printsToProcessOutput = out == System.out;
+    }
     CommandLine line = new CommandLine(chosen)
         .registerConverter(Breaks.class, converter(Breaks::of))
         .registerConverter(Rule.class, converter(Rule::of))
@@ -168,13 +174,13 @@ public final class ContractDiffCommand implements Callable<Integer> {
     try {
       int status = line.execute(chosen instanceof ContractDiffCommand ? args : Arrays.copyOfRange(args, 1, args.length));
       if (status == 0 && out.checkError()) {
-        line.getErr().println("standard output did not take all that was written: is its disk full, or its reader gone?");
+        line.getErr().println("cannot write to standard output: the disk may be full or the pipe closed");
         return CommandLine.ExitCode.USAGE;
       }
       return status;
     } catch (OutOfMemoryError | StackOverflowError exhausted) {
       // The JVM would end with 1, which says that something breaks.
-      line.getErr().println("the documents are too large or too deep for this JVM (" + exhausted + "): give java more, as -Xmx2g -Xss16m");
+      line.getErr().println("the documents are too large or too deep for this JVM (" + exhausted + "): try java -Xmx2g -Xss16m");
       return CommandLine.ExitCode.USAGE;
     }
   }
@@ -207,16 +213,16 @@ public final class ContractDiffCommand implements Callable<Integer> {
       throw new IllegalArgumentException("only one of the documents can come from standard input");
     }
     if (command.commandLine().getParseResult().matchedPositionals().size() == 1 && older.isSameFile(newer)) {
-      throw new IllegalArgumentException(before + " would be compared with itself, as it is AFTER in " + Settings.FILE + "; name both or none");
+      throw new IllegalArgumentException(before + " would be compared with itself, as it is AFTER in " + Settings.FILE + "; specify both or none");
     }
     if (older.isStaged()) {
-      command.commandLine().getErr().println(before + " names no revision, so it is what is staged and no commit is checked; is a variable empty?");
+      command.commandLine().getErr().println(before + " names no revision, so the staged file is used instead of a commit; is a variable empty?");
     }
     if (output != null) {
       checkOutput(older, newer);
     }
     if (breaks.isEmpty()) {
-      throw new IllegalArgumentException("--breaks names nobody: name at least one, such as old-clients");
+      throw new IllegalArgumentException("--breaks is empty: specify at least one kind, such as old-clients");
     }
     AcceptedBreaks accepts =
         accepted == null ? AcceptedBreaks.none() : new Origin(folder, accepted.toString()).parse(standardInput, AcceptedBreaks::parse);
@@ -230,10 +236,10 @@ public final class ContractDiffCommand implements Callable<Integer> {
       throw new IllegalArgumentException("--output " + output + " is one of the documents");
     }
     if (accepted != null && written.isSameFile(new Origin(folder, accepted.toString()))) {
-      throw new IllegalArgumentException("--output " + output + " has the accepted breaks; write to another file, and add that to it");
+      throw new IllegalArgumentException("--output " + output + " would overwrite the accepted breaks; write to another file and append it");
     }
     if (!Files.isDirectory(folder.resolve(output).toAbsolutePath().resolveSibling("."))) {
-      throw new IllegalArgumentException("--output " + output + ": create its folder first");
+      throw new IllegalArgumentException("--output " + output + ": create its directory first");
     }
   }
 
@@ -243,14 +249,16 @@ public final class ContractDiffCommand implements Callable<Integer> {
     List<Use> uses = consumers.stream().flatMap(file -> new Origin(folder, file).parse(standardInput, Traffic::parse).stream()).toList();
     Consumers known = uses.isEmpty() ? null : new Consumers(uses, old, now);
     Function<Change, Lines> lines = older.linesOfChangesTo(newer);
+    Supplier<Function<Change, Explanation>> explanations = Background.start(() -> Explanation.between(old, now));
     List<Change> changes = older.changesTo(newer, scope.policy());
     List<Finding> findings = new Gate(breaks, severities(), accepts, versionRule)
-        .judge(changes, old.version(), now.version(), lines, known == null ? change -> null : known::touchedBy);
-    print(format.write(older.comparedTo(newer, findings)));
+        .judge(changes, old.version(), now.version(), lines, known == null ? change -> null : known::touchedBy,
+            change -> explanations.get().apply(change));
+    print(format.write(older.comparedTo(newer, findings), this::width));
     scope.policy().extensions().keySet().stream().filter(name -> old.document().findValue(name) == null && now.document().findValue(name) == null)
         .forEach(name -> command.commandLine().getErr().println("--extensions: neither document has " + name + "; check its spelling"));
     older.sharedWith(newer).forEach(file -> command.commandLine().getErr()
-        .println(file + " is a part of both documents, so no change of it is seen; give the older one as REVISION:FILE, or bundle it"));
+        .println(file + " is shared by both documents, so its changes are not detected; specify BEFORE as REVISION:FILE, or bundle it"));
     if (known != null && !known.unknown().isEmpty()) {
       command.commandLine().getErr().println("--consumers: calls in neither document: " + known.unknown().size() + ", such as "
           + known.unknown().stream().limit(UNKNOWN_CALLS_MAX).collect(Collectors.joining(", ")));
@@ -259,21 +267,30 @@ public final class ContractDiffCommand implements Callable<Integer> {
     boolean fails = findings.stream().anyMatch(Finding::fails);
     List<Finding> breaking = findings.stream().filter(finding -> finding.change().rule().isBreaking()).toList();
     if (!fails && accepted != null && !breaking.isEmpty() && breaking.stream().allMatch(finding -> finding.accepted() != null)) {
-      command.commandLine().getErr().println("All that breaks is accepted by " + accepted + ".");
+      command.commandLine().getErr().println("All breaking changes are accepted by " + accepted + ".");
     }
     if (fails && output != null) {
-      command.commandLine().getErr().println("What does not pass is in " + output + ".");
+      command.commandLine().getErr().println("The check failed. See the report in " + output + ".");
     }
     return fails ? BREAKS : 0;
   }
 
-  /** A team that sets a period of notice may remove an operation once it is over. */
+  /** A rule inherits the severity of the rule that it refines. A notice period allows removals once the period is over. */
   private Map<Rule, Severity> severities() {
     Map<Rule, Severity> all = new HashMap<>(severities);
-    if (scope.policy().deprecationDays() != null) {
-      all.putIfAbsent(Rule.OPERATION_RETIRED, Severity.info);
+    for (Rule rule : Rule.values()) {
+      Severity inherited = rule.earlier().map(severities::get).orElse(null);
+      if (rule.isRetirement() && scope.policy().deprecationDays() != null && inherited != Severity.none) {
+        all.putIfAbsent(rule, Severity.info);
+      } else if (inherited != null) {
+        all.putIfAbsent(rule, inherited);
+      }
     }
     return all;
+  }
+
+  private int width() {
+    return printsToProcessOutput && output == null ? Terminal.width(command) : Terminal.UNLIMITED_WIDTH;
   }
 
   private void print(String text) throws IOException {

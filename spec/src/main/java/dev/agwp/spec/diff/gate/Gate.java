@@ -3,6 +3,7 @@ package dev.agwp.spec.diff.gate;
 import dev.agwp.spec.diff.Breaks;
 import dev.agwp.spec.diff.Change;
 import dev.agwp.spec.diff.Rule;
+import dev.agwp.spec.diff.report.Explanation;
 import dev.agwp.spec.diff.report.Finding;
 import dev.agwp.spec.diff.report.Impact;
 import dev.agwp.spec.diff.report.Severity;
@@ -29,22 +30,24 @@ record Gate(Set<Breaks> counts, Map<Rule, Severity> severities, AcceptedBreaks a
    * @param lines where a change stands
    * @param consumers whom it touches; null where nobody said who there is
    */
-  List<Finding> judge(List<Change> changes, String before, String after, Function<Change, Lines> lines, Function<Change, Impact> consumers) {
+  List<Finding> judge(List<Change> changes, String before, String after, Function<Change, Lines> lines, Function<Change, Impact> consumers,
+      Function<Change, Explanation> explain) {
     VersionStep step = versionRule ? VersionStep.of(before, after) : null;
     List<Finding> findings = new ArrayList<>();
     for (Change change : changes) {
       Severity severity = severity(change.rule());
       String reason = accepted.justification(change, after);
       if (reason == null && change.rule().isBreaking() && step != null && step.tellsOfABreak()) {
-        reason = "version " + after + " tells of it";
+        reason = "Version " + after + " allows breaking changes.";
       }
       if (severity != Severity.none) {
-        findings.add(new Finding(change, reason == null ? severity : Severity.info, reason, lines.apply(change), consumers.apply(change)));
+        findings.add(new Finding(change, reason == null ? severity : Severity.info, reason, lines.apply(change), consumers.apply(change),
+            explain.apply(change)));
       }
     }
     if (step != null && !step.tellsOf(findings)) {
       Change tooLow = new Change(Rule.VERSION_TOO_LOW, "info.version", before, after);
-      findings.add(0, new Finding(tooLow, Severity.error, null, lines.apply(tooLow), null));
+      findings.add(0, new Finding(tooLow, Severity.error, null, lines.apply(tooLow), null, explain.apply(tooLow)));
     }
     findings.sort(Comparator.comparing((Finding finding) -> !finding.fails()).thenComparing(finding -> !finding.change().rule().isBreaking()));
     return findings;

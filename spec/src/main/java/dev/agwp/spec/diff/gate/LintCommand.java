@@ -26,23 +26,23 @@ import picocli.CommandLine.Spec;
 
 /** The command {@code contract-diff lint}. */
 @Command(name = "contract-diff lint", mixinStandardHelpOptions = true, versionProvider = ContractDiffCommand.Version.class, usageHelpAutoWidth = true,
-    description = "Finds what will make the next change of an OpenAPI document a breaking one.",
-    footer = {"", "The section lint of contract-diff.yaml may set these options. Exit status: 0 no errors; 1 errors; 2 wrong usage or input."})
+    description = "Finds designs in an OpenAPI document that make later changes breaking.",
+    footer = {"", "The lint section of contract-diff.yaml can set these options. Exit status: 0 no errors; 1 errors; 2 invalid usage or input."})
 final class LintCommand implements Callable<Integer> {
   enum LintFormat { oneline, github, sarif }
 
-  @Parameters(paramLabel = "DOCUMENT", description = "A file, a file of a git revision, or - for standard input.")
+  @Parameters(paramLabel = "DOCUMENT", description = "A file, a file in a git revision, or - for standard input.")
   private String document;
 
   @Option(names = "--baseline", paramLabel = "DOCUMENT",
-      description = "A released document. What it has too is not reported, since fixing that would itself break. Default: none.")
+      description = "A released document. Its findings are not reported, because fixing them would be a breaking change. Default: none.")
   private String baseline;
 
   @Option(names = "--severity", paramLabel = "RULE=SEVERITY", split = ",", description = "error, warning, info or none, by rule. Default: error.")
   private Map<LintRule, Severity> severities = Map.of();
 
   @Option(names = "--ignore", paramLabel = "RULE:PLACE", split = ",",
-      description = "Findings to leave out; * stands for anything, as in int64-in-json:Stats.*. Default: none.")
+      description = "Findings to ignore; * matches any text, as in int64-in-json:Stats.*. Default: none.")
   private List<String> ignored = List.of();
 
   @Option(names = "--format", paramLabel = "FORMAT", description = "oneline, github or sarif. Default: oneline.")

@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 /** The options that say what is part of the contract. */
 final class ScopeOptions {
   @Option(names = "--leave-out", paramLabel = "WHAT", split = ",",
-      description = "What not to compare: paths such as /internal/*, and whatever carries an extension such as x-internal. Default: nothing.")
+      description = "Exclude paths such as /internal/*, or elements marked with an extension such as x-internal. Default: nothing.")
   private Set<String> leftOut = Set.of();
 
   @Option(names = "--extensions", paramLabel = "NAME=CHANGE", split = ",",
@@ -18,7 +18,8 @@ final class ScopeOptions {
   private Map<String, BreaksWhen> extensions = Map.of();
 
   @Option(names = "--deprecation-days", paramLabel = "DAYS",
-      description = "The least number of days from a deprecation to its x-sunset. An operation may be removed once both have passed. "
+      description = "The minimum number of days from a deprecation to its x-sunset. An operation, parameter, property or enum value may be removed "
+          + "once both have passed. "
           + "Default: 12 months, and every removal fails.")
   private Integer deprecationDays;
 

@@ -41,7 +41,7 @@ final class VersionRange {
     return new VersionRange(text, Arrays.stream(parts).map(part -> {
       Matcher limit = LIMIT.matcher(part);
       if (!limit.matches() || !limit.group(1).isEmpty() && !limit.group(2).matches("v?\\d.*")) {
-        throw new IllegalArgumentException("version must be one such as 2.0.0, or limits such as \">=2.0.0 <3.0.0\", got " + text);
+        throw new IllegalArgumentException("version must be a version such as 2.0.0 or a range such as \">=2.0.0 <3.0.0\", got " + text);
       }
       return new Limit(limit.group(1), limit.group(2));
     }).toList());

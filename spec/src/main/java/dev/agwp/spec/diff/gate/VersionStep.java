@@ -1,6 +1,5 @@
 package dev.agwp.spec.diff.gate;
 
-import dev.agwp.spec.diff.Rule;
 import dev.agwp.spec.diff.report.Finding;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -52,7 +51,7 @@ enum VersionStep {
   /** Whether it is as large as what was found asks for. Words ask for nothing. */
   boolean tellsOf(List<Finding> findings) {
     boolean breaks = findings.stream().anyMatch(finding -> finding.fails() && finding.change().rule().isBreaking());
-    boolean adds = findings.stream().anyMatch(finding -> finding.change().rule() != Rule.DESCRIPTION_CHANGED);
+    boolean adds = findings.stream().anyMatch(finding -> finding.change().rule().needsNewVersion());
     return breaks ? this == MAJOR : !adds || compareTo(MINOR) >= 0;
   }
 }

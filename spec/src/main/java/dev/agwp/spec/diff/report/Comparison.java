@@ -15,13 +15,12 @@ import java.util.function.Function;
 public record Comparison(String title, String before, String after, List<Finding> findings, Function<String, List<String>> sources) {
   String summary() {
     if (findings.isEmpty()) {
-      return "No difference between " + before + " and " + after + ".";
+      return before.equals(after) ? "No differences." : "No differences between " + before + " and " + after + ".";
     }
     long breaking = breaking();
     long passing = findings.stream().filter(finding -> finding.isBreaking() && !finding.fails()).count();
-    return before + " → " + after + ": " + findings.size() + (findings.size() == 1 ? " change, " : " changes, ")
-        + (breaking == 0 ? "none" : String.valueOf(breaking)) + " of them breaking"
-        + (passing == 0 ? "." : ", of which " + (passing == breaking ? "all" : String.valueOf(passing)) + " may pass.");
+    return (before.equals(after) ? "" : before + " → " + after + ": ") + findings.size() + (findings.size() == 1 ? " change, " : " changes, ")
+        + (breaking == 0 ? "none" : String.valueOf(breaking)) + " breaking" + (passing == 0 ? "." : " (" + passing + " allowed).");
   }
 
   /** What fails, or somebody should look at: beside a line the rest would only be noise. */

@@ -20,7 +20,7 @@ public record Diagnostic(
   /** The command of a GitHub workflow that shows it beside its line. */
   public String annotation() {
     return "::" + (severity == Severity.info ? "notice" : severity) + " file=" + property(at.path()) + ",line=" + at.line() + ",title="
-        + property(rule) + "::" + Finding.line(message).replace("%", "%25") + "\n";
+        + property(rule) + "::" + Finding.line(message + " [" + rule + "]").replace("%", "%25") + "\n";
   }
 
   private static String property(String text) {

@@ -3,7 +3,11 @@ package dev.agwp.spec.diff.report;
 import dev.agwp.spec.diff.Breaks;
 import dev.agwp.spec.diff.Change;
 import dev.agwp.spec.diff.source.ChangeLines.Lines;
+import dev.agwp.spec.diff.source.Location;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A change and what it means for who runs the gate.
@@ -12,9 +16,7 @@ import java.util.regex.Pattern;
  * @param lines where it stands in both documents
  * @param impact whom it touches; null where nobody said who there is
  */
-public record Finding(Change change, Severity severity, String accepted, Lines lines, Impact impact) {
-  /** Reports for programs tell all. */
-  private static final int TEXT_CHARS_MAX = 40;
+public record Finding(Change change, Severity severity, String accepted, Lines lines, Impact impact, Explanation explanation) {
   /** The last two begin a command to the runner of a workflow. */
   private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\x{FFFE}\\x{FFFF}]|^\\s*::|##\\[");
 
@@ -26,55 +28,57 @@ public record Finding(Change change, Severity severity, String accepted, Lines l
     return change.rule().isBreaking();
   }
 
-  /** Whom it breaks, and who of the known ones that are. */
-  String whom() {
-    String whom = Breaks.list(change.rule().breaks());
-    return impact == null || !isBreaking() ? whom : impact + "; " + whom;
-  }
-
-  /** Whom it breaks, and whether it passes none the less. */
+  /** For example "breaks old clients and generated source", or "compatible". */
   String verdict() {
-    String whom = isBreaking() ? "breaks " + whom() : "compatible";
-    return whom + (accepted != null ? " (accepted)" : isBreaking() == fails() ? "" : isBreaking() ? " (passes)" : " (refused)");
-  }
-
-  /** What was and what is, in a few words. */
-  String whatChanged() {
-    if (change.before().isEmpty()) {
-      return "+ " + shortened(change.after());
+    if (!isBreaking()) {
+      return fails() ? "not allowed" : "compatible";
     }
-    if (change.after().isEmpty()) {
-      return "- " + shortened(change.before());
-    }
-    int same = beforeTheDifference(change.before(), change.after());
-    return shortenedFrom(same, change.before()) + " → " + shortenedFrom(same, change.after());
+    return "breaks " + Prose.list(change.rule().breaks().stream().map(Finding::audience).toList());
   }
 
-  /** How much to leave out at the beginning of two long texts, so that it shows where they differ. */
-  private static int beforeTheDifference(String before, String after) {
-    int same = 0;
-    while (same < Math.min(before.length(), after.length()) && before.charAt(same) == after.charAt(same)) {
-      same++;
-    }
-    return same < TEXT_CHARS_MAX / 2 ? 0 : same - TEXT_CHARS_MAX / 4;
+  private static String audience(Breaks breaks) {
+    return breaks == Breaks.WIRE_ONLY ? "the Protobuf wire format" : breaks.toString();
   }
 
-  private static String shortenedFrom(int start, String text) {
-    return start == 0 || text.length() <= TEXT_CHARS_MAX ? shortened(text) : "…" + shortened(text.substring(start));
+  /** What changed, the consequence and who is affected, as sentences on one line. */
+  String message() {
+    return line(explanation.sentence() + " " + consequences());
   }
 
-  private static String shortened(String text) {
-    return text.length() <= TEXT_CHARS_MAX ? text : text.substring(0, TEXT_CHARS_MAX) + "…";
+  /** The message without its first sentence. */
+  String consequences() {
+    return sentences(change.detail(), change.rule().reason(), explanation.usage(), consumers(),
+        accepted == null ? "" : "Accepted: " + accepted.replace('\n', ' '));
   }
 
-  /** All of it as a sentence, for where a change stands alone. */
-  String sentence() {
-    return line(change.place() + ": " + whatChanged() + "; " + verdict() + ": " + change.rule().reason() + ".");
+  /** A changelog states the reason once for each rule, and who is affected only for a break. */
+  String changelogMessage() {
+    return sentences(explanation.sentence(), change.detail(), isBreaking() ? explanation.usage() : "", consumers());
+  }
+
+  private String consumers() {
+    return impact == null || !isBreaking() ? "" : "Affects " + impact + ".";
+  }
+
+  private static String sentences(String... parts) {
+    return Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining(" "));
+  }
+
+  /** The line in the new document, or in the old one for a removal that leaves no parent except the file itself. */
+  Location location() {
+    return change.after().isEmpty() && lines.after().line() == 1 && lines.before().line() > 1 ? lines.before() : lines.after();
+  }
+
+  /** The location and, for a removal, the line that the old document had. */
+  String locations(UnaryOperator<String> quote) {
+    String here = location().toString();
+    String old = lines.before().toString();
+    return quote.apply(here) + (change.after().isEmpty() && !old.equals(here) ? " (was " + quote.apply(old) + ")" : "");
   }
 
   Diagnostic diagnostic() {
-    String description = (isBreaking() ? "Breaks " + Breaks.list(change.rule().breaks()) : "Compatible") + ": " + change.rule().reason() + ".";
-    return new Diagnostic(change.rule().id(), description, severity, change.place(), sentence(), lines.after(), lines.before(),
+    String description = sentences(change.rule().reason(), isBreaking() ? "This " + verdict() + "." : "");
+    return new Diagnostic(change.rule().id(), description, severity, change.place(), message(), location(), lines.before(),
         change.place() + "\n" + change.before() + "\n" + change.after());
   }
 

@@ -31,7 +31,7 @@ final class HtmlReport {
     section(page, "Breaking changes", comparison, rule -> rule.isBreaking() || rule == Rule.VERSION_TOO_LOW);
     section(page, "Compatible changes", comparison,
         rule -> !rule.isBreaking() && rule != Rule.DESCRIPTION_CHANGED && rule != Rule.VERSION_TOO_LOW);
-    section(page, "Words only", comparison, rule -> rule == Rule.DESCRIPTION_CHANGED);
+    section(page, "Documentation changes", comparison, rule -> rule == Rule.DESCRIPTION_CHANGED);
     return page.append("</html>\n").toString();
   }
 
@@ -43,10 +43,10 @@ final class HtmlReport {
     page.append("<h2>").append(heading).append("</h2>\n");
     for (Finding finding : told) {
       Change change = finding.change();
-      page.append(finding.fails() ? "<details open>" : "<details>").append("<summary><code>").append(escaped(change.place())).append("</code> ")
-          .append(escaped(finding.whatChanged())).append(" <small>").append(change.rule().id()).append("</small> <b class=\"breaks\">")
+      page.append(finding.fails() ? "<details open>" : "<details>").append("<summary>").append(prose(finding.explanation().sentence()))
+          .append(" <small>").append(change.rule().id()).append("</small> <b class=\"breaks\">")
           .append(finding.fails() || finding.isBreaking() ? escaped(finding.verdict()) : "").append("</b></summary>\n<p>")
-          .append(escaped(change.rule().reason() + (finding.accepted() == null ? "" : "; accepted: " + finding.accepted())))
+          .append(prose(finding.consequences()))
           .append("</p>\n<div class=\"sides\">\n");
       side(page, comparison, finding.lines().before(), "<del>" + escaped(change.before()) + "</del>");
       side(page, comparison, finding.lines().after(), "<ins>" + escaped(change.after()) + "</ins>");
@@ -65,6 +65,10 @@ final class HtmlReport {
       page.append("<li>").append(number == at.line() ? "<mark>" + shown + "</mark>" : shown);
     }
     page.append("</ol></figure>\n");
+  }
+
+  private static String prose(String message) {
+    return Prose.render(message, HtmlReport::escaped, code -> "<code>" + escaped(code) + "</code>");
   }
 
   private static String escaped(String text) {

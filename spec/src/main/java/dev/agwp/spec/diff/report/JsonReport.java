@@ -33,7 +33,9 @@ final class JsonReport {
       node.put("place", change.place())
           .put("before", change.before())
           .put("after", change.after())
-          .put("reason", change.rule().reason());
+          .put("reason", change.rule().reason())
+          .put("message", finding.message());
+      finding.explanation().usedBy().forEach(node.putArray("used_by")::add);
       if (finding.accepted() != null) {
         node.put("accepted", finding.accepted());
       }

@@ -23,7 +23,7 @@ final class JunitReport {
         test(xml, "contract", comparison.summary(), null);
       }
       for (Finding finding : comparison.findings()) {
-        test(xml, finding.change().rule().id(), Finding.line(finding.change().place() + " " + finding.whatChanged()), finding);
+        test(xml, finding.change().rule().id(), Finding.line(finding.explanation().sentence()), finding);
       }
       xml.writeEndElement();
       xml.writeEndDocument();
@@ -43,15 +43,15 @@ final class JunitReport {
     xml.writeAttribute("classname", group);
     xml.writeAttribute("name", name);
     if (finding != null) {
-      xml.writeAttribute("file", Finding.line(finding.lines().after().path()));
-      xml.writeAttribute("line", String.valueOf(finding.lines().after().line()));
+      xml.writeAttribute("file", Finding.line(finding.location().path()));
+      xml.writeAttribute("line", String.valueOf(finding.location().line()));
     }
     if (finding != null && (finding.fails() || isLetPass(finding))) {
       xml.writeStartElement(finding.fails() ? "failure" : "skipped");
-      String message = finding.accepted() == null ? finding.sentence() : Finding.line("accepted: " + finding.accepted());
+      String message = finding.message() + " [" + group + "]";
       xml.writeAttribute("message", message);
       // GitLab shows the text alone.
-      xml.writeCharacters(Finding.line(finding.lines().after().toString()) + ": " + message);
+      xml.writeCharacters(Finding.line(finding.location().toString()) + ": " + finding.verdict() + ": " + message);
       xml.writeEndElement();
     }
     xml.writeEndElement();

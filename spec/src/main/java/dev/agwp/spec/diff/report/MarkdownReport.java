@@ -7,16 +7,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** A comment for a pull request: what fails is seen, the rest is folded. */
 public final class MarkdownReport {
-  /** Of each section: GitHub refuses comments of more than 65536 characters. */
-  private static final int ROWS_MAX = 60;
+  /** GitHub rejects comments of more than 65536 characters. These budgets leave room for the headings. */
+  private static final int OPEN_SECTION_CHARS_MAX = 36_000;
+  private static final int FOLDED_SECTION_CHARS_MAX = 12_000;
+  /** Keeps one huge value from using up the budget of a section. */
+  private static final int VALUE_CHARS_MAX = 2_000;
   private static final Set<Rule> UNTOLD = Set.of(Rule.DESCRIPTION_CHANGED, Rule.SCHEMA_ADDED);
-  private static final Pattern MARKUP = Pattern.compile("[^\\p{L}\\p{N} .,;():→…+/-]|:(?=[^ \\d])|(?i)(?<=www)\\.");
+  private static final Pattern MARKUP = Pattern.compile("[^\\p{L}\\p{N} .,;'(){}:→…+/-]|:(?=[^ \\d])|(?i)(?<=www)\\.");
   /** GitHub finds names and issues in the rendered text, so that only something between the sign and the rest keeps it from that. */
   private static final Pattern CALLS = Pattern.compile("&#(?:35|64);");
 
@@ -25,10 +28,10 @@ public final class MarkdownReport {
   static String of(Comparison comparison) {
     long failing = comparison.findings().stream().filter(Finding::fails).count();
     StringBuilder comment = new StringBuilder("### ").append(text(comparison.title())).append(": ")
-        .append(failing == 0 ? "nothing breaks" : failing == 1 ? "1 change must not pass" : failing + " changes must not pass")
+        .append(failing == 0 ? "check passed" : failing == 1 ? "1 change fails the check" : failing + " changes fail the check")
         .append("\n\n").append(text(comparison.summary())).append("\n");
     section(comment, "", comparison, Finding::fails);
-    section(comment, "breaking but let pass", comparison, finding -> finding.isBreaking() && !finding.fails());
+    section(comment, "breaking but allowed", comparison, finding -> finding.isBreaking() && !finding.fails());
     section(comment, "compatible", comparison, finding -> !finding.isBreaking() && !finding.fails());
     return comment.toString();
   }
@@ -39,8 +42,8 @@ public final class MarkdownReport {
   }
 
   /** The section of a changelog for changes that no gate has judged. */
-  public static String release(String title, List<Change> changes) {
-    return changelog(title, changes.stream().map(change -> new Finding(change, Severity.info, null, null, null)).toList());
+  public static String release(String title, List<Change> changes, Function<Change, Explanation> explain) {
+    return changelog(title, changes.stream().map(change -> new Finding(change, Severity.info, null, null, null, explain.apply(change))).toList());
   }
 
   public static String firstRelease(String title) {
@@ -51,31 +54,22 @@ public final class MarkdownReport {
     StringBuilder changelog = new StringBuilder("## ").append(text(title)).append("\n");
     List<Finding> told = findings.stream().filter(finding -> !UNTOLD.contains(finding.change().rule())).toList();
     for (String heading : List.of("Breaking", "Added", "Changed", "Deprecated", "Removed")) {
-      Map<String, List<Change>> kinds = new LinkedHashMap<>();
+      Map<String, List<String>> kinds = new LinkedHashMap<>();
       told.stream().filter(finding -> heading(finding).equals(heading))
-          .forEach(finding -> kinds.computeIfAbsent(kind(finding), none -> new ArrayList<>()).add(finding.change()));
+          .forEach(finding -> kinds.computeIfAbsent(kind(finding), none -> new ArrayList<>()).add(item(finding)));
       changelog.append(kinds.isEmpty() ? "" : "\n### " + heading + "\n\n");
-      kinds.forEach((kind, changes) -> changelog.append("- ").append(kind).append("\n").append(items(changes)));
+      kinds.forEach((kind, items) -> changelog.append("- ").append(kind).append("\n").append(String.join("", items)));
     }
-    return changelog.append(told.isEmpty() ? "\nNothing but words changed.\n" : "").toString();
+    return changelog.append(told.isEmpty() ? "\nNo changes that affect clients.\n" : "").toString();
   }
 
   private static String kind(Finding finding) {
-    String rule = finding.change().rule().id().replace('-', ' ');
-    return Character.toUpperCase(rule.charAt(0)) + rule.substring(1) + (finding.isBreaking() ? ", breaks " + text(finding.whom()) : "");
+    Rule rule = finding.change().rule();
+    return code(rule.id()) + (finding.isBreaking() ? " " + finding.verdict() + ". " + prose(rule.reason()) : "");
   }
 
-  /** Places with the same changes share a line. Nothing is shortened: a changelog has no source line to look at. */
-  private static String items(List<Change> changes) {
-    Map<String, String> byPlace = new LinkedHashMap<>();
-    for (Change change : changes) {
-      String arrow = change.before().isEmpty() || change.after().isEmpty() ? "" : " → ";
-      String sign = change.before().isEmpty() ? "+ " : change.after().isEmpty() ? "- " : "";
-      byPlace.merge(code(change.place()), code(sign + change.before() + arrow + change.after()), (some, more) -> some + ", " + more);
-    }
-    Map<String, String> places = new LinkedHashMap<>();
-    byPlace.forEach((place, what) -> places.merge(what, place, (some, more) -> some + ", " + more));
-    return places.entrySet().stream().map(item -> "  - " + item.getValue() + ": " + item.getKey() + "\n").collect(Collectors.joining());
+  private static String item(Finding finding) {
+    return "  - " + prose(finding.changelogMessage()) + "\n";
   }
 
   private static String heading(Finding finding) {
@@ -93,23 +87,27 @@ public final class MarkdownReport {
     if (!folded.isEmpty()) {
       comment.append("\n<details><summary>").append(told.size()).append(" ").append(folded).append("</summary>\n");
     }
-    comment.append("\n| where | what changed | breaks | because |\n| --- | --- | --- | --- |\n");
-    for (Finding finding : told.subList(0, Math.min(told.size(), ROWS_MAX))) {
-      comment.append("| ").append(cell(finding.change().place())).append("<br>").append(cell(finding.lines().after().toString()))
-          .append(" | ").append(cell(finding.whatChanged()))
-          .append(" | ").append(text(finding.whom()))
-          .append(" | ").append(text(finding.accepted() == null ? finding.change().rule().reason() : "accepted: " + finding.accepted()))
-          .append(" |\n");
-    }
-    if (told.size() > ROWS_MAX) {
-      comment.append("\nand ").append(told.size() - ROWS_MAX).append(" more\n");
+    int limit = comment.append("\n").length() + (folded.isEmpty() ? OPEN_SECTION_CHARS_MAX : FOLDED_SECTION_CHARS_MAX);
+    for (int shown = 0; shown < told.size(); shown++) {
+      String entry = entry(told.get(shown));
+      if (comment.length() + entry.length() > limit) {
+        comment.append("\n").append(told.size() - shown).append(" more not shown. Use `--format html` for the full report.\n");
+        break;
+      }
+      comment.append(entry);
     }
     comment.append(folded.isEmpty() ? "" : "\n</details>\n");
   }
 
-  /** In a table a bar would end the column. */
-  private static String cell(String text) {
-    return code(text).replace("|", "\\|");
+  private static String entry(Finding finding) {
+    String message = Prose.render(finding.message(), MarkdownReport::text,
+        value -> code(value.length() <= VALUE_CHARS_MAX ? value : value.substring(0, VALUE_CHARS_MAX) + "…"));
+    return "- " + message + "<br>\n  " + code(finding.change().rule().id()) + (finding.isBreaking() ? " " + finding.verdict() + "," : "") + " at "
+        + finding.locations(MarkdownReport::code) + "\n";
+  }
+
+  private static String prose(String message) {
+    return Prose.render(message, MarkdownReport::text, MarkdownReport::code);
   }
 
   private static String code(String text) {

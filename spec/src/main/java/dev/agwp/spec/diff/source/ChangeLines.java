@@ -7,12 +7,14 @@ import java.util.regex.Pattern;
 
 /** Tells on which lines of two documents a change stands. */
 public final class ChangeLines {
-  private static final Pattern CAME_OR_WENT = Pattern.compile("operation-(added|removed)");
+  private static final Pattern CAME_OR_WENT = Pattern.compile("operation-(added|removed|retired)|generated-method-renamed");
 
   private final PlaceFinder placesBefore;
   private final PlaceFinder placesAfter;
   private final KeywordFinder keywordsBefore;
   private final KeywordFinder keywordsAfter;
+  private final ParentFinder parentsBefore;
+  private final ParentFinder parentsAfter;
 
   public ChangeLines(SourceFiles before, SourceFiles after) {
     DocumentSource older = new DocumentSource(before);
@@ -21,6 +23,8 @@ public final class ChangeLines {
     placesAfter = new PlaceFinder(newer, older);
     keywordsBefore = new KeywordFinder(older, newer);
     keywordsAfter = new KeywordFinder(newer, older);
+    parentsBefore = new ParentFinder(older, newer);
+    parentsAfter = new ParentFinder(newer, older);
   }
 
   /**
@@ -39,10 +43,18 @@ public final class ChangeLines {
   }
 
   public Lines of(Change change) {
-    Found was = placesBefore.find(place(change, change.before()), isOfSchema(change));
-    Found is = placesAfter.find(place(change, change.after()), isOfSchema(change));
-    return new Lines(location(keywordsBefore.find(was, change, change.before(), change.after())),
-        location(keywordsAfter.find(is, change, change.after(), change.before())));
+    Found was = find(placesBefore, change, change.before());
+    Found is = find(placesAfter, change, change.after());
+    SourceNode before = keywordsBefore.find(was, change, change.before(), change.after());
+    SourceNode after = keywordsAfter.find(is, change, change.after(), change.before());
+    return new Lines(location(was.isThere() ? before : parentsBefore.find(before, is.node())),
+        location(is.isThere() ? after : parentsAfter.find(after, was.node())));
+  }
+
+  /** An operation is found by its method and path. In the document that lacks it, its operationId shows where it moved. */
+  private static Found find(PlaceFinder places, Change change, String text) {
+    return CAME_OR_WENT.matcher(change.rule().id()).matches() ? places.operation(text.isEmpty() ? change.place() : text)
+        : places.find(place(change, text), isOfSchema(change));
   }
 
   private static Location location(SourceNode node) {
@@ -55,7 +67,10 @@ public final class ChangeLines {
 
   /** What was renamed has a place of its own in each document. */
   private static String place(Change change, String text) {
-    boolean hasAnother = change.rule().id().equals("schema-renamed") || CAME_OR_WENT.matcher(change.rule().id()).matches();
-    return hasAnother && !text.isEmpty() ? text : change.place();
+    return switch (change.rule()) {
+      case SCHEMA_RENAMED -> text;
+      case SECURITY_SCHEME_RENAMED -> "securitySchemes." + text;
+      default -> change.place();
+    };
   }
 }

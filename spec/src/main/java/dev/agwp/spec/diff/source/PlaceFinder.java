@@ -6,9 +6,11 @@ import dev.agwp.spec.diff.source.DocumentSource.Operation;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -17,13 +19,13 @@ import java.util.stream.Stream;
  * that lead on from it, written as places write them. Names may hold what separates them, so that the longest step that fits is taken.
  */
 final class PlaceFinder {
-  private static final String BEGINS_A_STEP = " .[";
   private static final List<String> NAMED_BY_A_WORD = List.of("header", "link", "encoding");
 
   private final DocumentSource document;
   private final DocumentSource other;
   private final Map<String, SourceNode> calls;
   private final Map<String, SourceNode> components;
+  private final Map<String, List<SourceNode>> namesakes;
   private final Map<SourceNode, Map<String, SourceNode>> stepsFrom = new HashMap<>();
 
   /** @param other the document that knows what this one has not, or by another name */
@@ -32,6 +34,7 @@ final class PlaceFinder {
     this.other = other;
     calls = calls();
     components = components();
+    namesakes = document.references().keySet().stream().collect(Collectors.groupingBy(SourceNode::name, HashMap::new, Collectors.toList()));
   }
 
   /**
@@ -42,15 +45,20 @@ final class PlaceFinder {
    */
   record Found(SourceNode node, boolean isThere) {}
 
+  Found operation(String name) {
+    return new Found(calls.getOrDefault(name, document.root()), calls.containsKey(name));
+  }
+
   /** @param ofSchema whether the place is the name of a schema, which an operation may have too */
   Found find(String place, boolean ofSchema) {
     if (!ofSchema) {
       Found found = from(document.root(), place, calls);
-      if (found.node() != document.root()) {
+      // Properties follow the name of a schema, never that of an operation.
+      if (found.node() != document.root() && !place.startsWith(longest(place, calls.keySet()) + ".")) {
         return found;
       }
     }
-    Found found = from(document.root(), place, components);
+    Found found = component(place);
     if (found.isThere()) {
       return found;
     }
@@ -59,6 +67,19 @@ final class PlaceFinder {
     return schema == null ? found
         : other.references().getOrDefault(other.schemas().get(schema), List.of()).stream().map(document::counterpart).filter(Objects::nonNull)
             .map(node -> from(node, place.substring(schema.length()), steps(node))).filter(Found::isThere).findFirst().orElse(found);
+  }
+
+  /** Files in different directories can share a name. The one that changed is meant. */
+  private Found component(String place) {
+    String name = longest(place, components.keySet());
+    List<SourceNode> candidates = namesakes.getOrDefault(name, List.of());
+    if (candidates.size() < 2 || document.schemas().containsKey(name)) {
+      return from(document.root(), place, components);
+    }
+    List<SourceNode> changed =
+        candidates.stream().filter(each -> other.counterpart(each) != null && !each.saysTheSameAs(other.counterpart(each))).toList();
+    List<Found> found = (changed.isEmpty() ? candidates : changed).stream().map(each -> from(document.root(), place, Map.of(name, each))).toList();
+    return found.stream().filter(Found::isThere).findFirst().orElse(found.get(0));
   }
 
   private Found from(SourceNode start, String place, Map<String, SourceNode> firstSteps) {
@@ -90,16 +111,29 @@ final class PlaceFinder {
       }
     });
     for (String section : List.of("webhooks", "x-webhooks")) {
-      members(document.root().get(section)).forEach(webhook -> members(webhook)
-          .forEach(operation -> calls.put("webhook " + webhook.key() + " " + operation.key(), operation)));
+      resolvedMembers(document.root().get(section)).forEach(webhook -> methods(webhook)
+          .forEach((method, operation) -> calls.put("webhook " + webhook.key() + " " + method, operation)));
     }
     return calls;
+  }
+
+  /** The members of a path item by lower-case name, including its additionalOperations. */
+  private Map<String, SourceNode> methods(SourceNode item) {
+    Map<String, SourceNode> methods = new LinkedHashMap<>();
+    resolvedMembers(item).flatMap(member -> member.key().equals("additionalOperations") ? resolvedMembers(member) : Stream.of(member))
+        .forEach(operation -> methods.putIfAbsent(operation.key().toLowerCase(Locale.ROOT), operation));
+    return methods;
+  }
+
+  /** The members of a map that may be absent, or a reference to another file. */
+  private Stream<SourceNode> resolvedMembers(SourceNode map) {
+    return Stream.ofNullable(map).flatMap(node -> Stream.of(node, document.follow(node)).distinct()).flatMap(node -> members(node).stream());
   }
 
   private Map<String, SourceNode> components() {
     Map<String, SourceNode> components = new LinkedHashMap<>(document.root().members());
     members(document.root().get("info")).forEach(member -> components.put("info." + member.key(), member));
-    members(document.root().get("components")).forEach(section -> members(section)
+    resolvedMembers(document.root().get("components")).forEach(section -> resolvedMembers(section)
         .forEach(component -> components.put(section.key() + "." + component.key(), component)));
     document.references().keySet().forEach(shared -> components.put(shared.name(), shared));
     components.putAll(document.schemas());
@@ -117,17 +151,24 @@ final class PlaceFinder {
       add(steps, " request", layer.get("requestBody"));
       add(steps, "[]", layer.get("items"));
       add(steps, ".*", layer.get("additionalProperties"));
-      members(layer.get("properties")).forEach(property -> add(steps, "." + property.key(), property));
+      resolvedMembers(layer.get("properties")).forEach(property -> add(steps, "." + property.key(), property));
       for (String keyword : List.of("responses", "content", "x-error-codes", "x-protobuf-enum")) {
-        members(layer.get(keyword)).forEach(member -> add(steps, " " + member.key(), member));
+        resolvedMembers(layer.get(keyword)).forEach(member -> add(steps, " " + member.key(), member));
       }
+      members(layer.get("x-deprecated-enum-values")).forEach(value -> add(steps, " enum " + value.key(), value));
       for (String word : NAMED_BY_A_WORD) {
-        members(layer.get(word + "s")).forEach(member -> add(steps, " " + word + " " + member.key(), member));
+        resolvedMembers(layer.get(word + "s")).forEach(member -> add(steps, " " + word + " " + member.key(), member));
       }
-      members(layer.get("callbacks")).forEach(callback -> members(document.follow(callback)).forEach(address -> members(address)
-          .forEach(call -> add(steps, " callback " + callback.key() + " " + address.key() + " " + call.key(), call))));
+      members(layer.get("callbacks")).forEach(callback -> members(document.follow(callback)).forEach(address -> methods(address)
+          .forEach((method, call) -> add(steps, " callback " + callback.key() + " " + address.key() + " " + method, call))));
       members(layer).forEach(member -> add(steps, " " + (layer.isList() ? member.text("title") : member.key()), member));
+      if (layer.key().equals("discriminator")) {
+        members(layer.get("mapping")).forEach(value -> add(steps, " " + value.key(), value));
+      }
     }
+    // A place has the keyword of the new document.
+    add(steps, " oneOf", steps.get(" anyOf"));
+    add(steps, " anyOf", steps.get(" oneOf"));
     return steps;
   }
 
@@ -154,13 +195,7 @@ final class PlaceFinder {
 
   /** The longest of the names with which the text begins; null when it begins with none. */
   private static String longest(String text, Set<String> names) {
-    String longest = null;
-    for (String name : names) {
-      boolean isWhole = text.startsWith(name) && (text.length() == name.length() || BEGINS_A_STEP.indexOf(text.charAt(name.length())) >= 0);
-      if (isWhole && !name.isBlank() && (longest == null || name.length() > longest.length())) {
-        longest = name;
-      }
-    }
-    return longest;
+    String longest = PlaceNames.longestPrefix(text, names::contains);
+    return longest.isEmpty() ? null : longest;
   }
 }

@@ -53,7 +53,7 @@ final class ConsumersTest {
     assertThat(consumers.touchedBy(ANSWERED).consumers()).as("each reads a job, but billing its reason alone").containsExactly("board", "worker");
     assertThat(consumers.touchedBy(EVERYWHERE).consumers()).containsExactly("billing", "board", "worker");
     assertThat(consumers.unknown()).containsExactly("GET /v0/jobs");
-    assertThatThrownBy(() -> of("worker\n")).hasMessageContaining("write a consumer, then");
+    assertThatThrownBy(() -> of("worker\n")).hasMessageContaining("expected a consumer followed by");
   }
 
   @Test
@@ -82,8 +82,8 @@ final class ConsumersTest {
 
     Run run = Run.in(Path.of("released"), "1.1.0/openapi.yaml", "1.0.0/openapi.yaml", "--consumers", list + "," + metrics);
 
-    assertThat(run.output()).contains("breaks 2 of 4 consumers: billing (completeJob, fencing_token), ci@build/1 (completeJob, fencing_token);",
-        "breaks 0 of 4 consumers;");
+    assertThat(run.output()).contains("Affects 2 of 4 consumers: billing (completeJob, fencing_token), ci@build/1 (completeJob, fencing_token).",
+        "Affects 0 of 4 consumers.");
     assertThat(run.errors()).isEmpty();
   }
 
@@ -112,8 +112,8 @@ final class ConsumersTest {
     assertThat(binary.touchedBy(SENT).consumers()).containsExactly("unknown");
     assertThat(of("a claimJob worker").touchedBy(new Change(Rule.DEFAULT_CHANGED, "ClaimJobRequest.lease_seconds", "60", "6")).consumers())
         .as("who leaves a field out gets its default").containsExactly("a");
-    assertThatThrownBy(() -> of("# TYPE up gauge\nup 1\n")).hasMessageContaining("it names no call");
-    assertThatThrownBy(() -> of("shop listOrders")).hasMessageContaining("give traffic of this API");
+    assertThatThrownBy(() -> of("# TYPE up gauge\nup 1\n")).hasMessageContaining("no calls found");
+    assertThatThrownBy(() -> of("shop listOrders")).hasMessageContaining("expected traffic for this API");
   }
 
   @ParameterizedTest

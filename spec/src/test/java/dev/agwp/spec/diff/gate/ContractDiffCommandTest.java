@@ -35,14 +35,14 @@ final class ContractDiffCommandTest {
   void what_breaks_nobody_ends_with_0_and_what_does_with_1() {
     Finished forth = run(OLD, NEW);
     assertThat(forth.status()).isZero();
-    assertThat(forth.output()).startsWith("1.0.0 → 1.2.0: ").contains("none of them breaking",
-        "compatible  request-property-added   HeartbeatJobRequest.fencing_token   + integer int64");
+    assertThat(forth.output()).startsWith("1.0.0 → 1.2.0: ").contains("none breaking",
+        "info [request-property-added] compatible\n  Added optional request property `HeartbeatJobRequest.fencing_token` (integer int64).");
 
     Finished back = run(NEW, OLD);
     assertThat(back.status()).isEqualTo(1);
-    assertThat(back.output()).contains("breaks old clients, generated source  request-property-removed   HeartbeatJobRequest.fencing_token",
-        "request-property-removed: what is sent is silently dropped.");
-    assertThat(run(OLD, OLD).output()).isEqualTo("No difference between 1.0.0 and 1.0.0.\n");
+    assertThat(back.output()).contains("error [request-property-removed] breaks old clients and generated source\n"
+        + "  Removed request property `HeartbeatJobRequest.fencing_token`. The server will ignore or reject the value that clients send.");
+    assertThat(run(OLD, OLD).output()).isEqualTo("No differences.\n");
   }
 
   @Test
@@ -52,7 +52,7 @@ final class ContractDiffCommandTest {
 
     String split = Files.writeString(folder.resolve("split.yaml"), "{openapi: 3.1.0, paths: {/x: {$ref: part.json}}}").toString();
     Files.writeString(folder.resolve("part.json"), "{\"get\": {");
-    assertThat(run(split, split).errors()).contains("it refers to part.json").doesNotContain("Source");
+    assertThat(run(split, split).errors()).contains("split.yaml: part.json: not JSON: line 1").doesNotContain("Source");
     Files.writeString(folder.resolve("part.json"), "{\"get\": {}}");
     assertThat(run(split, split).status()).isZero();
   }
@@ -63,7 +63,7 @@ final class ContractDiffCommandTest {
     Path changed = Files.writeString(folder.resolve("words.yaml"),
         Files.readString(Path.of(NEW)).replace(words, words.replace("renews it", "renews the lease")));
 
-    assertThat(run(NEW, changed.toString()).output()).containsPattern("renews it.*→ .*renews the lease");
+    assertThat(run(NEW, changed.toString()).output()).containsPattern("renews it.*` to `.*renews the lease");
   }
 
   @Test
@@ -76,7 +76,7 @@ final class ContractDiffCommandTest {
     assertThat(change.get("rule").asText()).isEqualTo("response-property-removed");
     assertThat(change.get("breaks").toString()).isEqualTo("[\"old clients\",\"generated source\"]");
     assertThat(change.get("place").asText()).isEqualTo("Problem.reason");
-    assertThat(change.get("reason").asText()).isEqualTo("clients read it");
+    assertThat(change.get("reason").asText()).isEqualTo("Clients that read the property will not find it.");
     assertThat(change.get("breaking").asBoolean()).isTrue();
   }
 
@@ -129,9 +129,9 @@ final class ContractDiffCommandTest {
     assertThat(run(OLD, changed.toString()).status()).isEqualTo(1);
     Finished passed = run(OLD, changed.toString(), "--accepted", accepted.toString());
     assertThat(passed.status()).isZero();
-    assertThat(passed.errors()).isEqualTo("All that breaks is accepted by " + accepted + ".\n");
+    assertThat(passed.errors()).isEqualTo("All breaking changes are accepted by " + accepted + ".\n");
     assertThat(run(OLD, OLD, "--accepted", accepted.toString()).errors())
-        .startsWith(accepted + ": entry 1 (operation-id-changed takeJob) accepts what is no change here");
+        .startsWith(accepted + ": entry 1 (operation-id-changed takeJob) matches no change");
   }
 
   @Test
@@ -153,7 +153,7 @@ final class ContractDiffCommandTest {
 
   @Test
   void what_cannot_be_compared_ends_with_2_and_says_why() throws IOException {
-    Path swagger = Files.writeString(folder.resolve("swagger.yaml"), "swagger: '2.0'\n");
+    Path swagger = Files.writeString(folder.resolve("swagger.yaml"), "swaggerVersion: '1.2'\n");
     Path text = Files.writeString(folder.resolve("text"), "just text");
     Path binary = Files.write(folder.resolve("binary"), new byte[] {(byte) 0xff, (byte) 0xfe, 0});
     Path split = Files.writeString(folder.resolve("split.yaml"),
@@ -162,7 +162,7 @@ final class ContractDiffCommandTest {
         Files.readString(Path.of(OLD)).replace("'#/components/schemas/ClaimJobRequest'", "'https://agwp.example/claim.yaml'"));
 
     assertRefused("there is no such file", OLD, "none.yaml");
-    assertRefused("not an OpenAPI 3 document", OLD, swagger.toString());
+    assertRefused("not an OpenAPI document", OLD, swagger.toString());
     assertRefused("not a YAML object", text.toString(), OLD);
     assertRefused(binary.toString(), binary.toString(), OLD);
     assertRefused("claim.yaml: there is no such file", OLD, split.toString());
@@ -178,12 +178,12 @@ final class ContractDiffCommandTest {
     assertRefused(folder + ": it cannot be read", folder.toString(), OLD);
     assertRefused("is one of the documents", OLD, copy.toString(), "--output", copy.toString());
     assertThat(Files.readString(copy)).isEqualTo(Files.readString(Path.of(NEW)));
-    assertRefused("create its folder first", OLD, NEW, "--output", folder.resolve("none/report").toString());
+    assertRefused("create its directory first", OLD, NEW, "--output", folder.resolve("none/report").toString());
     assertRefused("Missing required parameter", OLD);
     assertRefused("Invalid value for option '--format'", OLD, NEW, "--format", "pdf");
     assertRefused("Unknown option", OLD, NEW, "--strict");
-    assertRefused("write a list", OLD, NEW, "--accepted", swagger.toString());
-    assertThat(run("--help").output()).contains("Exit status: 0 nothing breaks");
+    assertRefused("expected a list", OLD, NEW, "--accepted", swagger.toString());
+    assertThat(run("--help").output()).contains("Exit status: 0 if the check passes");
   }
 
   private static void assertRefused(String why, String... args) {

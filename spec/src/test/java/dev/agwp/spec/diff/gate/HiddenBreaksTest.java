@@ -149,8 +149,8 @@ final class HiddenBreaksTest {
     Files.writeString(folder.resolve("new.yaml"), "openapi: 3.1.0\npaths: {$ref: new 100%.yaml}");
     Files.writeString(folder.resolve("far.yaml"), "openapi: 3.1.0\npaths: {$ref: 'https://api.example/paths.yaml'}");
 
-    assertThat(Run.in(folder, "old.yaml", "new.yaml", "--format", "github").toString()).contains("operation-removed", "put /x");
-    assertThat(Run.in(folder, "far.yaml", "far.yaml").toString()).contains("paths is a reference, and not one straight to another file");
+    assertThat(Run.in(folder, "old.yaml", "new.yaml", "--format", "github").toString()).contains("operation-removed", "PUT /x");
+    assertThat(Run.in(folder, "far.yaml", "far.yaml").toString()).contains("paths is a reference that cannot be resolved");
   }
 
   private static String document(String where, String text) {

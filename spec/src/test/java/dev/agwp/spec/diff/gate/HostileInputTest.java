@@ -35,7 +35,7 @@ final class HostileInputTest {
     Run run = compareWith("paths: {/y: {get: {}}}", "--breaks=,");
 
     assertThat(run.status()).isEqualTo(2);
-    assertThat(run.errors()).contains("--breaks names nobody");
+    assertThat(run.errors()).contains("--breaks is empty");
   }
 
   @Test
@@ -136,7 +136,7 @@ final class HostileInputTest {
         Command.java("-Xmx32m", "-cp", System.getProperty("java.class.path"), ContractDiffCommand.class.getName(), "a.json", "a.json"));
 
     assertThat(run.status()).as(run.output()).isEqualTo(2);
-    assertThat(run.output()).hasLineCount(1).contains("give java more");
+    assertThat(run.output()).hasLineCount(1).contains("try java -Xmx2g");
   }
 
   @Test

@@ -65,7 +65,7 @@ final class PolicyTest {
     Run forth = compare(shop("operation", was), shop("operation", is), settings);
 
     assertThat(forth.status()).isEqualTo(1);
-    assertThat(forth.output()).hasLineCount(1).contains("order x-a", "[extension-tightened]");
+    assertThat(forth.output()).hasLineCount(1).contains("`x-a` of `POST /orders`", "[extension-tightened]");
     assertThat(compare(shop("operation", is), shop("operation", was), settings).output()).hasLineCount(1).contains("[extension-" + back + "]");
   }
 
@@ -74,7 +74,8 @@ final class PolicyTest {
       "response, 11, order 200 x-a", "webhook, 12, webhook paid post x-a", "property, 17, Order.id x-a"})
   void a_named_extension_is_compared_wherever_it_stands(String where, int line, String place) throws IOException {
     assertThat(compare(shop(where, "x-a: 1"), shop(where, "x-a: 2"), "extensions: {x-a: changed}").output())
-        .hasLineCount(1).startsWith("new.yaml:" + line + ": error: " + place + ": 1 → 2");
+        .hasLineCount(1).startsWith("new.yaml:" + line + ": error: Changed `x-a`").contains("from `1` to `2`");
+    assertThat(Run.in(folder, "old.yaml", "new.yaml", "--format", "accepted").output()).contains("place: \"" + place + "\"");
   }
 
   @ParameterizedTest
@@ -90,7 +91,8 @@ final class PolicyTest {
   void an_extension_is_found_in_any_member_and_whatever_the_order_of_variants(String was, String is) throws IOException {
     Run run = compare(taking(was), taking(is), "extensions: {x-a: raised}");
 
-    assertThat(run.output().lines().filter(line -> line.contains("[extension-"))).singleElement().asString().contains("1 → 2", "tightened");
+    assertThat(run.output().lines().filter(line -> line.contains("[extension-"))).singleElement().asString()
+        .contains("from `1` to `2`", "tightened");
   }
 
   @ParameterizedTest

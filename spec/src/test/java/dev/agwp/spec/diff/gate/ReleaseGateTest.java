@@ -112,12 +112,12 @@ final class ReleaseGateTest {
     }
     for (String version : List.of("1.9.9", "2.0.0-rc1", "3.0.0")) {
       assertThat(accepted.notAccepted(changes, version, lastDay)).as(version).containsExactly(A_BREAK);
-      assertThat(accepted.warnings(changes, version, lastDay)).singleElement().asString().endsWith("and this is " + version);
+      assertThat(accepted.warnings(changes, version, lastDay)).singleElement().asString().endsWith("but the document has version " + version);
     }
     assertThat(accepted.notAccepted(changes, "2.0.0", lastDay.plusDays(1))).containsExactly(A_BREAK);
     assertThat(accepted.warnings(changes, "2.0.0", lastDay.plusDays(1))).containsExactly(
         "entry 1 (request-property-removed FailJobRequest.reason) expired on 2027-12-31");
-    assertThat(accepted.warnings(List.of(), "2.0.0", lastDay)).singleElement().asString().contains("no change here: remove it");
+    assertThat(accepted.warnings(List.of(), "2.0.0", lastDay)).singleElement().asString().contains("matches no change: remove it");
   }
 
   @Test
@@ -126,15 +126,15 @@ final class ReleaseGateTest {
     assertThatThrownBy(() -> AcceptedBreaks.parse(ACCEPTED.replace("place:", "where:"))).hasMessageContaining("entry 1 has no place");
     assertThatThrownBy(() -> AcceptedBreaks.parse(ACCEPTED + "  until: 3.0.0\n")).hasMessageContaining("unknown field until");
     assertThatThrownBy(() -> AcceptedBreaks.parse(ACCEPTED.replace("request-property-removed", "request-property-added")))
-        .hasMessageContaining("no rule that breaks anybody");
+        .hasMessageContaining("not the id of a breaking rule");
     assertThatThrownBy(() -> AcceptedBreaks.parse(ACCEPTED.replaceAll("justification: .*", "justification: because")))
-        .hasMessageContaining("who is hurt");
+        .hasMessageContaining("who is affected");
     assertThatThrownBy(() -> AcceptedBreaks.parse(ACCEPTED.replace("  before: string\n", "")))
         .hasMessageContaining("needs both before and after");
     assertThatThrownBy(() -> AcceptedBreaks.parse(ACCEPTED + "  expires: soon\n")).hasMessageContaining("expires must be a date");
     assertThatThrownBy(() -> AcceptedBreaks.parse(ACCEPTED.replace("version: 2.0.0", "version: \">= next\"")))
-        .hasMessageContaining("version must be one");
-    assertThatThrownBy(() -> AcceptedBreaks.parse("rule: x")).hasMessageContaining("write a list");
+        .hasMessageContaining("version must be a version");
+    assertThatThrownBy(() -> AcceptedBreaks.parse("rule: x")).hasMessageContaining("expected a list");
     assertThatThrownBy(() -> AcceptedBreaks.parse("a: [")).hasMessageContaining("not YAML");
   }
 }

@@ -44,6 +44,8 @@ final class ReportsTest {
             responses: {'200': {description: All., content: {application/json: {schema: {$ref: 'parts/order.yaml#/Order'}}}}}
       """;
   private static final String ORDER = "Order:\n  type: object\n  properties:\n    id:\n      type: string\n      maxLength: 30\n";
+  private static final String CHANGED = "Changed `maximum` of query parameter `limit` of `GET /orders` from `100` to `50`.";
+  private static final String FAILURE = CHANGED + " Some requests that were valid will be rejected. [request-limit-tightened]";
 
   @TempDir
   private Path folder;
@@ -76,12 +78,13 @@ final class ReportsTest {
   @Test
   void a_change_is_told_with_the_file_and_the_line_on_which_it_was_made() throws IOException {
     assertThat(report("oneline").lines()).containsExactly(
-        "new.yaml:8: error: listOrders limit: maximum 100 → maximum 50; breaks old clients: callers that keep to the old limit are refused. "
-            + "[request-limit-tightened]",
-        "parts/order.yaml:6: info: Order.id: maxLength 30 → maxLength 20; breaks old servers (accepted): newer clients that check answers throw away "
-            + "what older servers send. [response-limit-tightened]",
-        "parts/order.yaml:7: info: Order.note: + string; compatible: clients ignore what they do not know. [response-property-added]");
-    assertThat(report("table")).contains("maxLength 30 → maxLength 20  parts/order.yaml:6");
+        "new.yaml:8: error: " + FAILURE,
+        "parts/order.yaml:6: info: Changed `maxLength` of response property `Order.id` from `30` to `20`. Regenerated clients that validate "
+            + "responses may reject values from older servers. Used by GET /orders. Accepted: No order ever had a longer one. "
+            + "[response-limit-tightened]",
+        "parts/order.yaml:7: info: Added response property `Order.note` (string). Clients are expected to ignore unknown properties. "
+            + "Used by GET /orders. [response-property-added]");
+    assertThat(report("table")).contains("No order ever had a longer one.\n  at parts/order.yaml:6\n");
     JsonNode accepted = new ObjectMapper().readTree(report("json")).at("/changes/1");
     assertThat(accepted.get("before_at").toString()).isEqualTo("{\"file\":\"old/parts/order.yaml\",\"line\":6}");
     assertThat(accepted.get("accepted").asText()).startsWith("No order");
@@ -93,7 +96,7 @@ final class ReportsTest {
     write("old/shop.yaml", twins);
     write("new.yaml", twins.replace("old", "new"));
 
-    assertThat(report("oneline")).contains("new.yaml:3: error: get /{a}", "new.yaml:4: error: get /{b}");
+    assertThat(report("oneline")).contains("new.yaml:3: error: Changed the tags of `GET /{a}`", "new.yaml:4: error: Changed the tags of `GET /{b}`");
   }
 
   @Test
@@ -115,8 +118,9 @@ final class ReportsTest {
     write("new.yaml", shop.replace("9", "5"));
     write("parts/path.yaml", path.replace("9", "5"));
 
-    assertThat(report("oneline")).contains("new.yaml:6: error: get /orders/{id} city", "new.yaml:9: error: put /orders/{id} note",
-        "parts/path.yaml:4: error: get /orders/{id} sort");
+    assertThat(report("oneline")).contains("new.yaml:6: error: Changed `maxLength` of query parameter `city` of `GET /orders/{id}`",
+        "new.yaml:9: error: Changed `maxLength` of query parameter `note` of `PUT /orders/{id}`",
+        "parts/path.yaml:4: error: Changed `maxLength` of query parameter `sort` of `GET /orders/{id}`");
   }
 
   @Test
@@ -148,9 +152,8 @@ final class ReportsTest {
   @Test
   void annotations_of_github_stand_beside_what_fails_alone() throws IOException {
     assertThat(report("github").lines()).containsExactly(
-        "::error file=new.yaml,line=8,title=request-limit-tightened::listOrders limit: maximum 100 → maximum 50; breaks old clients: callers that "
-            + "keep to the old limit are refused.",
-        "1.0.0 → 1.0.0: 3 changes, 2 of them breaking, of which 1 may pass.");
+        "::error file=new.yaml,line=8,title=request-limit-tightened::" + FAILURE,
+        "3 changes, 2 breaking (1 allowed).");
 
     write("new.yaml", SHOP.replace("name: limit", "name: \"50%\\n::stop-commands::x\"").replace("schema: {type", "required: true, schema: {type"));
     assertThat(report("github")).contains("50%25?::stop-commands::x").doesNotContain("\n::stop-commands");
@@ -178,9 +181,9 @@ final class ReportsTest {
     NodeList tests = suite.getElementsByTagName("testcase");
     assertThat(tests.getLength()).isEqualTo(3);
     assertThat(List.of("file", "line")).map(((Element) tests.item(2))::getAttribute).containsExactly("parts/order.yaml", "7");
-    assertThat(((Element) tests.item(0)).getAttribute("name")).isEqualTo("listOrders limit maximum 100 → maximum 50");
-    assertThat(((Element) suite.getElementsByTagName("failure").item(0)).getAttribute("message")).contains("breaks old clients");
-    assertThat(((Element) suite.getElementsByTagName("skipped").item(0)).getAttribute("message")).contains("accepted: No order");
+    assertThat(((Element) tests.item(0)).getAttribute("name")).isEqualTo(CHANGED);
+    assertThat(((Element) suite.getElementsByTagName("failure").item(0)).getAttribute("message")).isEqualTo(FAILURE);
+    assertThat(((Element) suite.getElementsByTagName("skipped").item(0)).getAttribute("message")).contains("Accepted: No order");
   }
 
   @Test
@@ -193,37 +196,41 @@ final class ReportsTest {
 
         ### Breaking
 
-        - Parameter removed, breaks old clients, generated source
-          - `listOrders limit`: `- query`
+        - `parameter-removed` breaks old clients and generated source. The server will ignore or reject the parameter, so clients that send it \
+        may get different results.
+          - Removed query parameter `limit` from `GET /orders`.
 
         ### Added
 
-        - Parameter added
-          - `listOrders size`: `+ query`
-        - Response property added
-          - `Order.note`, `Order.city`: `+ string`
+        - `parameter-added`
+          - Added optional query parameter `size` to `GET /orders`.
+        - `response-property-added`
+          - Added response property `Order.note` (string).
+          - Added response property `Order.city` (string).
         """);
   }
 
   @Test
   void a_comment_on_a_pull_request_shows_what_fails_and_folds_the_rest() throws IOException {
     assertThat(report("markdown")).startsWith("""
-        ### Shop: 1 change must not pass
+        ### Shop: 1 change fails the check
 
-        1.0.0 → 1.0.0: 3 changes, 2 of them breaking, of which 1 may pass.
+        3 changes, 2 breaking (1 allowed).
 
-        | where | what changed | breaks | because |
-        | --- | --- | --- | --- |
-        | `listOrders limit`<br>`new.yaml:8` | `maximum 100 → maximum 50` | old clients \
-        | callers that keep to the old limit are refused |
+        - Changed `maximum` of query parameter `limit` of `GET /orders` from `100` to `50`. Some requests that were valid will be rejected.<br>
+          `request-limit-tightened` breaks old clients, at `new.yaml:8`
 
-        <details><summary>1 breaking but let pass</summary>
-        """).contains("accepted: No order ever had a longer one.", "<details><summary>1 compatible</summary>");
+        <details><summary>1 breaking but allowed</summary>
+        """).contains("Accepted: No order ever had a longer one.", "<details><summary>1 compatible</summary>");
 
     String parameters = IntStream.range(0, 3000)
         .mapToObj(i -> "      - {name: \"<b>*|@everyone https://agwp.example " + i + "\", in: query, required: true, schema: {type: string}}\n")
         .collect(Collectors.joining());
     write("new.yaml", SHOP.replace("      responses:", parameters + "      responses:"));
-    assertThat(report("markdown")).hasSizeLessThan(65_536).contains("and 2940 more").contains("`listOrders <b>*\\|@everyone").doesNotContain("*|");
+    String comment = report("markdown");
+    long shown = comment.lines().filter(line -> line.startsWith("- Added required query parameter `<b>*|@everyone")).count();
+    assertThat(shown).isGreaterThanOrEqualTo(60);
+    assertThat(comment).hasSizeLessThan(65_536).contains("\n" + (3000 - shown) + " more not shown.");
+    assertThat(comment.replaceAll("`[^`]*`", "")).doesNotContain("<b>", "@everyone", "https:");
   }
 }

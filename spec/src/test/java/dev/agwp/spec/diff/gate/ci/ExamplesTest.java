@@ -88,7 +88,7 @@ final class ExamplesTest {
       assertThat(run(clone, script).status()).as(script).isEqualTo(1);
     }
     assertThat(run(clone, github).output()).contains("::error file=api/openapi.yaml,line=5,title=operation-removed");
-    assertThat(clone.resolve("summary.md")).content().contains("1 change must not pass");
+    assertThat(clone.resolve("summary.md")).content().contains("1 change fails the check");
     assertThat(clone.resolve("contract.xml")).content().contains("failures=\"1\"").containsPattern(">api/openapi.yaml:5: [^<]*breaks old clients");
     assertThat(run(clone, gitlab).output()).contains("listOrders");
     assertThat(run(clone, hook).output()).contains("--no-verify");

@@ -80,10 +80,10 @@ final class GateInCiTest {
     git("add", "api/openapi.yaml");
 
     assertThat(run("main:api/openapi.yaml", "api/openapi.yaml").output())
-        .contains("listOrders limit  maximum 100 → maximum 50", "maxLength 30 → maxLength 20");
-    assertThat(run(folder.resolve("api"), "", "HEAD:./openapi.yaml", "openapi.yaml").output()).contains("maxLength 30 → maxLength 20");
+        .contains("`maximum` of query parameter `limit` of `GET /orders` from `100` to `50`", "`order.id` from `30` to `20`");
+    assertThat(run(folder.resolve("api"), "", "HEAD:./openapi.yaml", "openapi.yaml").output()).contains("`order.id` from `30` to `20`");
     // Staged, as a hook before a commit sees it: the part is as it was.
-    assertThat(run("HEAD:api/openapi.yaml", ":api/openapi.yaml").output()).contains("maximum 50").doesNotContain("maxLength");
+    assertThat(run("HEAD:api/openapi.yaml", ":api/openapi.yaml").output()).contains("to `50`").doesNotContain("maxLength");
     assertThat(run("main:openapi.yaml", "api/openapi.yaml").errors()).contains("main:openapi.yaml", "does not exist in 'main'");
     assertThat(run("origin/main:api/openapi.yaml", "api/openapi.yaml").errors()).contains("invalid object name 'origin/main'");
     assertThat(run("origin/main:api/openapi.yaml", "api/openapi.yaml").status()).isEqualTo(2);
@@ -142,14 +142,15 @@ final class GateInCiTest {
     commit();
     tighten();
 
-    assertThat(run("HEAD:current/shop.yaml", "current/shop.yaml").output()).contains("maximum 100 → maximum 50", "maxLength 30 → maxLength 20");
+    assertThat(run("HEAD:current/shop.yaml", "current/shop.yaml").output())
+        .contains("`limit` of `GET /orders` from `100` to `50`", "`order.id` from `30` to `20`");
   }
 
   @Test
   void an_old_copy_beside_the_document_is_told_to_share_its_parts() throws IOException {
     write("api/base.yaml", SHOP);
 
-    assertThat(run("api/base.yaml", "api/openapi.yaml").errors()).hasLineCount(1).startsWith("api/parts/order.yaml is a part of both documents");
+    assertThat(run("api/base.yaml", "api/openapi.yaml").errors()).hasLineCount(1).startsWith("api/parts/order.yaml is shared by both documents");
     assertThat(run("api/openapi.yaml", "api/openapi.yaml").errors()).isEmpty();
   }
 
@@ -172,7 +173,7 @@ final class GateInCiTest {
         "api/openapi.yaml", "api/openapi.yaml");
 
     assertThat(status).isEqualTo(2);
-    assertThat(errors.toString(StandardCharsets.UTF_8)).contains("standard output did not take");
+    assertThat(errors.toString(StandardCharsets.UTF_8)).contains("cannot write to standard output");
   }
 
   @Test
@@ -218,12 +219,12 @@ final class GateInCiTest {
   }
 
   @Test
-  void a_bar_is_escaped_in_a_table_and_not_in_a_changelog() throws IOException {
+  void markdown_lists_show_a_bar_unescaped() throws IOException {
     keepAndTighten();
     write("api/parts/order.yaml", ORDER.replace("30", "30, pattern: a|b"));
 
     assertThat(run("old.yaml", "api/openapi.yaml", "--format", "changelog").output()).contains("a|b");
-    assertThat(run("old.yaml", "api/openapi.yaml", "--format", "markdown").output()).contains("a\\|b");
+    assertThat(run("old.yaml", "api/openapi.yaml", "--format", "markdown").output()).contains("a|b");
   }
 
   private void commit() {
@@ -241,8 +242,8 @@ final class GateInCiTest {
   void one_of_the_documents_may_come_from_standard_input() {
     Finished finished = run(folder, "\uFEFF" + SHOP.replace("parts/", "api/parts/").replace("maximum: 100", "maximum: 200"), "-", "api/openapi.yaml");
 
-    assertThat(finished.output()).contains("maximum 200 → maximum 100").doesNotContain("maxLength");
-    assertThat(finished.errors()).hasLineCount(1).startsWith("api/parts/order.yaml is a part of both documents");
+    assertThat(finished.output()).contains("`limit` of `GET /orders` from `200` to `100`").doesNotContain("maxLength");
+    assertThat(finished.errors()).hasLineCount(1).startsWith("api/parts/order.yaml is shared by both documents");
     assertThat(run("-", "-").errors()).contains("only one of the documents");
     assertThat(run("https://agwp.example/openapi.yaml", "api/openapi.yaml").errors()).contains("pipe it in");
   }
@@ -255,9 +256,11 @@ final class GateInCiTest {
     assertThat(run("old.yaml", newer, "--breaks", "old-clients").status()).isEqualTo(1);
     Finished none = run("old.yaml", newer, "--breaks", "old-servers,wire-only", "--severity", "response-limit-tightened=warning");
     assertThat(none.status()).isZero();
-    assertThat(none.output()).contains("2 of them breaking, of which all may pass", "breaks old clients (passes)", "breaks old servers (passes)");
+    assertThat(none.output()).contains("2 breaking (2 allowed)", "warning [request-limit-tightened] breaks old clients",
+        "warning [response-limit-tightened] breaks old servers");
     assertThat(run("old.yaml", newer, "--severity", "response-limit-tightened=none").output()).doesNotContain("maxLength");
-    assertThat(run(newer, "old.yaml", "--severity", "request-limit-loosened=error").output()).contains("compatible (refused)");
+    assertThat(run(newer, "old.yaml", "--severity", "request-limit-loosened=error").output())
+        .contains("error [request-limit-loosened] not allowed");
     assertThat(run("old.yaml", newer, "--breaks", "clients").errors()).contains("clients is none of old-clients, old-servers");
     assertThat(run("old.yaml", newer, "--severity", "limit=error").errors()).contains("limit is no rule");
   }
@@ -274,7 +277,7 @@ final class GateInCiTest {
         """);
 
     assertThat(run().status()).isZero();
-    assertThat(run().output()).contains("listOrders limit");
+    assertThat(run().output()).contains("`limit` of `GET /orders`");
     assertThat(run("--breaks", "old-clients").status()).isEqualTo(1);
     assertThat(run("old.yaml", "old.yaml").output()).startsWith("No difference");
 
