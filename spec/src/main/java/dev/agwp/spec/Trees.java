@@ -94,15 +94,15 @@ public final class Trees {
         YAMLFactory.builder().loaderOptions(limits()).enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
 
     private static JsonNode read(String text, Listener listener) throws IOException {
-      boolean[] hasAlias = {false};
+      boolean[] hasAliasOrMerge = {YamlAliases.mayHaveMergeTag(text)};
       JsonNode asWritten = Trees.read(FORMAT, text, parser -> {
-        hasAlias[0] |= ((YAMLParser) parser).isCurrentAlias();
+        hasAliasOrMerge[0] |= ((YAMLParser) parser).isCurrentAlias() || YamlAliases.isMergeKey(parser);
         listener.at(parser);
       });
       // Most documents have none of these, and reading them twice takes time.
-      String writtenOut = hasAlias[0] || YamlAliases.mayMerge(text) ? YamlAliases.writtenOut(text, limits()) : text;
+      String writtenOut = hasAliasOrMerge[0] ? YamlAliases.writtenOut(text, limits()) : text;
       JsonNode tree = writtenOut.equals(text) ? asWritten : Trees.read(FORMAT, writtenOut, Listener.NONE);
-      if (text.contains(YamlAliases.MERGE)) {
+      if (hasAliasOrMerge[0]) {
         YamlAliases.merge(tree);
       }
       return tree;

@@ -1,5 +1,7 @@
 package dev.agwp.spec;
 
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -28,7 +30,7 @@ import org.yaml.snakeyaml.nodes.Tag;
 
 /** Writes out what YAML says once and points to elsewhere: the reader of the contract takes a pointer for plain text. */
 final class YamlAliases {
-  static final String MERGE = "<<";
+  private static final String MERGE = "<<";
   /** A few lines can stand for more than any memory holds. */
   private static final int EVENTS_MAX = 5_000_000;
   private static final int MORE_CHARACTERS_MAX = 32_000_000;
@@ -66,14 +68,13 @@ final class YamlAliases {
     return text.toString();
   }
 
-  /** By its key, or by a tag, which begins with an exclamation mark behind no letter. */
-  static boolean mayMerge(String yaml) {
-    for (int mark = yaml.indexOf('!'); mark >= 0; mark = yaml.indexOf('!', mark + 1)) {
-      if (mark == 0 || !Character.isLetter(yaml.charAt(mark - 1))) {
-        return true;
-      }
-    }
-    return yaml.contains(MERGE);
+  static boolean isMergeKey(JsonParser parser) throws IOException {
+    return parser.hasToken(JsonToken.FIELD_NAME) && MERGE.equals(parser.currentName());
+  }
+
+  /** Checks the text for the three ways to write a global tag, because Jackson hides the tag of a mapping's first key. */
+  static boolean mayHaveMergeTag(String yaml) {
+    return yaml.contains("!!") || yaml.contains("!<") || yaml.contains("%TAG");
   }
 
   /** {@link #merge} goes by the text of a key, and generators by its tag: where those differ, a change could pass unseen. */
