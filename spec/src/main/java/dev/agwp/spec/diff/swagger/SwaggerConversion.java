@@ -67,7 +67,8 @@ public final class SwaggerConversion {
   private static ObjectNode runConverter(ObjectNode input) {
     try {
       return Json.mapper().valueToTree(new SwaggerConverter().convert(new SwaggerDeserializer().deserialize(input)).getOpenAPI());
-    } catch (RuntimeException invalid) {
+    } catch (IllegalArgumentException | ClassCastException | NullPointerException invalid) {
+      // The library does not validate its input.
       throw new IllegalArgumentException("not valid Swagger 2.0: check its securityDefinitions, schemes and operations with a validator", invalid);
     }
   }
