@@ -1,6 +1,7 @@
 package dev.agwp.spec.diff;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.spec.diff.document.JsonValues;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,7 +28,7 @@ final class Changes {
   }
 
   void changed(Rule rule, String place, JsonNode before, JsonNode after) {
-    if (!before.equals(after)) {
+    if (!JsonValues.areEqual(before, after)) {
       add(rule, place, Change.text(before), Change.text(after));
     }
   }

@@ -7,6 +7,7 @@ import dev.agwp.spec.diff.ServerDiff.Match;
 import dev.agwp.spec.diff.document.Alike;
 import dev.agwp.spec.diff.document.Document;
 import dev.agwp.spec.diff.document.Document.Operation;
+import dev.agwp.spec.diff.document.JsonValues;
 import dev.agwp.spec.diff.document.SchemaForm;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -161,7 +162,8 @@ public final class ContractDiff {
         return;
       }
       JsonNode old = before.withoutLayout(schema);
-      String renamed = came.entrySet().stream().filter(entry -> entry.getValue().equals(old)).map(Map.Entry::getKey).findFirst().orElse(null);
+      String renamed =
+          came.entrySet().stream().filter(entry -> JsonValues.areEqual(entry.getValue(), old)).map(Map.Entry::getKey).findFirst().orElse(null);
       came.remove(renamed);
       changes.add(renamed == null ? Rule.SCHEMA_REMOVED : Rule.SCHEMA_RENAMED, name, name, renamed == null ? "" : renamed);
     });
@@ -181,7 +183,7 @@ public final class ContractDiff {
       if (collection) {
         schemas.compare(name, Document.toSchema(name), Document.toSchema(name), Direction.REQUEST);
         schemas.compare(name, Document.toSchema(name), Document.toSchema(name), Direction.RESPONSE);
-      } else if (!SchemaForm.withoutWords(before.withoutLayout(old)).equals(SchemaForm.withoutWords(after.withoutLayout(now)))) {
+      } else if (!SchemaForm.areEquivalent(before.withoutLayout(old), after.withoutLayout(now))) {
         changes.add(Rule.UNUSED_SCHEMA_CHANGED, name, name, name);
       }
     });

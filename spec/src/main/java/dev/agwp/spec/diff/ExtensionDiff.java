@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.spec.diff.Policy.BreaksWhen;
 import dev.agwp.spec.diff.document.Document;
 import dev.agwp.spec.diff.document.Document.Operation;
+import dev.agwp.spec.diff.document.JsonValues;
 import dev.agwp.spec.diff.document.Reference;
 import dev.agwp.spec.diff.document.SchemaForm;
 import java.math.BigDecimal;
@@ -214,7 +215,7 @@ final class ExtensionDiff {
 
   private void value(String owner, String name, JsonNode was, JsonNode is) {
     BreaksWhen when = extensions.get(name);
-    if (when == BreaksWhen.changed ? !was.equals(is) : !entries(was).equals(entries(is))) {
+    if (when == BreaksWhen.changed ? !JsonValues.areEqual(was, is) : !entries(was).equals(entries(is))) {
       String place = (owner + " " + name).strip();
       changes.changed(breaks(place, when, was, is) ? Rule.EXTENSION_TIGHTENED : Rule.EXTENSION_LOOSENED, place, was, is);
     }
@@ -231,7 +232,8 @@ final class ExtensionDiff {
   }
 
   /** The elements of a list, the members of an object, or the one value. A flag that is false says nothing. */
-  private static Set<Object> entries(JsonNode value) {
+  private static Set<Object> entries(JsonNode written) {
+    JsonNode value = JsonValues.canonical(written);
     Set<Object> entries = new HashSet<>(value.properties());
     if (value.isArray()) {
       value.forEach(entries::add);

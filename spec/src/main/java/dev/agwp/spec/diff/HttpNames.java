@@ -1,6 +1,7 @@
 package dev.agwp.spec.diff;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.spec.diff.document.Document;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -17,8 +18,10 @@ final class HttpNames {
 
   private HttpNames() {}
 
-  static boolean isIgnoredParameter(JsonNode parameter) {
-    return parameter.path("in").asText().equals("header") && IGNORED_PARAMETERS.contains(parameter.path("name").asText().toLowerCase(Locale.ROOT));
+  /** Swagger 2.0 ignores no header. It has no bearer scheme, so its documents often declare Authorization as a parameter. */
+  static boolean isIgnoredParameter(Document newer, JsonNode parameter) {
+    return !newer.isFromSwagger() && parameter.path("in").asText().equals("header")
+        && IGNORED_PARAMETERS.contains(parameter.path("name").asText().toLowerCase(Locale.ROOT));
   }
 
   /** A canonical media type. It keeps the parameters that can select another format, such as a version or a charset other than UTF-8. */

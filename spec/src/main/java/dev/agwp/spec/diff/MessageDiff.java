@@ -134,13 +134,13 @@ final class MessageDiff {
   }
 
   /** The parameters of a callback are compared as headers too. */
-  private static boolean isIgnored(String name, JsonNode header) {
-    return header.has("in") ? HttpNames.isIgnoredParameter(header) : name.equalsIgnoreCase("content-type");
+  private boolean isIgnored(String name, JsonNode header) {
+    return header.has("in") ? HttpNames.isIgnoredParameter(after, header) : !after.isFromSwagger() && name.equalsIgnoreCase("content-type");
   }
 
   /** Reported, because the author may not know that OpenAPI ignores the definition. */
   void ignoredHeader(String place, String name, JsonNode old, JsonNode now) {
-    if (!SchemaForm.withoutWords(old).equals(SchemaForm.withoutWords(now))) {
+    if (!SchemaForm.areEquivalent(old, now)) {
       changes.add(Rule.IGNORED_HEADER_CHANGED, place, old.isMissingNode() ? "" : name, now.isMissingNode() ? "" : name);
     }
   }

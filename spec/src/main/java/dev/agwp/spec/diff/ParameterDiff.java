@@ -45,7 +45,7 @@ final class ParameterDiff {
     Map<String, JsonNode> is = followed(after, isWritten);
     Map<QueryField, QueryField> moved = new HashMap<>();
     was.forEach((key, parameter) -> {
-      if (HttpNames.isIgnoredParameter(parameter)) {
+      if (HttpNames.isIgnoredParameter(after, parameter)) {
         messages.ignoredHeader(place + " " + name(parameter), name(parameter), parameter, is.getOrDefault(key, MissingNode.getInstance()));
       } else if (is.containsKey(key)) {
         String shared = Document.shared(wasWritten.get(key), isWritten.get(key));
@@ -122,7 +122,7 @@ final class ParameterDiff {
   }
 
   private void added(String place, JsonNode parameter, boolean beforeOthers) {
-    if (Document.isRequired(parameter) && HttpNames.isIgnoredParameter(parameter)) {
+    if (Document.isRequired(parameter) && HttpNames.isIgnoredParameter(after, parameter)) {
       messages.ignoredHeader(place + " " + name(parameter), name(parameter), MissingNode.getInstance(), parameter);
       return;
     }
@@ -179,7 +179,7 @@ final class ParameterDiff {
     boolean list =
         now.path("type").asText().equals("array") && effective(parameter, "style").matches("form|simple") && now.path("minItems").asInt() < 2;
     ObjectNode read = list ? after.schema(now.path("items")) : now;
-    return SchemaForm.withoutWords(read).equals(SchemaForm.withoutWords(old)) || read.path("type").asText().equals("string")
+    return SchemaForm.areEquivalent(read, old) || read.path("type").asText().equals("string")
         && read.properties().stream().allMatch(member -> member.getKey().equals("type") || SchemaForm.isNote(member.getKey()));
   }
 

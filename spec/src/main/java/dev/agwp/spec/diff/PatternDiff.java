@@ -15,6 +15,9 @@ import java.util.stream.Collectors;
 /** Compares the patterns of two schemas by the strings that they accept. */
 final class PatternDiff {
   private static final String PATTERN = "pattern";
+  private static final String MATCHES_NOTHING = "[]";
+  /** A longer example is shown with its length, which is usually why it is rejected. */
+  private static final int MAX_COUNTABLE_LENGTH = 10;
   private static final Pattern UNREADABLE = Pattern.compile("[\\p{C}\\p{Z}`&&[^ ]]");
 
   private final Changes changes;
@@ -84,7 +87,12 @@ final class PatternDiff {
       PatternSearch search = new PatternSearch(accepting, rejecting);
       Optional<String> example = source.has("enum") ? search.among(source.get("enum").valueStream().map(JsonNode::asText).toList())
           : search.shortest(length(source.path("minLength"), 0), length(source.path("maxLength"), Integer.MAX_VALUE));
-      return example.isPresent() ? new Rejected(example.get()) : new Included();
+      if (example.isPresent()) {
+        return new Rejected(example.get());
+      }
+      // A pattern such as /^a$/ matches nothing, so every pattern includes it. The server evidently reads it in another way.
+      return new PatternSearch(List.of(pattern(source)), MATCHES_NOTHING).shortest(0, Integer.MAX_VALUE).isPresent() ? new Included()
+          : new Undecided("A pattern matches no string; check it for enclosing slashes or quotes.");
     } catch (UndecidableException undecidable) {
       return new Undecided(String.valueOf(undecidable.getMessage()));
     }
@@ -105,7 +113,8 @@ final class PatternDiff {
   /** A JSON string, so that empty strings, spaces and control characters are visible. */
   private static String quoted(String example) {
     String json = example.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n").replace("\t", "\\t");
+    int length = example.codePointCount(0, example.length());
     return "`\"" + UNREADABLE.matcher(json).replaceAll(found -> found.group().chars().mapToObj("\\\\u%04x"::formatted).collect(Collectors.joining()))
-        + "\"`";
+        + "\"`" + (length > MAX_COUNTABLE_LENGTH ? " (" + length + " characters)" : "");
   }
 }

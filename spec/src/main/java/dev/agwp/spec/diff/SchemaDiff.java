@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.spec.diff.SchemaDiff.Direction;
 import dev.agwp.spec.diff.document.Alike;
 import dev.agwp.spec.diff.document.Document;
+import dev.agwp.spec.diff.document.JsonValues;
 import dev.agwp.spec.diff.document.Reference;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -184,7 +185,7 @@ final class SchemaDiff {
   }
 
   private void defaults(String place, JsonNode old, JsonNode now) {
-    if (!old.equals(now)) {
+    if (!JsonValues.areEqual(old, now)) {
       Rule rule = old.isMissingNode() ? Rule.DEFAULT_ADDED : now.isMissingNode() ? Rule.DEFAULT_REMOVED : Rule.DEFAULT_CHANGED;
       changes.add(rule, place, Change.text(old), Change.text(now));
     }

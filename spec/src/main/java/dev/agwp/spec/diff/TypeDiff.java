@@ -3,6 +3,7 @@ package dev.agwp.spec.diff;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.spec.diff.SchemaDiff.Direction;
+import dev.agwp.spec.diff.document.JsonValues;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -53,7 +54,7 @@ final class TypeDiff {
     if (type.isEmpty() && TELLS.getOrDefault(expected, List.of()).stream().anyMatch(schema::has)) {
       return expected;
     }
-    if (type.isEmpty() && !schema.path("enum").isEmpty()) {
+    if (type.isEmpty() && !schema.path("enum").isEmpty() && (!expected.isEmpty() || !JsonValues.areEqual(schema.get("enum"), other.path("enum")))) {
       TreeSet<String> types = new TreeSet<>();
       schema.get("enum")
           .forEach(value -> types.add(value.isIntegralNumber() ? "integer" : value.getNodeType().name().toLowerCase(java.util.Locale.ROOT)));

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.spec.diff.SchemaDiff.Direction;
+import dev.agwp.spec.diff.document.JsonValues;
 import dev.agwp.spec.diff.document.SchemaForm;
-import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -90,12 +90,10 @@ final class ValueDiff {
   }
 
   private void sets(String place, ObjectNode oldSchema, JsonNode old, JsonNode now, Rule added, Rule removed) {
-    Set<JsonNode> was = new LinkedHashSet<>();
-    old.forEach(was::add);
-    Set<JsonNode> is = new LinkedHashSet<>();
-    now.forEach(is::add);
-    was.stream().filter(value -> !is.contains(value))
+    Set<JsonNode> was = JsonValues.setOf(old);
+    Set<JsonNode> is = JsonValues.setOf(now);
+    old.valueStream().filter(value -> !is.contains(JsonValues.canonical(value)))
         .forEach(value -> changes.removed(lifetimes.removal(removed, lifetime(oldSchema, value)), place, Change.text(value)));
-    is.stream().filter(value -> !was.contains(value)).forEach(value -> changes.added(added, place, Change.text(value)));
+    now.valueStream().filter(value -> !was.contains(JsonValues.canonical(value))).forEach(value -> changes.added(added, place, Change.text(value)));
   }
 }

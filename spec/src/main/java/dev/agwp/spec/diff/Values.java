@@ -3,6 +3,7 @@ package dev.agwp.spec.diff;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.spec.diff.document.Document;
+import dev.agwp.spec.diff.document.JsonValues;
 import dev.agwp.spec.diff.document.SchemaForm;
 import java.util.Collections;
 import java.util.List;
@@ -72,7 +73,7 @@ record Values(Document document, ObjectNode schema) {
   }
 
   List<JsonNode> listed() {
-    return schema.path("enum").valueStream().toList();
+    return schema.path("enum").valueStream().map(JsonValues::canonical).toList();
   }
 
   private String prefix() {

@@ -7,9 +7,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.spec.diff.DiscriminatorDiff.Rename;
 import dev.agwp.spec.diff.SchemaDiff.Direction;
 import dev.agwp.spec.diff.document.Document;
+import dev.agwp.spec.diff.document.JsonValues;
 import dev.agwp.spec.diff.document.Reference;
 import dev.agwp.spec.diff.document.SchemaForm;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -86,7 +88,7 @@ final class VariantDiff {
     for (JsonNode name : now.path("required")) {
       asksForMore |= !has.contains(name.asText());
     }
-    return !asksForMore && old.path("properties").equals(now.path("properties")) && old.has("properties");
+    return !asksForMore && JsonValues.areEqual(old.path("properties"), now.path("properties")) && old.has("properties");
   }
 
   void compare(String place, ObjectNode old, ObjectNode now, Direction direction) {
@@ -152,7 +154,7 @@ final class VariantDiff {
 
   private static boolean areDisjoint(ObjectNode one, ObjectNode other) {
     return one.has("type") && other.has("type") && !one.get("type").equals(other.get("type"))
-        || one.has("enum") && other.has("enum") && one.get("enum").valueStream().noneMatch(other.get("enum").valueStream().toList()::contains);
+        || one.has("enum") && other.has("enum") && Collections.disjoint(JsonValues.setOf(one.get("enum")), JsonValues.setOf(other.get("enum")));
   }
 
   private static String keyword(ObjectNode schema, int index) {
@@ -199,7 +201,7 @@ final class VariantDiff {
 
   private boolean isSameConstant(JsonNode old, JsonNode now) {
     JsonNode value = constant(before, old);
-    return !value.isMissingNode() && value.equals(constant(after, now));
+    return !value.isMissingNode() && JsonValues.areEqual(value, constant(after, now));
   }
 
   /** Whether the other side is one schema that says nothing but the type of this variant. */
@@ -247,7 +249,7 @@ final class VariantDiff {
   }
 
   private boolean isEqual(JsonNode old, JsonNode now) {
-    return !bothStay(old, now) && SchemaForm.withoutWords(before.schema(old)).equals(SchemaForm.withoutWords(after.schema(now)));
+    return !bothStay(old, now) && SchemaForm.areEquivalent(before.schema(old), after.schema(now));
   }
 
   /** Whether one stands in place of the other, and not under another name. */
@@ -274,7 +276,7 @@ final class VariantDiff {
   private boolean areDifferentConstants(JsonNode old, JsonNode now) {
     JsonNode was = before.schema(old).path("enum");
     JsonNode is = after.schema(now).path("enum");
-    return was.size() == 1 && is.size() == 1 && !was.equals(is);
+    return was.size() == 1 && is.size() == 1 && !JsonValues.areEqual(was, is);
   }
 
   private static String names(Document document, List<JsonNode> variants) {

@@ -1,6 +1,7 @@
 package dev.agwp.spec.diff;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.spec.diff.document.JsonValues;
 import dev.agwp.spec.diff.document.SchemaForm;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +26,7 @@ final class Widening {
   }
 
   private boolean newlyFits(Values sent, Values was, Values is) {
-    if (sent.schema().equals(was.schema()) || sent.exclude(is)) {
+    if (JsonValues.areEqual(sent.schema(), was.schema()) || sent.exclude(is)) {
       return false;
     }
     List<JsonNode> question = List.of(sent.schema(), was.schema(), is.schema());
@@ -63,7 +64,7 @@ final class Widening {
   /** Of what is no bound, such as a format, any other may be looser. */
   private static boolean isLooser(String keyword, JsonNode limit, JsonNode old) {
     if (!limit.isNumber() || !old.isNumber() || keyword.equals("multipleOf")) {
-      return !SchemaForm.withoutWords(limit).equals(SchemaForm.withoutWords(old));
+      return !SchemaForm.areEquivalent(limit, old);
     }
     int order = limit.decimalValue().compareTo(old.decimalValue());
     return keyword.startsWith("max") || keyword.equals("exclusiveMaximum") ? order > 0 : order < 0;

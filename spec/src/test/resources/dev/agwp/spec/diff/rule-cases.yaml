@@ -31,6 +31,30 @@ lookahead removed: {request: "type: string«, pattern: '^(?!x)'¦»", rules: [re
 wider pattern under not: {request: "not: {pattern: '^[a«¦b»]'}", rules: [request-limit-loosened, response-limit-loosened]}
 wider variant stays disjoint: {request: "oneOf: [{pattern: '^[a-z«¦_»]+$'}, {pattern: '^\\d+$'}]", rules: [request-limit-loosened]}
 wider variant overlaps: {request: "oneOf: [{pattern: '^[a-z«¦1»]+$'}, {pattern: '^\\d+$'}]", rules: [request-limit-loosened, variants-may-overlap]}
+narrower pattern between slashes:
+  request: "pattern: '/^[a-«z¦c»]+$/'"
+  rules: [request-pattern-undecided]
+  detail: A pattern matches no string; check it for enclosing slashes or quotes.
+long example:
+  request: "pattern: '^a{1,«20¦11»}$'"
+  rules: [request-limit-tightened]
+  detail: The new pattern rejects `"aaaaaaaaaaaa"` (12 characters).
+
+# Notation of numbers
+default with a decimal point: {request: "default: 10«¦.0»", rules: []}
+default with another value: {request: "default: 10«¦.5»", rules: [default-changed]}
+default becomes a string: {request: "default: «10¦'10'»", rules: [default-changed]}
+default beyond double precision: {request: "default: 900719925474099«2¦3»", rules: [default-changed]}
+nested default with an exponent: {request: "default: {sizes: [«100¦1.0e+2»]}", rules: []}
+server default with a decimal point: {parameters: "{name: size, in: query, x-server-default: 10«¦.0»}", rules: []}
+enum with decimal points: {response: "type: number, enum: [1«¦.0», 2.5]", rules: []}
+enum with decimal points loses a value: {request: "type: number, enum: [«1, 2¦1.0»]", rules: [request-enum-value-removed]}
+untyped constant with a decimal point: {response: "const: 1«¦.0»", rules: []}
+constant variants with decimal points: {request: "oneOf: [{const: 1«¦.0»}, {const: 2«¦.0»}]", rules: []}
+intersected enums with decimal points: {request: "type: number, allOf: [{enum: [1, 2]}, {enum: [1«¦.0», 2]}]", rules: []}
+limits with decimal points: {request: "minLength: 0«¦.0», maximum: 5«¦.0», multipleOf: 2«¦.0»", rules: []}
+extension with a decimal point: {operation: "x-rate: 5«¦.0», x-long-poll: {seconds: 5«¦.0»}", extension: x-rate, rules: []}
+unused schema with a decimal point: {request: "type: string", components: "schemas: {Size: {maximum: 5«¦.0»}}", rules: []}
 
 # Media types
 charset added: {content: "'text/csv«¦;Charset=\"UTF-8\"»': {}, text/html: {}", rules: [media-type-rewritten]}

@@ -26,6 +26,8 @@ import java.util.stream.Collectors;
 public final class Document {
   /** The methods that are keys of a path item. Any other is under {@code additionalOperations}. */
   public static final Set<String> METHODS = Set.of("get", "put", "post", "delete", "options", "head", "patch", "trace", "query");
+  /** The key that marks the root of a document converted from Swagger 2.0. */
+  public static final String FROM_SWAGGER = "x-contract-diff-from-swagger";
 
   static final int REFERENCES_MAX = 50;
   static final String SCHEMAS = "#/components/schemas/";
@@ -102,6 +104,10 @@ public final class Document {
     reached.stream().filter(reference -> reference.startsWith(SplitDocument.FILES)).map(this::target).forEach(inFiles::add);
     schemas.keySet().stream().filter(name -> inFiles.contains(definition(schemas.get(name)))).forEach(names::add);
     return names;
+  }
+
+  public boolean isFromSwagger() {
+    return root().has(FROM_SWAGGER);
   }
 
   /** Whether calls use a schema of this name that is defined in another file. Bundlers and generators make it a component. */
@@ -289,7 +295,7 @@ public final class Document {
   }
 
   /** A reference to another file in the form {@code file#/pointer}. */
-  private static String readable(String reference) {
+  public static String readable(String reference) {
     if (!reference.startsWith(SplitDocument.FILES)) {
       return reference;
     }

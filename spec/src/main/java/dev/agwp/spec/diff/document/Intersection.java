@@ -50,7 +50,8 @@ final class Intersection {
 
   /** Keeps what the next part would overwrite. */
   private void setAside(List<String> keywords, ObjectNode next) {
-    if (merged.has(keywords.get(0)) && next.has(keywords.get(0)) && keywords.stream().anyMatch(each -> !merged.path(each).equals(next.path(each)))) {
+    if (merged.has(keywords.get(0)) && next.has(keywords.get(0))
+        && keywords.stream().anyMatch(each -> !JsonValues.areEqual(merged.path(each), next.path(each)))) {
       add(SchemaForm.ALSO, merged.arrayNode().add(merged.deepCopy().retain(keywords)));
       merged.remove(keywords);
     }
@@ -64,7 +65,7 @@ final class Intersection {
     List<JsonNode> constants =
         merged.get(SchemaForm.VARIANTS).get(0).valueStream().flatMap(JsonNode::valueStream).map(variant -> variant.path("const")).toList();
     if (constants.stream().noneMatch(JsonNode::isMissingNode)) {
-      values.removeIf(value -> !constants.contains(value));
+      values.removeIf(value -> constants.stream().noneMatch(constant -> JsonValues.areEqual(constant, value)));
       merged.remove(SchemaForm.VARIANTS);
     }
   }
@@ -102,9 +103,9 @@ final class Intersection {
       value.properties().forEach(property -> properties.set(property.getKey(), both(properties.get(property.getKey()), property.getValue())));
     } else if (keyword.equals("enum")) {
       ArrayNode common = merged.putArray(keyword);
-      Set<JsonNode> values = each(value);
+      Set<JsonNode> values = JsonValues.setOf(value);
       old.forEach(each -> {
-        if (values.contains(each)) {
+        if (values.contains(JsonValues.canonical(each))) {
           common.add(each);
         }
       });

@@ -49,7 +49,7 @@ public final class SchemaForm {
   /** Whether a keyword leaves it as it is which values fit, which are known, and what none stands for. */
   static boolean admitsTheSame(String keyword, JsonNode value) {
     return isWords(keyword) || keyword.startsWith("x-") && !OF_VALUES.contains(keyword) || keyword.equals("deprecated")
-        || value.asText().equals(SAYS_NOTHING.get(keyword));
+        || isDefault(keyword, value);
   }
 
   /** Whether a schema has nothing but such keywords beside its reference. */
@@ -62,6 +62,11 @@ public final class SchemaForm {
     JsonNode copy = schema.deepCopy();
     removeWords(copy, false);
     return copy;
+  }
+
+  /** Whether two schemas differ only in documentation and in the notation of numbers. */
+  public static boolean areEquivalent(JsonNode one, JsonNode other) {
+    return JsonValues.areEqual(withoutWords(one), withoutWords(other));
   }
 
   private static void removeWords(JsonNode node, boolean names) {
@@ -84,7 +89,7 @@ public final class SchemaForm {
     exclusive(schema, "maximum", "exclusiveMaximum", -1);
     content(schema);
     items(schema);
-    schema.properties().removeIf(member -> member.getValue().asText().equals(SAYS_NOTHING.get(member.getKey())));
+    schema.properties().removeIf(member -> isDefault(member.getKey(), member.getValue()));
     if (ANY_TEXT.contains(schema.path("pattern").asText("no"))) {
       schema.remove("pattern");
     }
@@ -110,7 +115,7 @@ public final class SchemaForm {
   private static void values(ObjectNode schema) {
     JsonNode constant = schema.remove("const");
     // An enum that leaves the constant out is kept, so that the value is told as gone.
-    if (constant != null && (!schema.has("enum") || schema.get("enum").valueStream().anyMatch(value -> isSame(value, constant)))) {
+    if (constant != null && (!schema.has("enum") || schema.get("enum").valueStream().anyMatch(value -> JsonValues.areEqual(value, constant)))) {
       schema.putArray("enum").add(constant);
     }
     if (schema.get("enum") instanceof ArrayNode values && values.size() > 1) {
@@ -126,8 +131,8 @@ public final class SchemaForm {
     }
   }
 
-  private static boolean isSame(JsonNode one, JsonNode other) {
-    return one.isNumber() && other.isNumber() ? one.doubleValue() == other.doubleValue() : one.equals(other);
+  private static boolean isDefault(String keyword, JsonNode value) {
+    return SAYS_NOTHING.containsKey(keyword) && JsonValues.canonical(value).asText().equals(SAYS_NOTHING.get(keyword));
   }
 
   /** Older drafts of JSON Schema write a tuple as a list of items. Where no further item fits, the length is limited. */

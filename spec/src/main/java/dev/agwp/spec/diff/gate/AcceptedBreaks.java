@@ -1,6 +1,7 @@
 package dev.agwp.spec.diff.gate;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.spec.SplitDocument;
 import dev.agwp.spec.Trees;
 import dev.agwp.spec.diff.Change;
 import dev.agwp.spec.diff.Rule;
@@ -38,7 +39,16 @@ public final class AcceptedBreaks {
       boolean sameRule = change.rule() == rule || change.rule() == Rule.OPERATION_RETIRED && rule == Rule.OPERATION_REMOVED
           || change.rule().earlier().orElse(null) == rule;
       return sameRule && change.place().equals(place)
-          && (before == null || change.before().equals(before) && change.after().equals(after));
+          && (before == null || matches(before, change.before()) && matches(after, change.after()));
+    }
+
+    /** An entry can name the root file in a reference to one of its schemas, where the report has a local reference. */
+    private static boolean matches(String accepted, String reported) {
+      return accepted.equals(reported) || withLocalReferences(accepted).equals(reported);
+    }
+
+    private static String withLocalReferences(String value) {
+      return value.replaceAll(SplitDocument.FILES + "[^/~\"]+/(?=components/schemas/|definitions/)", "#/");
     }
 
     boolean holds(String version, LocalDate today) {

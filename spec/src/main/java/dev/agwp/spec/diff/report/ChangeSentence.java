@@ -3,11 +3,14 @@ package dev.agwp.spec.diff.report;
 import static dev.agwp.spec.diff.report.Prose.code;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.spec.SplitDocument;
 import dev.agwp.spec.Trees;
 import dev.agwp.spec.diff.Change;
+import dev.agwp.spec.diff.document.Document;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -18,6 +21,7 @@ final class ChangeSentence {
   /** The number of unchanged words shown on each side of an edit to a description. */
   private static final int CONTEXT_WORDS = 6;
   private static final Pattern PATH_PARAMETER = Pattern.compile("\\{([^}]*)}");
+  private static final Pattern FILE_REFERENCE = Pattern.compile(SplitDocument.FILES + "[^\"]+");
 
   private final Change change;
   private final Subject subject;
@@ -29,8 +33,13 @@ final class ChangeSentence {
     this.change = change;
     this.subject = subject;
     target = subject.phrase("of");
-    before = change.before();
-    after = change.after();
+    before = withFileNames(change.before());
+    after = withFileNames(change.after());
+  }
+
+  /** A value can contain the internal form of a reference to another file. */
+  private static String withFileNames(String value) {
+    return FILE_REFERENCE.matcher(value).replaceAll(reference -> Matcher.quoteReplacement(Document.readable(reference.group())));
   }
 
   String text() {

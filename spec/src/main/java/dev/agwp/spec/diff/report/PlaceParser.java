@@ -78,6 +78,10 @@ final class PlaceParser {
       List<JsonNode> named = parameters.stream().filter(each -> step.equals(" " + each.path("name").asText())).toList();
       return inParameter(subject.part(parameterName(named, change)), named, rest.substring(step.length()), change);
     }
+    // A field of a regrouped object is not among the declared parameters.
+    if (change.rule().id().startsWith("parameter-") && !rest.isEmpty()) {
+      return subject.part("parameter " + code(rest.strip()));
+    }
     if (isBody) {
       return inMessage(subject.part("the request body"), rest.substring(" request".length()));
     }

@@ -61,7 +61,7 @@ public final class SwaggerConversion {
     root.path("definitions").forEach(schemas::upgrade);
     converted.withObjectProperty("components").set("schemas", copy(source.follow(root.path("definitions"))));
     schemas.redirect(converted);
-    return converted;
+    return converted.put(Document.FROM_SWAGGER, true);
   }
 
   private static ObjectNode runConverter(ObjectNode input) {

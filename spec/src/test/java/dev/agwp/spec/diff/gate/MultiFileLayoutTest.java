@@ -2,6 +2,8 @@ package dev.agwp.spec.diff.gate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.spec.Trees;
 import dev.agwp.spec.diff.source.Git;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,6 +22,35 @@ final class MultiFileLayoutTest {
 
   MultiFileLayoutTest(@TempDir Path directory) {
     files = new DocumentFiles(directory);
+  }
+
+  @Test
+  void a_message_shows_a_reference_by_its_file_name() throws IOException {
+    files.writeBoth("api.yaml", ACCEPTS.formatted("{type: array</, items: {$ref: models/Book.yaml}>}"));
+    files.writeBoth("models/Book.yaml", "type: string");
+
+    JsonNode change = Trees.json(files.compare().output()).at("/changes/0");
+
+    assertThat(change.get("message").asText()).contains("\"models/Book.yaml\"");
+    assertThat(change.get("after").asText()).contains("#/x-files/models~1Book.yaml");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Book, 0", "Author, 1"})
+  void an_accepted_break_can_name_the_root_file_in_a_reference(String accepted, int status) throws IOException {
+    files.writeBoth("api.yaml", ACCEPTS.formatted("{$ref: Books.yaml}") + "components: {schemas: {Book: {type: string}}}");
+    files.writeBoth("Books.yaml", "{type: array</, items: {$ref: 'api.yaml#/components/schemas/Book'}>}");
+    files.write("contract-diff.yaml", "accepted: accepted.yaml");
+    files.write("accepted.yaml", """
+        - rule: request-limit-tightened
+          place: Books[]
+          before: ''
+          after: 'values {"$ref":"#/x-files/api.yaml/components/schemas/%s"}'
+          version: 1.0.0
+          justification: Every client already sends strings.
+        """.formatted(accepted));
+
+    assertThat(files.compare().status()).isEqualTo(status);
   }
 
   @ParameterizedTest

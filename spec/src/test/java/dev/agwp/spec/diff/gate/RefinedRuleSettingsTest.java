@@ -52,6 +52,15 @@ final class RefinedRuleSettingsTest {
   }
 
   @Test
+  void allowing_a_regrouping_does_not_allow_a_removed_field() throws IOException {
+    Files.writeString(directory.resolve("old.yaml"), shop("parameters: [{name: paging, in: query, schema: {properties: {page: {}, size: {}}}}]"));
+    Files.writeString(directory.resolve("new.yaml"), shop("parameters: [{name: page, in: query, schema: {}}]"));
+
+    assertThat(Run.in(directory, "old.yaml", "new.yaml", "--severity=parameter-regrouped=none", "--format=oneline").output())
+        .contains("error: Removed parameter `size` from `GET /orders`.");
+  }
+
+  @Test
   void sdk_extension_needs_no_new_version() throws IOException {
     Files.writeString(directory.resolve("old.yaml"), shop("x-page: cursor"));
 

@@ -26,6 +26,8 @@ final class SwaggerInputTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       {name: q, in: query, type: string, required: <false/true>}
+      {name: Authorization, in: header, type: string, required: <false/true>}
+      {name: Accept, in: header, type: string, enum: [v2<, v1/>]}
       {name: q, in: query, type: integer, format: int64, enum: [1, 2<, 9000000000/>]}
       {name: q, in: query, type: array, items: {type: string}, collectionFormat: <csv/multi>}
       {name: q, in: query, type: array, items: {type: string}, collectionFormat: <multi/tsv>}
@@ -122,6 +124,13 @@ final class SwaggerInputTest {
 
     files.write("new/api.yaml", successor.replace("explode: false, ", ""));
     assertThat(files.compare().status()).isEqualTo(1);
+  }
+
+  @Test
+  void a_new_required_authorization_header_is_a_break() throws IOException {
+    files.writeBoth("api.yaml", HEADER + "paths: {/loan: {get: {parameters: [</{name: Authorization, in: header, type: string, required: true}>]}}}");
+
+    assertThat(files.rules()).containsExactly("parameter-required");
   }
 
   @Test
