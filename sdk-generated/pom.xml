@@ -11,6 +11,17 @@
   <name>AGWP SDKs for Python, TypeScript, Go, Kotlin and Rust</name>
   <description>Builds and tests the package of each language. regenerate.py updates their generated sources.</description>
 
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <!-- Replaces the parent's entry, whose exclusions remove libraries that openapi-generator needs. -->
+        <groupId>io.swagger.parser.v3</groupId>
+        <artifactId>swagger-parser-v2-converter</artifactId>
+        <version>${swagger-parser.version}</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency>
       <groupId>dev.agwp</groupId>

@@ -231,6 +231,19 @@
           <version>2.1.7</version>
           <scope>test</scope>
         </dependency>
+        <!-- openapi-diff needs these two, which the converter's exclusions remove. -->
+        <dependency>
+          <groupId>io.swagger</groupId>
+          <artifactId>swagger-parser-safe-url-resolver</artifactId>
+          <version>1.0.76</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.swagger.parser.v3</groupId>
+          <artifactId>swagger-parser-safe-url-resolver</artifactId>
+          <version>${swagger-parser.version}</version>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <groupId>com.networknt</groupId>
           <artifactId>json-schema-validator</artifactId>
