@@ -3,6 +3,7 @@ package dev.agwp.spec.diff;
 import dev.agwp.spec.Contract;
 import dev.agwp.spec.Tool;
 import dev.agwp.spec.diff.source.SourceFiles;
+import dev.agwp.spec.diff.swagger.SwaggerConversion;
 import dev.agwp.testing.Command;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,7 +37,8 @@ enum DiffTool {
   }
 
   private static Contract contract(Path file) {
-    return new SourceFiles(path -> Measure.text(path.isEmpty() ? file : file.resolveSibling(path))).join(file.getFileName().toString());
+    Contract read = new SourceFiles(path -> Measure.text(path.isEmpty() ? file : file.resolveSibling(path))).join(file.getFileName().toString());
+    return read.document().has("swagger") ? SwaggerConversion.toOpenApi3(read) : read;
   }
 
   /** As a process of its own. */
@@ -44,7 +46,7 @@ enum DiffTool {
     List<String> program = switch (this) {
       case CONTRACT_DIFF -> List.of("contract-diff/contract-diff.sh");
       case CONTRACT_DIFF_JAR -> List.of("java", "-jar", "target/contract-diff.jar");
-      case OASDIFF -> List.of("oasdiff", "breaking", "--fail-on", "WARN");
+      case OASDIFF -> List.of("oasdiff", "breaking", "--fail-on", "WARN", "--allow-external-refs=false");
       case OPENAPI_DIFF -> Command.java("-cp", System.getProperty("java.class.path"), DiffTool.class.getName());
       case REDOCLY -> List.of(Tool.ofNode("redocly").toString(), "diff", "--format", "json");
     };
