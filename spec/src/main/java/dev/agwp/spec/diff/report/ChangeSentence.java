@@ -72,21 +72,21 @@ final class ChangeSentence {
       case ERROR_CODE_ADDED -> added("error code");
       case ERROR_CODE_REMOVED -> removed("error code");
       case WEBHOOK_ADDED, CALLBACK_ADDED, RECEIVER_STATUS_ADDED, RESPONSE_STATUS_ADDED, RESPONSE_SUCCESS_STATUS_ADDED, LINK_ADDED, SCHEMA_ADDED ->
-        "Added " + subject.phrase("to");
+          "Added " + subject.phrase("to");
       case WEBHOOK_REMOVED, CALLBACK_REMOVED, RECEIVER_STATUS_REMOVED, RESPONSE_STATUS_REMOVED, LINK_REMOVED, SCHEMA_REMOVED, PARAMETER_REMOVED,
           REQUEST_BODY_REMOVED, REQUEST_PROPERTY_REMOVED ->
-        "Removed " + subject.phrase("from");
+          "Removed " + subject.phrase("from");
 
       case PARAMETER_ADDED -> "Added optional " + subject.phrase("to");
       case PARAMETER_ADDED_BEFORE_OTHERS -> "Added optional " + subject.phrase("to") + ", ahead of existing parameters";
       case PARAMETER_REGROUPED -> "Regrouped " + target;
       case IGNORED_HEADER_CHANGED ->
-        before.isEmpty() ? "Added " + subject.phrase("to") : after.isEmpty() ? "Removed " + subject.phrase("from") : "Changed " + target;
+          before.isEmpty() ? "Added " + subject.phrase("to") : after.isEmpty() ? "Removed " + subject.phrase("from") : "Changed " + target;
       case PARAMETER_ORDER_CHANGED -> value("the parameter order of " + target, parameterNames(before), parameterNames(after));
       case PARAMETER_REQUIRED -> after.equals("required") ? made("required") : "Added required " + subject.phrase("to");
       case PATH_PARAMETER_RENAMED -> "Renamed " + new Subject("parameter " + code(before), subject.owner()).phrase("of") + " to " + code(after);
       case PARAMETER_OPTIONAL, REQUEST_BODY_OPTIONAL, RESPONSE_HEADER_OPTIONAL, REQUEST_PROPERTY_OPTIONAL, RESPONSE_PROPERTY_OPTIONAL ->
-        made("optional");
+          made("optional");
       case RESPONSE_HEADER_REQUIRED, REQUEST_PROPERTY_REQUIRED, RESPONSE_PROPERTY_REQUIRED -> made("required");
 
       case REQUEST_BODY_ADDED -> "Added an optional request body to " + subject.owner();
@@ -114,7 +114,7 @@ final class ChangeSentence {
       case REQUEST_NULL_ALLOWED, RESPONSE_NULL_ALLOWED -> made("nullable");
       case REQUEST_NULL_REFUSED, RESPONSE_NULL_REFUSED -> made("non-nullable");
       case PARAMETER_TYPE_WIDENED, REQUEST_TYPE_CHANGED, REQUEST_TYPE_WIDENED, RESPONSE_TYPE_CHANGED, RESPONSE_TYPE_NARROWED ->
-        "Changed the type of " + target + " from " + type(before) + " to " + type(after);
+          "Changed the type of " + target + " from " + type(before) + " to " + type(after);
       case REQUEST_FORMAT_WIDENED, REQUEST_FORMAT_CHANGED, RESPONSE_FORMAT_CHANGED, RESPONSE_FORMAT_NARROWED -> attribute("the format");
       case REQUEST_CLOSED, REQUEST_OPENED, RESPONSE_CLOSED, RESPONSE_OPENED -> after.endsWith("allOf") ? excludedByAllOf()
           : value("`additionalProperties` of " + target, withoutFirstWord(before), withoutFirstWord(after));

@@ -17,7 +17,9 @@ import java.util.Set;
 /** The operations of a document and the components that they use. Each component is scanned once, however many operations reach it. */
 final class UsageIndex {
   /** The side of an exchange, as rule ids name it. Clients read the request of a webhook, so that request counts as a response. */
-  enum Side { REQUEST, RESPONSE, ANY }
+  enum Side {
+    REQUEST, RESPONSE, ANY
+  }
 
   /** An operation, webhook or callback, with its name for people. */
   record Endpoint(Operation operation, String label, boolean isCalledByServer) {}

@@ -25,7 +25,8 @@ final class PatternSearchTest {
       Stream.of("a", "b", "ab", "1", "-", "@", "\\.", "\\n", "\\cJ", "\\x61", "\\u00e9", "\\d", "\\D", "\\w", "\\W", "[ab]", "[^a]", "[0-a]", "[a-]",
           "[^\\d\\n]", "[$^.]", "\\p{Ll}", "\\P{S}").map(same -> new Regex(same, same)),
       Stream.of(new Regex(".", "[^\\n\\r\\u2028\\u2029]"), new Regex("\\s", "[" + SPACE + "]"), new Regex("\\S", "[^" + SPACE + "]"),
-          new Regex("[^]", "(?s:.)"), new Regex(NOTHING, "(?!)"), new Regex("[\\d-a]", "[\\d\\-a]"))).toList();
+          new Regex("[^]", "(?s:.)"), new Regex(NOTHING, "(?!)"), new Regex("[\\d-a]", "[\\d\\-a]")))
+      .toList();
   private static final List<String> QUANTIFIERS = List.of("", "", "", "", "*", "+", "?", "*?", "{0}", "{0,2}", "{1,3}?", "{1,}");
   private static final List<String> CHARACTERS = List.of("", "a", "b", "1", "-", ".", "\n", "\u00a0", "é", "😀");
   private static final List<String> STRINGS = CHARACTERS.stream().flatMap(first -> CHARACTERS.stream().map(first::concat))
