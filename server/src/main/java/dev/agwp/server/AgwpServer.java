@@ -50,7 +50,6 @@ import dev.agwp.server.schedule.ScheduleResource;
 import dev.agwp.server.schedule.ScheduledRuns;
 import dev.agwp.server.storage.CannotOpenDatabase;
 import dev.agwp.server.storage.Database;
-import dev.agwp.server.storage.DatabaseKind;
 import dev.agwp.server.storage.ReplicaSignals;
 import dev.agwp.server.storage.StalledTransactions;
 import dev.agwp.server.telemetry.LogBuffer;
@@ -78,66 +77,61 @@ public final class AgwpServer implements RunningServer {
   private static final long STOP_GRACE_MS = 10_000;
   private static final long LAST_REFUSALS_MS = 2_000;
 
+  private final Services services = new Services();
   private final Database database;
-  private final ClaimWaiters waiters;
-  private final JobWaiters jobWaiters;
-  private final LeaseWaiters leaseWaiters;
-  private final EventWaiters eventWaiters;
-  private final LimitedQueues limitedQueues;
-  private final DueJobs dueJobs;
-  private final Sequencer sequencer;
-  private final CheckpointFiles checkpoints;
   private final ReplicaSignals replicas;
-  private final RepeatedWork stalls;
   private final HealthResource health;
   private final HttpListener http;
-  private final EndedJobs endedJobs;
-  private final OldRecords oldRecords;
-  private final CutLog cutLog;
-  private final Bookmarks bookmarks;
-  private final EndedCounts endedCounts;
-  private final ScheduledRuns scheduledRuns;
   private final JobChanges jobChanges;
-  private final BlockedJobs blockedJobs;
-  private final Deliveries deliveries;
-  private final Telemetry telemetry;
   private final URI uri;
 
   private AgwpServer(ServerOptions options, Contract contract, Archive archive, Database database, Telemetry telemetry, OneCaller only)
       throws IOException {
     PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     this.database = database;
-    this.telemetry = telemetry;
     ContainerRequestFilter authentication = only != null ? only : new Authentication(options.access(), contract, database, metrics);
-    waiters = new ClaimWaiters(database, request -> tellReplicas(ClaimWaiters.CHANNEL, request));
-    jobWaiters = new JobWaiters(database);
-    leaseWaiters = new LeaseWaiters(database);
-    eventWaiters = new EventWaiters(database);
+    ClaimWaiters waiters = new ClaimWaiters(database, request -> tellReplicas(ClaimWaiters.CHANNEL, request));
+    JobWaiters jobWaiters = new JobWaiters(database);
+    LeaseWaiters leaseWaiters = new LeaseWaiters(database);
+    EventWaiters eventWaiters = new EventWaiters(database);
     Counter expiredLeases = counter(metrics, "agwp.leases.expired", "Leases this server found to have run out");
-    replicas = database.hasReplicas() ? replicaSignals() : null;
-    stalls = database.kind() == DatabaseKind.POSTGRESQL ? endingStalls() : null;
+    replicas = database.hasReplicas() ? replicaSignals(waiters, leaseWaiters) : null;
     QueueSignals signals = new QueueSignals(waiters::wake, queue -> tellReplicas(QueueSignals.CHANNEL, queue));
-    limitedQueues = new LimitedQueues(database, signals);
-    bookmarks = new Bookmarks(database);
+    LimitedQueues limitedQueues = new LimitedQueues(database, signals);
+    Bookmarks bookmarks = new Bookmarks(database);
     JobWrites writes = new JobWrites(new ValidatedChanges(), limitedQueues, bookmarks, signals, new JobMeters(metrics), jobWaiters::wake);
-    dueJobs = new DueJobs(database, writes, signals, expiredLeases);
-    sequencer = new Sequencer(database, counter(metrics, "agwp.audit.events.sealed", "Events of the audit log that this server sealed"),
+    DueJobs dueJobs = new DueJobs(database, writes, signals, expiredLeases);
+    Sequencer sequencer = new Sequencer(database, counter(metrics, "agwp.audit.events.sealed", "Events of the audit log that this server sealed"),
         eventWaiters::wake, options.compress());
     ReadAudit readAudit = new ReadAudit(database, options.audit().key());
-    endedJobs = new EndedJobs(database, options.retention(), archive,
+    EndedJobs endedJobs = new EndedJobs(database, options.retention(), archive,
         counter(metrics, "agwp.jobs.removed", "Ended jobs that this server removed"));
-    oldRecords = new OldRecords(database, options.retention(), archive);
-    cutLog = new CutLog(database, options.retention(), options.audit().key(), options.audit().otherKeys(), archive);
-    checkpoints = options.audit().folder() == null ? null
+    OldRecords oldRecords = new OldRecords(database, options.retention(), archive);
+    CutLog cutLog = new CutLog(database, options.retention(), options.audit().key(), options.audit().otherKeys(), archive);
+    CheckpointFiles checkpoints = options.audit().folder() == null ? null
         : new CheckpointFiles(database, options.audit().key(), options.audit().folder());
-    gauges(metrics, archive);
-    endedCounts = new EndedCounts(database);
+    EndedCounts endedCounts = new EndedCounts(database);
     ReadQueues readQueues = new ReadQueues(database);
     JobOperations jobs = JobOperations.on(database, writes, signals, dueJobs, waiters, metrics, options.requireFencing(), options.compress());
     jobChanges = new JobChanges(database, writes);
-    blockedJobs = new BlockedJobs(database, writes);
-    deliveries = new Deliveries(database, options.webhooks(), metrics);
-    scheduledRuns = new ScheduledRuns(database, jobs.enqueue(), telemetry::traceOfRun);
+    BlockedJobs blockedJobs = new BlockedJobs(database, writes);
+    Deliveries deliveries = new Deliveries(database, options.webhooks(), metrics);
+    ScheduledRuns scheduledRuns = new ScheduledRuns(database, jobs.enqueue(), telemetry::traceOfRun);
+
+    gauge(metrics, "agwp.claims.waiting", "Claims that wait for a job", waiters::waiting);
+    gauge(metrics, "agwp.queues.bookmarked", "Queues whose claims begin behind what a held snapshot keeps", bookmarks::queues);
+    gauge(metrics, "agwp.jobs.waited", "Calls that wait for a job to end", jobWaiters::waiting);
+    gauge(metrics, "agwp.leases.waiting", "Acquires that wait for a file lease", leaseWaiters::waiting);
+    gauge(metrics, "agwp.events.waited", "Calls and streams that wait for events", eventWaiters::waiting);
+    gauge(metrics, "agwp.retention.overdue.seconds", "For how long the oldest job should have been removed", endedJobs::overdueSeconds);
+    gauge(metrics, "agwp.retention.failing", "1 while this server cannot cut the audit log, or remove old attestations, leases or integrations",
+        () -> cutLog.isFailing() || oldRecords.isFailing() || archive != null && archive.hangs() ? 1 : 0);
+    gauge(metrics, "agwp.audit.checkpoints.failing", "1 while this server cannot write checkpoints of the audit log to their folder",
+        () -> checkpoints != null && checkpoints.isFailing() ? 1 : 0);
+    FunctionCounter.builder("agwp.log.lines.dropped", LogBuffer.class, ofProcess -> LogBuffer.dropped())
+        .description("Lines of the log that were dropped, since standard error did not take them")
+        .register(metrics);
+
     health = new HealthResource(database);
     List<Object> resources = new ArrayList<>(List.of(
         authentication,
@@ -146,7 +140,7 @@ public final class AgwpServer implements RunningServer {
         new JobChangeResource(database),
         new UnknownFields(contract),
         new ScheduleResource(database, jobs.enqueue()),
-        new LeaseResource(database, leaseWaiters, this::pathsAreFree),
+        new LeaseResource(database, leaseWaiters, repo -> pathsAreFree(leaseWaiters, repo)),
         new IntegrationResource(database, jobs.enqueue()),
         new AuditResource(readAudit),
         new EventResource(database, eventWaiters, jobs.read()),
@@ -161,49 +155,42 @@ public final class AgwpServer implements RunningServer {
     http = HttpListener.start(options.host(), options.port(), options.limits(), options.calls(), options.tls(), options.origins(), contract,
         metrics, resources);
     uri = URI.create((options.tls() == null ? "http://" : "https://") + bracketed(options.host()) + ":" + http.port());
-    startWork(only);
-  }
 
-  private void gauges(PrometheusMeterRegistry metrics, Archive archive) {
-    gauge(metrics, "agwp.claims.waiting", "Claims that wait for a job", waiters::waiting);
-    gauge(metrics, "agwp.queues.bookmarked", "Queues whose claims begin behind what a held snapshot keeps", bookmarks::queues);
-    gauge(metrics, "agwp.jobs.waited", "Calls that wait for a job to end", jobWaiters::waiting);
-    gauge(metrics, "agwp.leases.waiting", "Acquires that wait for a file lease", leaseWaiters::waiting);
-    gauge(metrics, "agwp.events.waited", "Calls and streams that wait for events", eventWaiters::waiting);
-    gauge(metrics, "agwp.retention.overdue.seconds", "For how long the oldest job should have been removed", endedJobs::overdueSeconds);
-    gauge(metrics, "agwp.retention.failing", "1 while this server cannot cut the audit log, or remove old attestations, leases or integrations",
-        () -> cutLog.isFailing() || oldRecords.isFailing() || archive != null && archive.hangs() ? 1 : 0);
-    gauge(metrics, "agwp.audit.checkpoints.failing", "1 while this server cannot write checkpoints of the audit log to their folder",
-        () -> checkpoints != null && checkpoints.isFailing() ? 1 : 0);
-    FunctionCounter.builder("agwp.log.lines.dropped", LogBuffer.class, ofProcess -> LogBuffer.dropped())
-        .description("Lines of the log that were dropped, since standard error did not take them")
-        .register(metrics);
-  }
-
-  private void startWork(OneCaller only) {
+    // The port is bound before any service starts, so a server that cannot listen does no background work.
+    boolean fullServer = only == null;
+    services.onStop(telemetry::close);
+    services.onStop(database::close);
     if (replicas != null) {
-      replicas.start();
-      stalls.start();
+      RepeatedWork stalls = endingStalls();
+      services.add(replicas::start, replicas::close);
+      services.add(stalls::start, stalls::close);
     }
-    limitedQueues.start();
-    sequencer.start();
-    if (only != null) {
-      return;
-    }
-    SetUp.warn(database);
-    dueJobs.start();
-    endedJobs.start();
-    oldRecords.start();
-    cutLog.start();
-    endedCounts.start();
-    scheduledRuns.start();
-    jobChanges.start();
-    blockedJobs.start();
-    deliveries.start();
-    bookmarks.start();
+    // On shutdown, the sequencer seals the events of all services below it, and then the last checkpoint is written.
     if (checkpoints != null) {
-      checkpoints.start();
+      services.add(fullServer, checkpoints::start, checkpoints::close);
     }
+    services.add(sequencer::start, sequencer::close);
+    services.add(fullServer, endedCounts::start, endedCounts::close);
+    services.add(fullServer, cutLog::start, cutLog::close);
+    services.add(fullServer, oldRecords::start, oldRecords::close);
+    services.add(fullServer, endedJobs::start, endedJobs::close);
+    services.add(fullServer, bookmarks::start, bookmarks::close);
+    services.add(limitedQueues::start, limitedQueues::close);
+    services.add(fullServer, () -> SetUp.warn(database), () -> {});
+    services.add(fullServer, dueJobs::start, dueJobs::close);
+    services.add(fullServer, deliveries::start, deliveries::close);
+    services.add(fullServer, blockedJobs::start, blockedJobs::close);
+    services.add(fullServer, jobChanges::start, jobChanges::close);
+    services.add(fullServer, scheduledRuns::start, scheduledRuns::close);
+    services.onStop(health::close);
+    services.onStop(() -> http.stop(STOP_GRACE_MS + LAST_REFUSALS_MS));
+    // Long polls return before the listener stops, because the listener waits for every open request.
+    services.onStop(eventWaiters::close);
+    services.onStop(leaseWaiters::close);
+    services.onStop(jobWaiters::close);
+    services.onStop(waiters::close);
+    services.onStop(() -> http.refuseAllIn(STOP_GRACE_MS));
+    services.start();
   }
 
   /**
@@ -257,7 +244,7 @@ public final class AgwpServer implements RunningServer {
     });
   }
 
-  private ReplicaSignals replicaSignals() {
+  private ReplicaSignals replicaSignals(ClaimWaiters waiters, LeaseWaiters leaseWaiters) {
     return new ReplicaSignals(database,
         List.of(waiters.channel(), LeaseWaiters.channel(leaseWaiters::wake), QueueSignals.channel(waiters::wake)),
         () -> {
@@ -272,7 +259,7 @@ public final class AgwpServer implements RunningServer {
     }
   }
 
-  private void pathsAreFree(String repo) {
+  private void pathsAreFree(LeaseWaiters leaseWaiters, String repo) {
     leaseWaiters.wake(repo);
     tellReplicas(LeaseWaiters.CHANNEL, repo);
   }
@@ -304,34 +291,7 @@ public final class AgwpServer implements RunningServer {
   /** Answers what is in flight, waiting claims with no jobs and waiting acquires with a refusal, then lets go of the database. */
   @Override
   public void close() {
-    http.refuseAllIn(STOP_GRACE_MS);
-    waiters.close();
-    jobWaiters.close();
-    leaseWaiters.close();
-    eventWaiters.close();
-    http.stop(STOP_GRACE_MS + LAST_REFUSALS_MS);
-    health.close();
-    scheduledRuns.close();
-    jobChanges.close();
-    blockedJobs.close();
-    deliveries.close();
-    dueJobs.close();
-    limitedQueues.close();
-    bookmarks.close();
-    endedJobs.close();
-    oldRecords.close();
-    cutLog.close();
-    endedCounts.close();
-    sequencer.close();
-    if (checkpoints != null) {
-      checkpoints.close();
-    }
-    if (replicas != null) {
-      stalls.close();
-      replicas.close();
-    }
-    database.close();
-    telemetry.close();
+    services.stop();
   }
 
   private static String bracketed(String host) {
