@@ -204,33 +204,32 @@
 
 - fault: two calls about one job are written in one statement
   patches:
-    - file: dev/agwp/server/job/write/CoalescedCalls.java
+    - file: dev/agwp/server/job/write/BatchWriter.java
       from: |-
-        first = new Coalescer<>(CALLS_MAX, JobCall::subject, this::written)
+        first = new Coalescer<>(CALLS_MAX, JobCall::subject, this::commit)
       to: |-
-        first = new Coalescer<>(CALLS_MAX, call -> new Object(), this::written)
+        first = new Coalescer<>(CALLS_MAX, call -> new Object(), this::commit)
 
 - fault: an attestation is stored whoever holds the job
   patches:
-    - file: dev/agwp/server/job/write/JobWrites.java
+    - file: dev/agwp/server/job/write/BatchWriter.java
       from: |-
-        completion.evidence() != null && byId.containsKey(completion.call().jobId()))
+        job != null && completion.evidence() != null
       to: |-
-        completion.evidence() != null)
-    - file: dev/agwp/server/job/write/JobWrites.java
+        completion.evidence() != null
+    - file: dev/agwp/server/job/write/BatchWriter.java
       from: |-
-        completion.call().jobId(), byId.get(completion.call().jobId()).attempts(), completion.evidence().stored()))
+        job.attempts(),
       to: |-
-        completion.call().jobId(), byId.containsKey(completion.call().jobId()) ? byId.get(completion.call().jobId()).attempts() : System.nanoTime() % 1000000,
-                    completion.evidence().stored()))
+        job != null ? job.attempts() : System.nanoTime() % 1000000,
 
 - fault: a completion that changed nothing is answered as if it had
   patches:
-    - file: dev/agwp/server/job/HolderCalls.java
+    - file: dev/agwp/server/job/Rejections.java
       from: |-
-        if (found != null && change.hasLeft(found.status(), call)) {
+        if (isRepeated(call, job.status())) {
       to: |-
-        if (found != null && call instanceof Completion) {
+        if (call instanceof Completion) {
 
 - fault: a call is answered before its transaction is over
   patches:
@@ -280,15 +279,15 @@
 
 - fault: a call that was applied is told that nothing was done
   patches:
-    - file: dev/agwp/server/job/write/CoalescedCalls.java
+    - file: dev/agwp/server/job/write/BatchWriter.java
       from: |-
-        dueJobs.announce(batch.settled);
+        return batch.results();
       to: |-
-        dueJobs.announce(batch.settled);
         if (Math.random() < 0.1) {
           ApiException busy = new ApiException(dev.agwp.server.problem.ErrorCode.UNAVAILABLE, "the database is too busy; try again");
-          return calls.stream().map(call -> new Answer(null, busy)).toList();
+          return Collections.nCopies(calls.size(), new Rejected(busy));
         }
+        return batch.results();
 
 - fault: of what is written together one call leaves no event
   patches:

@@ -41,7 +41,7 @@ survivors:
       change: ''
       times: 2
       why: Only a delay under a second is told there, and the next look, within a second, finds the job as well.
-  job.HolderCalls:
+  job.HolderCallExecutor:
     - line: calls.size() > 1 && calls.stream()
       change: boundary
       why: A batch of one call then has a transaction of its own, which costs time and changes no answer.
@@ -52,24 +52,24 @@ survivors:
     - line: '!call.call().token().isGiven());'
       change: with true
       why: A batch with all its tokens then has a transaction of its own, which costs time and changes no answer.
-    - line: .filter(call -> !claimedNext.contains(
+    - line: instanceof RetryAlone && !claimedNext.contains(
       change: with true
       why: The reason is the same. Only a call without a token, by another worker than the one of its request that has claimed the job, is told it in other words.
-    - line: if (applied.next() != null && !applied.repeated()) {
-      change: negated
-      why: It counts where the shared transaction has failed, and a claim is lost after LostCalls has looked. No test brings both about.
-  job.refusal.LostCalls:
-    - line: if (calls.size() < 2) {
+    - line: addClaimedNext(result, claimedNext);
+      change: removed call
+      why: It counts where the shared transaction has failed, and a claim is lost after rejectLostClaims has run. No test brings both about.
+  job.Rejections:
+    - line: if (misses.size() < 2) {
       change: boundary
       why: Two lost claims then take a transaction each, which costs time.
-    - line: refusals.clear();
+    - line: rejected.clear();
       change: removed call
       why: For a transaction that is begun again after it has judged, where a job has changed meanwhile. No test brings that about.
   job.JobWaiters:
     - line: wake(jobId);
       change: JobWaiters::wake
       why: For a job that ended in the moment in which the call began to wait. The look of each second does the same, so it comes that much later.
-  job.refusal.RefusedAttestation:
+  job.RefusedAttestation:
     - line: .find(keyId).revokedAt() != null
       change: with true
       why: With a good key a completion comes here only if its job was claimed again between two statements, a race that no test brings about at will.
@@ -208,7 +208,7 @@ survivors:
     - line: '>= TRIGRAM'
       change: boundary
       why: A text of three characters is then searched without the index.
-  job.write.CoalescedCalls:
+  job.write.BatchWriter:
     - line: first.waiting() + second.waiting()
       change: addition
       why: The gauge is wrong only while calls wait in the second lane, behind 128 that are held up.
@@ -219,7 +219,7 @@ survivors:
     - line: String.valueOf(job.subject())
       change: with ""
       why: Without the order two transactions may deadlock, and one is done again.
-    - line: (Answer) null).toList()
+    - line: nCopies(calls.size(), RETRY_ALONE)
       change: emptyList
       why: The coalescer then finds no answers, and has each call go on alone as well.
   job.write.DeadLetters:

@@ -48,7 +48,7 @@ final class ReplayTest {
   private static final Path ACCEPTED = Path.of("accepted-differences.yaml");
   private static final Patch UNDONE_ONCE = new Patch("dev/agwp/server/storage/Database.java", "Transaction transaction = new",
       "work.apply(new Transaction(session, tables).begun(wait)); session.rollback(true); Transaction transaction = new");
-  private static final Patch EACH_ALONE = new Patch("dev/agwp/server/job/write/CoalescedCalls.java", "BYTES_MAX = 64 * 1024", "BYTES_MAX = -1");
+  private static final Patch EACH_ALONE = new Patch("dev/agwp/server/job/write/BatchWriter.java", "BYTES_MAX = 64 * 1024", "BYTES_MAX = -1");
 
   private static final Map<String, Corpus> CORPORA = new TreeMap<>();
 

@@ -3,7 +3,6 @@ package dev.agwp.server.job;
 import static dev.agwp.server.problem.ErrorCode.FAILED_PRECONDITION;
 
 import dev.agwp.server.caller.Caller;
-import dev.agwp.server.job.refusal.LostClaim;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.write.JobEvents;

@@ -14,10 +14,12 @@ import dev.agwp.server.job.store.JobMapper.UniqueKey;
 import dev.agwp.server.job.store.JobOptions;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.store.NewJob;
-import dev.agwp.server.job.write.CoalescedCalls;
+import dev.agwp.server.job.write.BatchWriter;
 import dev.agwp.server.job.write.DueJobs;
 import dev.agwp.server.job.write.JobEvents;
 import dev.agwp.server.job.write.JobWrites;
+import dev.agwp.server.job.write.WriteResult;
+import dev.agwp.server.job.write.WriteResult.RetryAlone;
 import dev.agwp.server.message.EnqueueJobRequest;
 import dev.agwp.server.message.Job;
 import dev.agwp.server.problem.ApiException;
@@ -46,14 +48,14 @@ public final class EnqueueJob {
   private static final int FOUND_AT_ONCE = 16;
 
   private final Database database;
-  private final CoalescedCalls coalesced;
+  private final BatchWriter writer;
   private final JobWrites writes;
   private final QueueSignals signals;
   private final DueJobs dueJobs;
 
-  public EnqueueJob(Database database, CoalescedCalls coalesced, JobWrites writes, QueueSignals signals, DueJobs dueJobs) {
+  public EnqueueJob(Database database, BatchWriter writer, JobWrites writes, QueueSignals signals, DueJobs dueJobs) {
     this.database = database;
-    this.coalesced = coalesced;
+    this.writer = writer;
     this.writes = writes;
     this.signals = signals;
     this.dueJobs = dueJobs;
@@ -65,8 +67,8 @@ public final class EnqueueJob {
     caller.checkQueue("queue", request.getQueue());
     database.checkRoom();
     NewJob job = newJob(caller, request, "");
-    CoalescedCalls.Answer answer = job.after().isEmpty() ? coalesced.apply(List.of(job)).get(0) : null;
-    Found found = answer == null ? storeAll(List.of(job), place -> "").get(0) : new Found(answer.orThrow().get(0), true);
+    WriteResult result = job.after().isEmpty() ? writer.submit(List.of(job)).get(0) : new RetryAlone();
+    Found found = result instanceof RetryAlone ? storeAll(List.of(job), place -> "").get(0) : new Found(result.jobs().get(0), true);
     announce(List.of(found));
     return new Enqueued(found.row().toMessage(), found.stored());
   }

@@ -1,17 +1,13 @@
 package dev.agwp.server.job;
 
-import static dev.agwp.server.problem.ErrorCode.NOT_FOUND;
-
 import dev.agwp.server.caller.Caller;
-import dev.agwp.server.job.HolderCalls.Applied;
-import dev.agwp.server.job.HolderCalls.Change;
-import dev.agwp.server.job.HolderCalls.Result;
 import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.Failure;
 import dev.agwp.server.job.store.HolderCall;
-import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.write.DueJobs;
+import dev.agwp.server.job.write.WriteResult;
+import dev.agwp.server.job.write.WriteResult.Applied;
 import dev.agwp.server.message.FailJobRequest;
 import dev.agwp.server.message.Job;
 import dev.agwp.server.message.JobFailure;
@@ -26,34 +22,34 @@ public final class FailJob {
   private static final long MS_PER_SECOND = 1_000;
   private static final int PERMILLE_MAX = 1_000;
 
-  private static final Change<Failure> CHANGE = (tx, failures) -> JobMapper.of(tx).fail(failures);
-
-  private final HolderCalls calls;
+  private final HolderCallExecutor executor;
   private final QueueSignals signals;
   private final DueJobs dueJobs;
 
-  FailJob(HolderCalls calls, QueueSignals signals, DueJobs dueJobs) {
-    this.calls = calls;
+  FailJob(HolderCallExecutor executor, QueueSignals signals, DueJobs dueJobs) {
+    this.executor = executor;
     this.signals = signals;
     this.dueJobs = dueJobs;
   }
 
   Job one(Caller caller, String jobId, FailJobRequest request) {
-    Applied applied = calls.apply(caller, failure(caller, jobId, request), NOT_FOUND, CHANGE);
-    announce(applied.job());
-    return applied.toMessage();
+    return ManyCalls.toJob(caller, execute(caller, List.of(failure(caller, jobId, request))).get(0));
   }
 
   JobResults all(Caller caller, List<JobFailure> requests) {
     List<Failure> failures = ManyCalls.of("failures", "failure", requests,
         each -> failure(caller, each.getJobId(), each.getFailure()));
-    List<Result> results = calls.applyAll(caller, failures, NOT_FOUND, CHANGE);
-    results.stream().filter(result -> result.refusal() == null).forEach(result -> announce(result.applied().job()));
-    return ManyCalls.toMessage(results);
+    return ManyCalls.toMessage(caller, execute(caller, failures));
+  }
+
+  private List<WriteResult> execute(Caller caller, List<Failure> failures) {
+    List<WriteResult> results = executor.execute(caller, failures);
+    results.stream().filter(Applied.class::isInstance).forEach(result -> announce(result.jobs().get(0)));
+    return results;
   }
 
   private Failure failure(Caller caller, String jobId, FailJobRequest request) {
-    HolderCall call = calls.of(caller, request.getWorker(), jobId, request.getFencingToken());
+    HolderCall call = executor.newCall(caller, request.getWorker(), jobId, request.getFencingToken());
     return new Failure(
         call,
         request.getReason() == null ? REASON_DEFAULT : request.getReason(),

@@ -3,7 +3,6 @@ package dev.agwp.server.job;
 import static java.util.stream.Collectors.toSet;
 
 import dev.agwp.server.caller.Caller;
-import dev.agwp.server.job.refusal.LostClaim;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobQueueRow;
 import dev.agwp.server.storage.Transaction;

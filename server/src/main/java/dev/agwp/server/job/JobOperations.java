@@ -4,7 +4,7 @@ import dev.agwp.server.attestation.SigningKeys;
 import dev.agwp.server.job.claim.ClaimJob;
 import dev.agwp.server.job.claim.ClaimWaiters;
 import dev.agwp.server.job.search.SearchJobs;
-import dev.agwp.server.job.write.CoalescedCalls;
+import dev.agwp.server.job.write.BatchWriter;
 import dev.agwp.server.job.write.DueJobs;
 import dev.agwp.server.job.write.JobWrites;
 import dev.agwp.server.queue.QueueSignals;
@@ -31,15 +31,16 @@ public record JobOperations(
   public static JobOperations on(
       Database database, JobWrites writes, QueueSignals signals, DueJobs dueJobs, ClaimWaiters waiters, MeterRegistry metrics,
       boolean fencingRequired, boolean compress) {
-    CoalescedCalls coalesced = new CoalescedCalls(database, writes, dueJobs, metrics);
-    HolderCalls calls = new HolderCalls(database, coalesced, writes, dueJobs, fencingRequired);
+    BatchWriter writer = new BatchWriter(database, writes, dueJobs, metrics);
+    Rejections rejections = new Rejections(database);
+    HolderCallExecutor executor = new HolderCallExecutor(database, writer, rejections, fencingRequired);
     return new JobOperations(
-        new EnqueueJob(database, coalesced, writes, signals, dueJobs),
-        new ClaimJob(database, coalesced, writes, dueJobs, waiters),
-        new HeartbeatJob(calls),
-        new CompleteJob(database, calls, new SigningKeys(database), metrics, compress),
-        new FailJob(calls, signals, dueJobs),
-        new ReleaseJob(calls, signals),
+        new EnqueueJob(database, writer, writes, signals, dueJobs),
+        new ClaimJob(database, writer, writes, dueJobs, waiters),
+        new HeartbeatJob(executor),
+        new CompleteJob(database, executor, rejections, new SigningKeys(database), metrics, compress),
+        new FailJob(executor, signals, dueJobs),
+        new ReleaseJob(executor, signals),
         new CancelJob(database, writes),
         new RetryJob(database, writes, signals),
         new ReadJobs(database),

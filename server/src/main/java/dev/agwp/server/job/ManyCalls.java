@@ -2,9 +2,13 @@ package dev.agwp.server.job;
 
 import static dev.agwp.server.problem.ErrorCode.INVALID_ARGUMENT;
 
+import dev.agwp.server.caller.Caller;
 import dev.agwp.server.http.message.Problems;
-import dev.agwp.server.job.HolderCalls.Result;
+import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.store.OfHolder;
+import dev.agwp.server.job.write.WriteResult;
+import dev.agwp.server.job.write.WriteResult.Rejected;
+import dev.agwp.server.message.Job;
 import dev.agwp.server.message.JobResult;
 import dev.agwp.server.message.JobResults;
 import dev.agwp.server.problem.ApiException;
@@ -14,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** The calls of one request for many jobs. */
+/** Converts requests to holder calls, and their results to responses. */
 final class ManyCalls {
   private ManyCalls() {}
 
@@ -43,9 +47,17 @@ final class ManyCalls {
     return calls;
   }
 
-  static JobResults toMessage(List<Result> results) {
-    return new JobResults().results(results.stream().map(result -> result.refusal() == null
-        ? new JobResult().job(result.applied().toMessage())
-        : new JobResult().error(Problems.error(result.refusal()))).toList());
+  static JobResults toMessage(Caller caller, List<WriteResult> results) {
+    return new JobResults().results(results.stream().map(result -> result instanceof Rejected rejected
+        ? new JobResult().error(Problems.error(rejected.error()))
+        : new JobResult().job(toJob(caller, result))).toList());
+  }
+
+  /** Returns the call's job with its {@code next_job}, or throws the call's error. */
+  static Job toJob(Caller caller, WriteResult result) {
+    List<JobRow> jobs = result.jobs();
+    // An earlier delivery may have claimed the next job with another credential of the same principal.
+    boolean hasNext = jobs.size() > 1 && caller.queues().allow(jobs.get(1).queue());
+    return jobs.get(0).toMessage().nextJob(hasNext ? jobs.get(1).toMessage() : null);
   }
 }

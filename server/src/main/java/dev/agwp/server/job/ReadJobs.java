@@ -5,7 +5,6 @@ import static dev.agwp.server.problem.ErrorCode.NOT_FOUND;
 import dev.agwp.server.attestation.AttestationMapper;
 import dev.agwp.server.attestation.StoredAttestation;
 import dev.agwp.server.caller.Caller;
-import dev.agwp.server.job.refusal.LostClaim;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.message.Job;

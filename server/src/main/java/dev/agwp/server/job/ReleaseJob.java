@@ -1,29 +1,27 @@
 package dev.agwp.server.job;
 
-import static dev.agwp.server.problem.ErrorCode.NOT_FOUND;
-
 import dev.agwp.server.caller.Caller;
 import dev.agwp.server.job.store.HolderCall;
-import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.store.Release;
 import dev.agwp.server.message.Job;
 import dev.agwp.server.message.ReleaseJobRequest;
 import dev.agwp.server.queue.QueueSignals;
+import java.util.List;
 
 /** releaseJob: hands a claim back without using up an attempt. */
 public final class ReleaseJob {
-  private final HolderCalls calls;
+  private final HolderCallExecutor executor;
   private final QueueSignals signals;
 
-  ReleaseJob(HolderCalls calls, QueueSignals signals) {
-    this.calls = calls;
+  ReleaseJob(HolderCallExecutor executor, QueueSignals signals) {
+    this.executor = executor;
     this.signals = signals;
   }
 
   Job run(Caller caller, String jobId, ReleaseJobRequest request) {
-    HolderCall call = calls.of(caller, request.getWorker(), jobId, request.getFencingToken());
-    JobRow released = calls.apply(caller, new Release(call), NOT_FOUND, (tx, releases) -> JobMapper.of(tx).release(releases)).job();
+    HolderCall call = executor.newCall(caller, request.getWorker(), jobId, request.getFencingToken());
+    JobRow released = executor.execute(caller, List.of(new Release(call))).get(0).jobs().get(0);
     signals.mayBeClaimable(released.queue());
     return released.toMessage();
   }

@@ -4,7 +4,6 @@ import static dev.agwp.server.problem.ErrorCode.ALREADY_EXISTS;
 import static dev.agwp.server.problem.ErrorCode.FAILED_PRECONDITION;
 
 import dev.agwp.server.caller.Caller;
-import dev.agwp.server.job.refusal.LostClaim;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.write.JobEvents;

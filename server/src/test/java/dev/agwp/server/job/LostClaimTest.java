@@ -3,7 +3,6 @@ package dev.agwp.server.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agwp.server.allowance.AnswerShare;
-import dev.agwp.server.job.refusal.LostClaim;
 import dev.agwp.server.job.store.FencingToken;
 import dev.agwp.server.job.store.Holder;
 import dev.agwp.server.job.store.HolderCall;

@@ -7,9 +7,11 @@ import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.Holder;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
-import dev.agwp.server.job.write.CoalescedCalls;
+import dev.agwp.server.job.write.BatchWriter;
 import dev.agwp.server.job.write.DueJobs;
 import dev.agwp.server.job.write.JobWrites;
+import dev.agwp.server.job.write.WriteResult;
+import dev.agwp.server.job.write.WriteResult.RetryAlone;
 import dev.agwp.server.message.ClaimJobRequest;
 import dev.agwp.server.message.ClaimJobResponse;
 import dev.agwp.server.message.Job;
@@ -27,15 +29,15 @@ public final class ClaimJob {
   private static final int WAIT_SECONDS_DEFAULT = 0;
 
   private final Database database;
-  private final CoalescedCalls coalesced;
+  private final BatchWriter writer;
   private final JobWrites writes;
   private final DueJobs dueJobs;
   private final ClaimWaiters waiters;
   private final RateLimitWakeups wakeups;
 
-  public ClaimJob(Database database, CoalescedCalls coalesced, JobWrites writes, DueJobs dueJobs, ClaimWaiters waiters) {
+  public ClaimJob(Database database, BatchWriter writer, JobWrites writes, DueJobs dueJobs, ClaimWaiters waiters) {
     this.database = database;
-    this.coalesced = coalesced;
+    this.writer = writer;
     this.writes = writes;
     this.dueJobs = dueJobs;
     this.waiters = waiters;
@@ -59,9 +61,10 @@ public final class ClaimJob {
   }
 
   private List<Supplier<List<JobRow>>> tryTogether(List<Claiming> wanted) {
-    List<CoalescedCalls.Answer> answers = coalesced.apply(wanted);
+    List<WriteResult> results = writer.submit(wanted);
     return IntStream.range(0, wanted.size())
-        .<Supplier<List<JobRow>>>mapToObj(i -> answers.get(i) == null ? () -> claimAlone(wanted.get(i)) : answers.get(i)::orThrow).toList();
+        .<Supplier<List<JobRow>>>mapToObj(i -> results.get(i) instanceof RetryAlone ? () -> claimAlone(wanted.get(i)) : results.get(i)::jobs)
+        .toList();
   }
 
   private List<JobRow> claimAlone(Claiming wanted) {

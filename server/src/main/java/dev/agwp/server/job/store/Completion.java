@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.agwp.server.attestation.Evidence;
 import dev.agwp.server.attestation.EvidenceFault;
 import dev.agwp.server.problem.ApiException;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -72,6 +73,15 @@ public record Completion(
   /** What is wrong with the evidence. @param job that this has ended */
   public Set<EvidenceFault> faults(JobRow job) {
     return evidence == null ? Set.of() : evidence.faults(job.subjectDigest(), job.attempts());
+  }
+
+  /** Whether an earlier delivery of this completion finished the job. */
+  public boolean isStoredIn(JobStatus job) {
+    return job.state().equals("succeeded")
+        && call.token().isOf(job)
+        && call.holder().name().equals(job.claimedBy())
+        && outcome.equals(job.outcome())
+        && Objects.equals(attestationDigest(), job.attestationDigest());
   }
 
   @Override

@@ -4,6 +4,10 @@ package dev.agwp.server.job.store;
 public sealed interface OfHolder extends JobCall permits Heartbeat, Completion, Failure, Release {
   HolderCall call();
 
+  default String jobId() {
+    return call().jobId();
+  }
+
   /** What its holder claims in the same transaction, once this call is applied; null for nothing. */
   default Claiming next() {
     return null;
@@ -11,6 +15,6 @@ public sealed interface OfHolder extends JobCall permits Heartbeat, Completion, 
 
   @Override
   default Object subject() {
-    return call().jobId();
+    return jobId();
   }
 }

@@ -3,11 +3,9 @@ package dev.agwp.server.job.write;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
-import dev.agwp.server.attestation.AttestationMapper;
 import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.job.bookmark.Bookmarks;
 import dev.agwp.server.job.store.Claiming;
-import dev.agwp.server.job.store.Completion;
 import dev.agwp.server.job.store.JobCall;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
@@ -58,7 +56,7 @@ public final class JobWrites {
   }
 
   /** As {@link #changed}, of calls that changed the job they are about. @param jobs by id */
-  public void applied(Transaction tx, List<? extends OfHolder> calls, Map<String, JobRow> jobs) {
+  void applied(Transaction tx, List<? extends OfHolder> calls, Map<String, JobRow> jobs) {
     calls.stream().map(OfHolder::call).forEach(call -> call.answer().need(call.jobId(), jobs.get(call.jobId()).bytes()));
     meterOnceStored(tx, calls, call -> meters.applied(call, jobs.get(call.call().jobId())));
     changed(tx, calls.stream().map(call -> JobEvents.applied(call, jobs.get(call.call().jobId()))).toList());
@@ -265,21 +263,5 @@ public final class JobWrites {
   /** As {@link JobMapper#millisUntilDue}. */
   Long millisUntilDue(Transaction tx) {
     return JobMapper.of(tx).millisUntilDue(bookmarks.dueAtMin());
-  }
-
-  /** The jobs that were ended, each with its attestation; see {@link JobMapper#complete}. */
-  public static List<JobRow> complete(Transaction tx, List<Completion> completions) {
-    List<JobRow> ended = JobMapper.of(tx).complete(completions);
-    Map<String, JobRow> byId = JobRow.byId(ended);
-    List<AttestationMapper.OfClaim> attestations = completions.stream()
-        .filter(completion -> completion.evidence() != null && byId.containsKey(completion.call().jobId()))
-        .map(completion -> new AttestationMapper.OfClaim(
-            completion.call().jobId(), byId.get(completion.call().jobId()).attempts(), completion.evidence().stored()))
-        .toList();
-    if (!attestations.isEmpty()) {
-      AttestationMapper.of(tx).store(new AttestationMapper.OfClaims(attestations));
-      EvidenceFaults.count(tx, completions, byId);
-    }
-    return ended;
   }
 }

@@ -1,4 +1,4 @@
-package dev.agwp.server.job.refusal;
+package dev.agwp.server.job;
 
 import static dev.agwp.server.problem.ErrorCode.FAILED_PRECONDITION;
 import static dev.agwp.server.problem.ErrorCode.NOT_FOUND;
@@ -21,19 +21,16 @@ import dev.agwp.server.queue.QueueMapper;
 import dev.agwp.server.storage.Transaction;
 
 /** Says why a call of a holder changed no row. */
-public final class LostClaim {
+final class LostClaim {
   private LostClaim() {}
 
   /**
    * Null when the caller holds the job by this very call, so that its claim is not why.
    *
-   * @param job as it stands; null when there is none
-   * @param code what the contract says a lost claim is for this operation; an unknown job is always not_found
+   * @param job as it stands
+   * @param code what the contract says a lost claim is for this operation
    */
-  public static ApiException explain(Transaction tx, HolderCall call, JobRow job, ErrorCode code) {
-    if (job == null) {
-      return unknown(tx, call.jobId());
-    }
+  static ApiException explain(Transaction tx, HolderCall call, JobRow job, ErrorCode code) {
     ApiException lost = of(call, job.status(), code);
     if (lost != null || call.token().isGiven()) {
       return lost;
@@ -66,7 +63,7 @@ public final class LostClaim {
   }
 
   /** Nothing is why any more: the job was somebody else's when the call came, and is the caller's now. */
-  public static ApiException justClaimedAgain(HolderCall call, ErrorCode code) {
+  static ApiException justClaimedAgain(HolderCall call, ErrorCode code) {
     return lost(call, code, NOT_HOLDER, "it was just claimed again");
   }
 
@@ -81,14 +78,14 @@ public final class LostClaim {
   }
 
   /** Of a job that there is none of, or that is hidden from the caller. */
-  public static ApiException unknown(Transaction tx, String jobId) {
+  static ApiException unknown(Transaction tx, String jobId) {
     return Removed.JOB.isAsOld(tx, jobId)
         ? new ApiException(NOT_FOUND, "job " + jobId + " is no longer kept: retention deletes finished jobs of this age").because(REMOVED)
         : new ApiException(NOT_FOUND, "no job has the id " + jobId).because(UNKNOWN_JOB);
   }
 
   /** Which of the two ends a job that is neither queued nor claimed has come to. */
-  public static Reason ended(String state) {
+  static Reason ended(String state) {
     return state.equals("cancelled") ? JOB_CANCELLED : JOB_ENDED;
   }
 }

@@ -1,4 +1,4 @@
-package dev.agwp.server.job.refusal;
+package dev.agwp.server.job;
 
 import static dev.agwp.server.problem.ErrorCode.FAILED_PRECONDITION;
 import static dev.agwp.server.problem.Reason.ATTESTATION_INVALID;
@@ -23,25 +23,25 @@ import java.util.List;
 import java.util.Set;
 
 /** Says what a queue that requires attestations has against a completion: what its evidence is or is about, or is not (ADR-0019). */
-public final class RefusedAttestation {
+final class RefusedAttestation {
   private static final String NONE = "none";
 
   private RefusedAttestation() {}
 
   /** What the queue has against the evidence, whoever holds the job; null for nothing. */
-  public static ApiException objection(Transaction tx, Completion completion, String queue) {
+  static ApiException objection(Transaction tx, Completion completion, String queue) {
     return completion.objection() == null || policy(tx, queue).equals(NONE) ? null : completion.objection();
   }
 
   /** The first completion that the caller's queue has something against, unless it has won before; null for none. */
-  public static Completion first(Transaction tx, Caller caller, List<Completion> completions, Grounds<Completion> grounds) {
+  static Completion first(Transaction tx, Caller caller, List<Completion> completions) {
     List<String> jobIds = completions.stream().map(each -> each.call().jobId()).toList();
     Set<String> requiring = JobMapper.of(tx).queuesOf(jobIds.toArray(String[]::new)).stream()
         .filter(job -> caller.queues().allow(job.queue()) && !policy(tx, job.queue()).equals(NONE))
         .map(JobQueueRow::jobId).collect(toSet());
     return completions.stream()
         .filter(each -> requiring.contains(each.call().jobId()))
-        .filter(each -> !grounds.hasLeft(JobMapper.of(tx).find(each.call().jobId()).status(), each))
+        .filter(each -> !each.isStoredIn(JobMapper.of(tx).find(each.jobId()).status()))
         .findFirst().orElse(null);
   }
 
@@ -50,7 +50,7 @@ public final class RefusedAttestation {
   }
 
   /** Null when the attestation is not why. @param job as it stands */
-  public static ApiException explain(Transaction tx, Completion completion, JobRow job) {
+  static ApiException explain(Transaction tx, Completion completion, JobRow job) {
     String policy = policy(tx, job.queue());
     if (policy.equals(NONE)) {
       return null;

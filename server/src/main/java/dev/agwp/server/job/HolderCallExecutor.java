@@ -1,0 +1,108 @@
+package dev.agwp.server.job;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.agwp.server.allowance.AnswerShare;
+import dev.agwp.server.caller.Caller;
+import dev.agwp.server.job.store.FencingToken;
+import dev.agwp.server.job.store.Holder;
+import dev.agwp.server.job.store.HolderCall;
+import dev.agwp.server.job.store.OfHolder;
+import dev.agwp.server.job.write.BatchWriter;
+import dev.agwp.server.job.write.WriteResult;
+import dev.agwp.server.job.write.WriteResult.Applied;
+import dev.agwp.server.job.write.WriteResult.Rejected;
+import dev.agwp.server.job.write.WriteResult.RetryAlone;
+import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.storage.Database;
+import dev.agwp.server.storage.UniqueViolation;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The write path of heartbeat, complete, fail and release: write the calls in a batch, reject the lost claims, and retry the rest alone. */
+final class HolderCallExecutor {
+  private final Database database;
+  private final BatchWriter writer;
+  private final Rejections rejections;
+  private final boolean fencingRequired;
+
+  HolderCallExecutor(Database database, BatchWriter writer, Rejections rejections, boolean fencingRequired) {
+    this.database = database;
+    this.writer = writer;
+    this.rejections = rejections;
+    this.fencingRequired = fencingRequired;
+  }
+
+  HolderCall newCall(Caller caller, String worker, String jobId, Long fencingToken) {
+    return new HolderCall(jobId, Holder.of(caller, worker), FencingToken.of(fencingToken, fencingRequired), caller.requestId(), AnswerShare.ofCall());
+  }
+
+  /**
+   * Returns one result per call, in order, and never {@link RetryAlone}. A rejected call does not affect the others.
+   *
+   * @param calls the calls of one request, each for a different job
+   */
+  List<WriteResult> execute(Caller caller, List<? extends OfHolder> calls) {
+    Set<String> hidden = caller.queues().areAll() ? Set.of()
+        : database.read(tx -> HiddenJobs.among(tx, caller, calls.stream().map(OfHolder::jobId).toList()));
+    Map<String, WriteResult> byJobId = write(calls.stream().filter(call -> !hidden.contains(call.jobId())).toList());
+    Set<String> claimedNext = new HashSet<>();
+    byJobId.values().forEach(result -> addClaimedNext(result, claimedNext));
+
+    byJobId.putAll(rejections.rejectLostClaims(
+        calls.stream().filter(call -> byJobId.get(call.jobId()) instanceof RetryAlone && !claimedNext.contains(call.jobId())).toList()));
+
+    List<WriteResult> results = new ArrayList<>();
+    for (OfHolder call : calls) {
+      WriteResult result = hidden.contains(call.jobId()) ? rejections.rejectHidden(call) : requireNonNull(byJobId.get(call.jobId()));
+      if (result instanceof RetryAlone) {
+        result = retryAlone(call, claimedNext);
+        addClaimedNext(result, claimedNext);
+      }
+      results.add(result);
+    }
+    return results;
+  }
+
+  private Map<String, WriteResult> write(List<? extends OfHolder> calls) {
+    // A call without a token would match a claim that another call of this request makes. In a single batch, all claims come last.
+    boolean needsSingleBatch = calls.size() > 1 && calls.stream().anyMatch(call -> call.next() != null)
+        && calls.stream().anyMatch(call -> !call.call().token().isGiven());
+    Iterator<WriteResult> results = (needsSingleBatch ? writer.commit(calls) : writer.submit(calls)).iterator();
+    Map<String, WriteResult> byJobId = new HashMap<>();
+    calls.forEach(call -> byJobId.put(call.jobId(), results.next()));
+    return byJobId;
+  }
+
+  private static void addClaimedNext(WriteResult result, Set<String> jobIds) {
+    if (result instanceof Applied && result.jobs().size() > 1) {
+      jobIds.add(result.jobs().get(1).jobId());
+    }
+  }
+
+  private WriteResult retryAlone(OfHolder call, Set<String> claimedNext) {
+    try {
+      boolean predatesClaim = !call.call().token().isGiven() && claimedNext.contains(call.jobId());
+      return predatesClaim ? rejections.rejectReclaimed(call) : commitAlone(call);
+    } catch (ApiException error) {
+      return new Rejected(error);
+    }
+  }
+
+  private WriteResult commitAlone(OfHolder call) {
+    try {
+      return writer.commitAlone(call, tx -> Rejections.explainMiss(tx, call));
+    } catch (UniqueViolation duplicateClaim) {
+      if (call.next() == null) {
+        throw duplicateClaim;
+      }
+      // Another delivery of the same claim_next committed first. The second attempt finds its job.
+      return writer.commitAlone(call, tx -> Rejections.explainMiss(tx, call));
+    }
+  }
+}

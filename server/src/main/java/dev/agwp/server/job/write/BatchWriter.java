@@ -1,0 +1,200 @@
+package dev.agwp.server.job.write;
+
+import static java.util.Comparator.comparing;
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import dev.agwp.server.attestation.AttestationMapper;
+import dev.agwp.server.job.store.Claiming;
+import dev.agwp.server.job.store.Completion;
+import dev.agwp.server.job.store.Failure;
+import dev.agwp.server.job.store.Heartbeat;
+import dev.agwp.server.job.store.JobCall;
+import dev.agwp.server.job.store.JobMapper;
+import dev.agwp.server.job.store.JobRow;
+import dev.agwp.server.job.store.NewJob;
+import dev.agwp.server.job.store.OfHolder;
+import dev.agwp.server.job.store.Release;
+import dev.agwp.server.job.store.SettledJob;
+import dev.agwp.server.job.write.WriteResult.Applied;
+import dev.agwp.server.job.write.WriteResult.Rejected;
+import dev.agwp.server.job.write.WriteResult.RetryAlone;
+import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.storage.Database;
+import dev.agwp.server.storage.Transaction;
+import dev.agwp.server.storage.UniqueViolation;
+import dev.agwp.server.storage.coalescing.Coalescer;
+import io.micrometer.core.instrument.DistributionSummary;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.ibatis.exceptions.PersistenceException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Group commit: writes concurrent calls in one transaction, with one statement per kind of call (ADR-0015).
+ *
+ * <p>A call that changes no row is {@link RetryAlone}. So is every call of a batch that fails on a constraint or a lock.
+ */
+public final class BatchWriter {
+  private static final Logger LOG = LoggerFactory.getLogger(BatchWriter.class);
+  private static final WriteResult RETRY_ALONE = new RetryAlone();
+  private static final int CALLS_MAX = 128;
+  /** Below this many calls in the first lane, a second lane only makes batches smaller (ADR-0046). */
+  private static final int BACKLOG = 64;
+  /** Larger calls are written alone, so that they delay no other call. */
+  private static final int BYTES_MAX = 64 * 1024;
+
+  private final Database database;
+  private final JobWrites writes;
+  private final DueJobs dueJobs;
+  private final DistributionSummary batchSize;
+  private final Coalescer<JobCall, WriteResult> first = new Coalescer<>(CALLS_MAX, JobCall::subject, this::commit);
+  private final Coalescer<JobCall, WriteResult> second = new Coalescer<>(CALLS_MAX, JobCall::subject, this::commit);
+
+  public BatchWriter(Database database, JobWrites writes, DueJobs dueJobs, MeterRegistry metrics) {
+    this.database = database;
+    this.writes = writes;
+    this.dueJobs = dueJobs;
+    Gauge.builder("agwp.calls.waiting", () -> first.waiting() + second.waiting())
+        .description("Calls that wait to be written")
+        .register(metrics);
+    Gauge.builder("agwp.calls.in.work", () -> first.inWork() + second.inWork())
+        .description("Calls that are being written")
+        .register(metrics);
+    batchSize = DistributionSummary.builder("agwp.calls.together")
+        .description("Calls that were written in one transaction")
+        .register(metrics);
+  }
+
+  /** Adds calls with distinct subjects to the next shared batches, and returns their results in order. */
+  public List<WriteResult> submit(List<? extends JobCall> calls) {
+    List<JobCall> small = calls.stream().filter(call -> call.bytes() <= BYTES_MAX).map(JobCall.class::cast).toList();
+    Iterator<WriteResult> results = lane().apply(small).iterator();
+    return calls.stream().map(call -> call.bytes() <= BYTES_MAX ? requireNonNullElse(results.next(), RETRY_ALONE) : RETRY_ALONE).toList();
+  }
+
+  /** SQLite has a single writer, so only PostgreSQL uses the second lane. */
+  private Coalescer<JobCall, WriteResult> lane() {
+    int inFirst = first.waiting() + first.inWork();
+    return database.hasReplicas() && inFirst >= BACKLOG && second.waiting() + second.inWork() < inFirst ? second : first;
+  }
+
+  /** Writes exactly these calls as one batch, whatever their size, and returns their results in order. */
+  public List<WriteResult> commit(List<? extends JobCall> calls) {
+    AtomicBoolean writing = new AtomicBoolean();
+    Batch batch;
+    try {
+      batch = database.inSharedTransaction(tx -> {
+        writing.set(true);
+        Batch written = write(tx, calls);
+        writing.set(false);
+        return written;
+      });
+    } catch (ApiException unavailable) {
+      // A failed write was rolled back, and one call may have caused it. A failure to connect or commit applies to every call.
+      return Collections.nCopies(calls.size(), writing.get() ? RETRY_ALONE : new Rejected(unavailable));
+    } catch (PersistenceException | UniqueViolation failed) {
+      LOG.debug("{} calls are applied alone: {}", calls.size(), failed.getMessage());
+      return Collections.nCopies(calls.size(), RETRY_ALONE);
+    }
+    batchSize.record(calls.size());
+    dueJobs.announce(batch.settled());
+    return batch.results();
+  }
+
+  /**
+   * Writes a batch of one, waiting for the job's row lock where a shared batch would skip the job.
+   *
+   * @param onMiss decides the result, in the same transaction, if the call changes no row
+   */
+  public WriteResult commitAlone(OfHolder call, Function<Transaction, WriteResult> onMiss) {
+    Batch batch = database.inTransaction(tx -> {
+      JobMapper.of(tx).awaitHeld(call.jobId(), call.call().holder().name());
+      Batch written = write(tx, List.of(call));
+      return written.results().get(0) instanceof Applied ? written : new Batch(List.of(onMiss.apply(tx)), List.of());
+    });
+    dueJobs.announce(batch.settled());
+    return batch.results().get(0);
+  }
+
+  /** One result per call, and the due jobs that the batch's claims settled. */
+  private record Batch(List<WriteResult> results, List<SettledJob> settled) {}
+
+  private Batch write(Transaction tx, List<? extends JobCall> calls) {
+    IdentityHashMap<JobCall, List<JobRow>> jobs = new IdentityHashMap<>();
+    JobMapper mapper = JobMapper.of(tx);
+    update(tx, only(Completion.class, calls), completions -> complete(tx, completions), jobs);
+    update(tx, only(Failure.class, calls), mapper::fail, jobs);
+    update(tx, only(Release.class, calls), mapper::release, jobs);
+    update(tx, only(Heartbeat.class, calls), mapper::heartbeat, jobs);
+    // Sorted, so that transactions that insert the same unique keys cannot deadlock.
+    List<NewJob> newJobs = only(NewJob.class, calls).stream().sorted(comparing(job -> String.valueOf(job.subject()))).toList();
+    if (!newJobs.isEmpty()) {
+      writes.enqueue(tx, newJobs).forEach((job, row) -> jobs.put(job, List.of(row)));
+    }
+    // Claims come last, so that they see the jobs that this batch made claimable.
+    List<SettledJob> settled = claim(tx, calls, jobs);
+    return new Batch(calls.stream().map(call -> jobs.containsKey(call) ? new Applied(jobs.get(call)) : RETRY_ALONE).toList(), settled);
+  }
+
+  private <C extends OfHolder> void update(
+      Transaction tx, List<C> calls, Function<List<C>, List<JobRow>> statement, IdentityHashMap<JobCall, List<JobRow>> jobs) {
+    if (calls.isEmpty()) {
+      return;
+    }
+    Map<String, JobRow> changed = JobRow.byId(statement.apply(calls));
+    List<C> applied = calls.stream().filter(call -> changed.containsKey(call.jobId())).toList();
+    applied.forEach(call -> jobs.put(call, List.of(changed.get(call.jobId()))));
+    writes.applied(tx, applied, changed);
+    UnfencedCounts.count(tx, applied.stream().map(OfHolder::call).toList(), call -> requireNonNull(changed.get(call.jobId())).queue());
+  }
+
+  /** Stores attestations only for the rows that the UPDATE changed, so a stale holder leaves none (ADR-0012). */
+  private static List<JobRow> complete(Transaction tx, List<Completion> completions) {
+    List<JobRow> finished = JobMapper.of(tx).complete(completions);
+    Map<String, JobRow> byId = JobRow.byId(finished);
+    List<AttestationMapper.OfClaim> attestations = new ArrayList<>();
+    for (Completion completion : completions) {
+      JobRow job = byId.get(completion.jobId());
+      if (job != null && completion.evidence() != null) {
+        attestations.add(new AttestationMapper.OfClaim(completion.jobId(), job.attempts(), completion.evidence().stored()));
+      }
+    }
+    if (!attestations.isEmpty()) {
+      AttestationMapper.of(tx).store(new AttestationMapper.OfClaims(attestations));
+      EvidenceFaults.count(tx, completions, byId);
+    }
+    return finished;
+  }
+
+  /** Runs the batch's claims, and the {@code claim_next} of each applied holder call. */
+  private List<SettledJob> claim(Transaction tx, List<? extends JobCall> calls, IdentityHashMap<JobCall, List<JobRow>> jobs) {
+    List<OfHolder> withNext = only(OfHolder.class, calls).stream().filter(call -> call.next() != null && jobs.containsKey(call)).toList();
+    List<Claiming> claims = concat(only(Claiming.class, calls), withNext.stream().map(OfHolder::next).toList());
+    if (claims.isEmpty()) {
+      return List.of();
+    }
+    JobWrites.Claimed claimed = writes.claim(tx, claims);
+    claimed.jobs().forEach(jobs::put);
+    withNext.forEach(call -> jobs.merge(call, jobs.get(call.next()), BatchWriter::concat));
+    return claimed.settled();
+  }
+
+  private static <T> List<T> concat(List<T> head, List<T> tail) {
+    return Stream.concat(head.stream(), tail.stream()).toList();
+  }
+
+  private static <C extends JobCall> List<C> only(Class<C> kind, List<? extends JobCall> calls) {
+    return calls.stream().filter(kind::isInstance).map(kind::cast).toList();
+  }
+}
