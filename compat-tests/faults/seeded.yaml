@@ -4,14 +4,14 @@
 
 - fault: a stale token is not looked at
   patches:
-    - file: dev/agwp/server/job/store/JobMapper.xml
+    - file: dev/agwp/server/job/store/HolderMapper.xml
       from: |2
                 and attempts = coalesce(cast(value->>'attempts' as bigint), attempts)
       to: ''
 
 - fault: whoever knows the token holds the job
   patches:
-    - file: dev/agwp/server/job/store/JobMapper.xml
+    - file: dev/agwp/server/job/store/HolderMapper.xml
       from: |2-
                 and claimed_by = value->>'holder'
                 and attempts
@@ -20,7 +20,7 @@
 
 - fault: a job that has ended can be ended again by its last holder
   patches:
-    - file: dev/agwp/server/job/store/JobMapper.xml
+    - file: dev/agwp/server/job/store/HolderMapper.xml
       from: |2-
                 and state = 'claimed'
                 and claimed_by = value->>'holder'
@@ -29,7 +29,7 @@
 
 - fault: no token is as good as one where one is required
   patches:
-    - file: dev/agwp/server/job/store/JobMapper.xml
+    - file: dev/agwp/server/job/store/HolderMapper.xml
       from: |2-
                      or not cast(value->>'required' as boolean)
                         and not exists (select 1 from queue where name = job.queue and require_fencing))
@@ -49,7 +49,7 @@
 
 - fault: a claim that is handed back hands its number back
   patches:
-    - file: dev/agwp/server/job/store/JobMapper.xml
+    - file: dev/agwp/server/job/store/HolderMapper.xml
       from: |2-
                    attempts_used = attempts_used - 1,
                    claimed_by = null,
@@ -68,7 +68,7 @@
 
 - fault: an attempt that was handed back counts
   patches:
-    - file: dev/agwp/server/job/store/JobMapper.xml
+    - file: dev/agwp/server/job/store/HolderMapper.xml
       from: |2-
                    attempts_used = attempts_used - 1,
                    claimed_by = null,
@@ -85,17 +85,17 @@
 
 - fault: a job is taken from its holder before the lease is over
   patches:
-    - file: dev/agwp/server/job/store/JobMapper.xml
+    - file: dev/agwp/server/job/store/DueJobMapper.xml
       from: |-
         lease_expires_at &lt;= now_ms
       to: |-
         lease_expires_at &lt;= now_ms + 400
-    - file: dev/agwp/server/job/store/JobMapper.xml
+    - file: dev/agwp/server/job/store/DueJobMapper.xml
       from: |-
         where due_at between #{dueAtMin} and (select now_ms from clock)
       to: |-
         where due_at between #{dueAtMin} and (select now_ms from clock) + 400
-    - file: dev/agwp/server/job/store/JobMapper.xml
+    - file: dev/agwp/server/job/store/ClaimMapper.xml
       from: |-
         lease_expires_at &lt;= (select now_ms from clock)
       to: |-
@@ -107,13 +107,12 @@
   patches:
     - file: dev/agwp/server/job/store/JobMapper.xml
       from: |2-
-        end as payload, <include refid="after_payload"/>
+        end as payload,
+            priority, attempts, max_attempts, claimed_by, lease_expires_at,
       to: |2-
-        end as payload, priority, attempts, max_attempts, claimed_by, now_ms + lease_ms as lease_expires_at, run_at, created_at,
-            updated_at, finished_at, outcome, summary, result, error_reason, error_message, error_at, progress, status_message,
-            unique_key, subject_digest, attestation_digest, log_url, claim_request_id, claim_position, attestation_key_id,
-            concurrency_key, traceparent, claimed_at, measured_ms, labels, options
-    - file: dev/agwp/server/job/store/JobMapper.xml
+        end as payload,
+            priority, attempts, max_attempts, claimed_by, now_ms + lease_ms as lease_expires_at,
+    - file: dev/agwp/server/job/store/HolderMapper.xml
       from: |2-
                    lease_expires_at = now_ms + lease_ms,
       to: |2-
@@ -121,12 +120,12 @@
 
 - fault: a failed job comes back before its delay is over
   patches:
-    - file: dev/agwp/server/job/store/JobMapper.xml
+    - file: dev/agwp/server/job/store/HolderMapper.xml
       from: |-
         not dies and delay_ms = 0 and
       to: |-
         not dies and
-    - file: dev/agwp/server/job/store/JobMapper.xml
+    - file: dev/agwp/server/job/store/ClaimMapper.xml
       from: |-
         (state = 'queued' and run_at &lt;= (select now_ms from clock)
       to: |-
@@ -134,7 +133,7 @@
 
 - fault: a job is tried more often than it may be
   patches:
-    - file: dev/agwp/server/job/store/JobMapper.xml
+    - file: dev/agwp/server/job/store/HolderMapper.xml
       from: |-
         or attempts_used &gt;= max_attempts)
       to: |-
@@ -142,7 +141,7 @@
 
 - fault: a terminal failure is tried again
   patches:
-    - file: dev/agwp/server/job/store/JobMapper.xml
+    - file: dev/agwp/server/job/store/HolderMapper.xml
       from: |-
         (terminal or
       to: |-
@@ -177,7 +176,7 @@
       to: |-
         set state = 'cancelled',
                    claimable = true,
-    - file: dev/agwp/server/job/store/JobMapper.xml
+    - file: dev/agwp/server/job/store/ClaimMapper.xml
       from: |-
         (state = 'queued' and run_at &lt;=
       to: |-

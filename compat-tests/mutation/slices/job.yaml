@@ -150,7 +150,7 @@ survivors:
     - line: given.contains(request(
       change: with true
       why: Claims that were given nothing elsewhere then try too, which costs statements and changes no answer.
-    - line: session.getMapper(JobMapper.class).listen()
+    - line: session.getMapper(ClaimMapper.class).listen()
       change: with 0
       why: Nobody reads that number.
     - line: all.remove(waiter) && all.isEmpty()

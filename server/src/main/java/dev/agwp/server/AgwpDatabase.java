@@ -9,7 +9,12 @@ import dev.agwp.server.audit.AuditMapper;
 import dev.agwp.server.job.bookmark.BookmarkMapper;
 import dev.agwp.server.job.bulk.JobChangeMapper;
 import dev.agwp.server.job.graph.DependencyMapper;
+import dev.agwp.server.job.store.ClaimMapper;
+import dev.agwp.server.job.store.DueJobMapper;
+import dev.agwp.server.job.store.HolderMapper;
 import dev.agwp.server.job.store.JobMapper;
+import dev.agwp.server.job.store.RestoreMapper;
+import dev.agwp.server.job.store.SearchMapper;
 import dev.agwp.server.job.write.SettledPortion;
 import dev.agwp.server.lease.LeaseMapper;
 import dev.agwp.server.lease.integration.IntegrationMapper;
@@ -52,7 +57,8 @@ public final class AgwpDatabase {
   private static Tables tables() {
     KnownQueues knownQueues = new KnownQueues(System::nanoTime);
     return new Tables(
-        List.of(JobMapper.class, QueueMapper.class, AttestationMapper.class, KeyMapper.class, TokenMapper.class, AuditMapper.class,
+        List.of(JobMapper.class, ClaimMapper.class, HolderMapper.class, DueJobMapper.class, SearchMapper.class, RestoreMapper.class,
+            QueueMapper.class, AttestationMapper.class, KeyMapper.class, TokenMapper.class, AuditMapper.class,
             LeaseMapper.class, IntegrationMapper.class, RemovedMapper.class, RetentionMapper.class, DatabaseMapper.class, ScheduleMapper.class,
             JobChangeMapper.class, DependencyMapper.class, WebhookMapper.class, BookmarkMapper.class),
         Map.of(NewQueues.class, () -> new NewQueues(knownQueues), AfterCommit.class, AfterCommit::new, AuditLog.class, AuditLog::new,

@@ -117,7 +117,7 @@ final class FaultsTest {
   @Test
   void a_server_that_takes_the_heartbeat_of_a_worker_whose_job_a_rival_has_is_told(@TempDir Path folder)
       throws IOException, InterruptedException {
-    PatchedServer.Patch anybodyHolds = new PatchedServer.Patch("dev/agwp/server/job/store/JobMapper.xml",
+    PatchedServer.Patch anybodyHolds = new PatchedServer.Patch("dev/agwp/server/job/store/HolderMapper.xml",
         "and claimed_by = value->>'holder'\n        and attempts = coalesce(cast(value->>'attempts' as bigint), attempts)", "");
 
     FaultRun.Result run = overtake(ServerProcess.program(PatchedServer.jar(List.of(anybodyHolds), folder)));

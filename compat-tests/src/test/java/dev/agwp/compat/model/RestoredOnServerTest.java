@@ -106,8 +106,8 @@ final class RestoredOnServerTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', value = {
-      "job/store/JobMapper.xml | then attempts + #{by} | then attempts | restore -> applied]]",
-      "job/store/JobMapper.xml | = 'claimed' then 'queued' else state end | = 'claimed' then state else state end | restore -> applied]]",
+      "job/store/RestoreMapper.xml | then attempts + #{by} | then attempts | restore -> applied]]",
+      "job/store/RestoreMapper.xml | = 'claimed' then 'queued' else state end | = 'claimed' then state else state end | restore -> applied]]",
       "lease/LeaseMapper.xml | last_token + #{by} | last_token | -> given]]"})
   void a_restore_that_leaves_a_part_undone_is_found_out(String mapper, String from, String to, String told) {
     try (Backstage broken = new Backstage(PatchedServer.jar(List.of(new Patch("dev/agwp/server/" + mapper, from, to)), folder))) {

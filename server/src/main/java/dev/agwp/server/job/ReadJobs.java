@@ -5,6 +5,7 @@ import static dev.agwp.server.problem.ErrorCode.NOT_FOUND;
 import dev.agwp.server.attestation.AttestationMapper;
 import dev.agwp.server.attestation.StoredAttestation;
 import dev.agwp.server.caller.Caller;
+import dev.agwp.server.job.store.ClaimMapper;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.message.Job;
@@ -33,7 +34,7 @@ public final class ReadJobs {
         throw LostClaim.unknown(tx, jobId);
       }
       found.accept(job);
-      return job.toMessage().waitingFor(job.isQueued() ? JobMapper.of(tx).waitingFor(jobId) : null);
+      return job.toMessage().waitingFor(job.isQueued() ? ClaimMapper.of(tx).waitingFor(jobId) : null);
     });
   }
 

@@ -8,7 +8,9 @@ import static java.util.stream.Collectors.toMap;
 
 import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.audit.AuditMapper;
+import dev.agwp.server.job.store.ClaimMapper;
 import dev.agwp.server.job.store.Completion;
+import dev.agwp.server.job.store.HolderMapper;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.store.JobStatus;
@@ -46,7 +48,7 @@ final class Rejections {
     }
     if (isRepeated(call, job.status())) {
       call.call().answer().need(job.jobId(), job.bytes());
-      List<JobRow> next = call.next() == null ? List.of() : JobMapper.of(tx).findClaimed(List.of(call.next()));
+      List<JobRow> next = call.next() == null ? List.of() : ClaimMapper.of(tx).findClaimed(List.of(call.next()));
       return new Repeated(next.isEmpty() ? List.of(job) : List.of(job, next.get(0)));
     }
     ApiException error = invalidAttestation(tx, call, job.queue());
@@ -87,7 +89,7 @@ final class Rejections {
     // The transaction can run twice.
     rejected.clear();
     Map<String, JobStatus> jobs =
-        JobMapper.of(tx).statuses(misses.stream().map(OfHolder::call).toList()).stream().collect(toMap(JobStatus::jobId, job -> job));
+        HolderMapper.of(tx).statuses(misses.stream().map(OfHolder::call).toList()).stream().collect(toMap(JobStatus::jobId, job -> job));
     List<LongFunction<Event>> events = new ArrayList<>();
     for (OfHolder call : misses) {
       JobStatus job = jobs.get(call.jobId());

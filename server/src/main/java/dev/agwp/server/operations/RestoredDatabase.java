@@ -2,7 +2,7 @@ package dev.agwp.server.operations;
 
 import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.audit.AuditMapper;
-import dev.agwp.server.job.store.JobMapper;
+import dev.agwp.server.job.store.RestoreMapper;
 import dev.agwp.server.lease.LeaseMapper;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.DatabaseKind;
@@ -58,7 +58,7 @@ public final class RestoredDatabase {
     long jobs = 0;
     for (Long first = firstSeqFrom(0); first != null; first = firstSeqFrom(first + JOBS_AT_ONCE)) {
       long after = first - 1;
-      jobs += database.inTransaction(tx -> JobMapper.of(tx).liftAttempts(by, after, after + JOBS_AT_ONCE));
+      jobs += database.inTransaction(tx -> RestoreMapper.of(tx).liftAttempts(by, after, after + JOBS_AT_ONCE));
     }
     Lifted lifted = new Lifted(by, jobs, repos, leases);
     database.inTransaction(tx -> {
@@ -70,7 +70,7 @@ public final class RestoredDatabase {
   }
 
   private Long firstSeqFrom(long seq) {
-    return database.read(tx -> JobMapper.of(tx).firstSeqFrom(seq));
+    return database.read(tx -> RestoreMapper.of(tx).firstSeqFrom(seq));
   }
 
   /** As the audit log knows it, which all writes end in. */

@@ -5,7 +5,7 @@ import dev.agwp.server.archive.ArchiveFile;
 import dev.agwp.server.archive.Removed;
 import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.audit.AuditMapper;
-import dev.agwp.server.job.store.JobMapper;
+import dev.agwp.server.job.store.SearchMapper;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.RepeatedFailure;
@@ -127,7 +127,7 @@ public final class EndedJobs implements AutoCloseable {
   /** Since this was asked last, by all replicas. */
   private long enqueuedMeanwhile() {
     long before = newestSeq;
-    newestSeq = Objects.requireNonNullElse(database.read(tx -> JobMapper.of(tx).lastSeq()), 0L);
+    newestSeq = Objects.requireNonNullElse(database.read(tx -> SearchMapper.of(tx).lastSeq()), 0L);
     return Math.max(0, newestSeq - before);
   }
 

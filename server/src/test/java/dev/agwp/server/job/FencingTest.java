@@ -11,7 +11,7 @@ import dev.agwp.server.job.store.FencingToken;
 import dev.agwp.server.job.store.Heartbeat;
 import dev.agwp.server.job.store.Holder;
 import dev.agwp.server.job.store.HolderCall;
-import dev.agwp.server.job.store.JobMapper;
+import dev.agwp.server.job.store.HolderMapper;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.store.Release;
 import dev.agwp.server.storage.Database;
@@ -52,10 +52,10 @@ final class FencingTest {
     try (Database database = AgwpDatabase.open(file.url())) {
       List<String> before = file.everything();
       List<Function<Long, Function<Transaction, List<JobRow>>>> calls = List.of(
-          token -> tx -> JobMapper.of(tx).heartbeat(List.of(new Heartbeat(call(jobId, token), 60, null, null, true))),
-          token -> tx -> JobMapper.of(tx).fail(List.of(new Failure(call(jobId, token), "r", null, 0L, 1000, false, null))),
-          token -> tx -> JobMapper.of(tx).complete(List.of(completion(jobId, token))),
-          token -> tx -> JobMapper.of(tx).release(List.of(new Release(call(jobId, token)))));
+          token -> tx -> HolderMapper.of(tx).heartbeat(List.of(new Heartbeat(call(jobId, token), 60, null, null, true))),
+          token -> tx -> HolderMapper.of(tx).fail(List.of(new Failure(call(jobId, token), "r", null, 0L, 1000, false, null))),
+          token -> tx -> HolderMapper.of(tx).complete(List.of(completion(jobId, token))),
+          token -> tx -> HolderMapper.of(tx).release(List.of(new Release(call(jobId, token)))));
 
       for (Function<Long, Function<Transaction, List<JobRow>>> call : calls) {
         assertThat(database.inTransaction(call.apply(1L))).isEmpty();
@@ -63,10 +63,11 @@ final class FencingTest {
       }
       assertThat(file.everything()).isEqualTo(before);
       Function<Long, Integer> beat =
-          token -> database.inTransaction(tx -> JobMapper.of(tx).heartbeat(List.of(new Heartbeat(call(jobId, token), 60, null, null, true)))).size();
+          token -> database.inTransaction(tx -> HolderMapper.of(tx).heartbeat(List.of(new Heartbeat(call(jobId, token), 60, null, null, true))))
+              .size();
       assertThat(beat.apply(2L)).isOne();
       assertThat(beat.apply(null)).isOne();
-      List<JobRow> ended = database.inTransaction(tx -> JobMapper.of(tx).complete(List.of(completion(jobId, 2L))));
+      List<JobRow> ended = database.inTransaction(tx -> HolderMapper.of(tx).complete(List.of(completion(jobId, 2L))));
       assertThat(ended).singleElement().satisfies(job -> assertThat(job.state()).isEqualTo("succeeded"));
     }
   }

@@ -1,26 +1,38 @@
 package dev.agwp.server.job;
 
 import dev.agwp.server.allowance.AnswerShare;
+import dev.agwp.server.job.store.ClaimMapper;
 import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.Completion;
+import dev.agwp.server.job.store.DueJobMapper;
 import dev.agwp.server.job.store.Failure;
 import dev.agwp.server.job.store.FencingToken;
 import dev.agwp.server.job.store.Heartbeat;
 import dev.agwp.server.job.store.Holder;
 import dev.agwp.server.job.store.HolderCall;
+import dev.agwp.server.job.store.HolderMapper;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobMapper.UniqueKey;
 import dev.agwp.server.job.store.Release;
+import dev.agwp.server.job.store.SearchMapper;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** The statements of {@link JobMapper} that run for every job, with parameters as a busy server has them. */
+/** The statements that run for every job, with parameters as a busy server has them. */
 public final class HotStatements {
   private static final int CALLS = 32;
 
   private HotStatements() {}
+
+  /** Returns the MyBatis ID of the job statement with this name. */
+  public static String id(String name) {
+    return Stream.of(JobMapper.class, ClaimMapper.class, HolderMapper.class, DueJobMapper.class, SearchMapper.class)
+        .filter(mapper -> Stream.of(mapper.getMethods()).anyMatch(method -> method.getName().equals(name)))
+        .findFirst().orElseThrow().getName() + "." + name;
+  }
 
   /** The rows for a claim of {@code local|worker}; which queues it is from, another parameter says. */
   public static List<Claiming> claimOf(String worker, int maxJobs) {

@@ -24,7 +24,7 @@ final class QueueLoadTest {
   private static final long HOUR_MS = Duration.ofHours(1).toMillis();
   private static final List<String> QUEUES = IntStream.range(10, 70).mapToObj(i -> "q" + i).toList();
   private static final String COLUMNS = "state, claimable, due_at, run_at, lease_expires_at, attempts_used, blocked";
-  /** Their {@link #COLUMNS}, as the statements of JobMapper.xml leave them. */
+  /** Their {@link #COLUMNS}, as the statements of the job mappers leave them. */
   private static final List<String> KINDS_OF_JOBS = List.of(
       "'queued', true, null, PAST, null, 0, null",
       "'queued', false, FUTURE, FUTURE, null, 0, null",

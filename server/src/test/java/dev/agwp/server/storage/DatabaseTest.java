@@ -9,7 +9,7 @@ import dev.agwp.server.allowance.Deadlines;
 import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.audit.AuditMapper;
 import dev.agwp.server.job.HotStatements;
-import dev.agwp.server.job.store.JobMapper;
+import dev.agwp.server.job.store.ClaimMapper;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.queue.NewQueues;
@@ -86,7 +86,7 @@ final class DatabaseTest {
     List<String> before = file.everything();
     try (Database database = AgwpDatabase.open(file.url())) {
       assertThatThrownBy(() -> database.inTransaction(tx -> {
-        assertThat(JobMapper.of(tx).claim("q", HotStatements.claimOf("w", 1), 1, 1)).hasSize(1);
+        assertThat(ClaimMapper.of(tx).claim("q", HotStatements.claimOf("w", 1), 1, 1)).hasSize(1);
         throw new IllegalStateException("after the claim");
       })).hasMessage("after the claim");
 
@@ -106,13 +106,13 @@ final class DatabaseTest {
       List<String> before = file.everything();
       try (Database database = AgwpDatabase.open(file.url())) {
         assertThatThrownBy(() -> database.inTransaction(tx -> {
-          assertThat(JobMapper.of(tx).claim("q", HotStatements.claimOf("w", 1), 1, 1)).hasSize(1);
+          assertThat(ClaimMapper.of(tx).claim("q", HotStatements.claimOf("w", 1), 1, 1)).hasSize(1);
           AuditLog.add(tx, Event.of(EventKind.JOB_CLAIMED, AuditMapper.of(tx).now()).with(Field.QUEUE, "q"));
           return null;
         })).hasStackTraceContaining("refused at the end");
 
         assertThat(file.everything()).isEqualTo(before);
-        List<JobRow> claimed = database.inTransaction(tx -> JobMapper.of(tx).claim("q", HotStatements.claimOf("w", 1), 1, 1));
+        List<JobRow> claimed = database.inTransaction(tx -> ClaimMapper.of(tx).claim("q", HotStatements.claimOf("w", 1), 1, 1));
         assertThat(claimed).hasSize(1);
       }
     }

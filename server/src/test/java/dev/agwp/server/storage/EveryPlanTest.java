@@ -30,8 +30,8 @@ final class EveryPlanTest {
       Set.of("job", "job_label", "job_dependency", "attestation", "lease", "lease_path", "integration", "integration_path", "audit_event");
   /** The first ones store rows from arrays, whose type no plan knows without them. Searches have {@link SearchIndexesTest}. */
   private static final Set<String> NOT_EXPLAINED =
-      Set.of("AttestationMapper.store", "AuditMapper.seal", "JobMapper.search", "JobMapper.searchedTo", "JobMapper.lockFound");
-  private static final List<String> AT_AN_END = List.of("AuditMapper.removeCut audit_event_pkey", "JobMapper.lastSeq job_pkey",
+      Set.of("AttestationMapper.store", "AuditMapper.seal", "SearchMapper.search", "SearchMapper.searchedTo", "SearchMapper.lockFound");
+  private static final List<String> AT_AN_END = List.of("AuditMapper.removeCut audit_event_pkey", "SearchMapper.lastSeq job_pkey",
       "DependencyMapper.anyUnsettled job_dependency_unsettled", "DependencyMapper.takeUnsettled job_dependency_unsettled",
       "DatabaseMapper.raiseSequences job_pkey", "DatabaseMapper.sequencesBehind job_pkey", "DatabaseMapper.writtenAhead job_pkey");
   /** After a restore, and the report that is chosen where it is the quicker one. */
@@ -43,7 +43,7 @@ final class EveryPlanTest {
   private static final String OF_THE_CATALOG = "(CommitMapper|DatabaseMapper|ReplicaMapper)\\..*";
   /** The queues of one claim, the webhooks that a server sends to at once, or one row. */
   private static final List<String> WITH_FEW_ROWS =
-      List.of("JobMapper.claimLimited", "LeaseMapper.release", "LeaseMapper.renew", "WebhookMapper.takeTurns");
+      List.of("ClaimMapper.claimLimited", "LeaseMapper.release", "LeaseMapper.renew", "WebhookMapper.takeTurns");
   /** Of as many jobs and leases as numbers, which are then under way. */
   private static final List<String> BY_DAY = List.of(
       "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, payload, unique_key) "
@@ -119,7 +119,8 @@ final class EveryPlanTest {
   void no_claim_has_a_bare_parameter_as_its_limit_for_which_sqlite_would_plan_it_at_each_call() {
     try (TestDatabase database = TestDatabase.sqlite(); Database opened = AgwpDatabase.open(database.url());
         SqlSession session = opened.openSession()) {
-      assertThat(explainable(session)).filteredOn(id -> name(id).matches("JobMapper\\.(claim|claimFromAny|claimLimited|settleDue)")).hasSize(4)
+      assertThat(explainable(session)).filteredOn(id -> name(id).matches("ClaimMapper\\.(claim|claimFromAny|claimLimited)|DueJobMapper.settleDue"))
+          .hasSize(4)
           .noneMatch(id -> session.getConfiguration().getMappedStatement(id).getBoundSql(lists()).getSql().matches("(?s).*limit\\s+\\?.*"));
     }
   }

@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.job.HotStatements;
 import dev.agwp.server.job.bookmark.Bookmarks;
+import dev.agwp.server.job.store.ClaimMapper;
 import dev.agwp.server.job.store.Claiming;
+import dev.agwp.server.job.store.DueJobMapper;
 import dev.agwp.server.job.store.Holder;
 import dev.agwp.server.job.store.JobCall;
 import dev.agwp.server.job.store.JobMapper;
@@ -115,7 +117,7 @@ final class HeldBackJobsTest {
       fill(database, "0", "null");
       database.change("update job set claimable = false, due_at = 1, payload = json_object('a', hex(zeroblob(128 * 1024 - 4))) where seq <= 40");
 
-      assertThat(IntStream.range(0, 3).map(each -> opened.inTransaction(tx -> JobMapper.of(tx).settleDue(0, 1_000)).size()))
+      assertThat(IntStream.range(0, 3).map(each -> opened.inTransaction(tx -> DueJobMapper.of(tx).settleDue(0, 1_000)).size()))
           .containsExactly(32, 8, 0);
     }
   }
@@ -132,7 +134,7 @@ final class HeldBackJobsTest {
   private static long cost(TestDatabase database, String statement, Map<String, Object> more) throws SQLException {
     Map<String, Object> parameters = new HashMap<>(more);
     parameters.putAll(Map.of("queues", List.of("q"), "rows", HotStatements.claimOf("w", 1), "maxJobs", 1, "jobsMax", 1));
-    HotStatement claim = new HotStatement(database.url(), JobMapper.class.getName() + "." + statement, parameters, List.of("job"));
+    HotStatement claim = new HotStatement(database.url(), ClaimMapper.class.getName() + "." + statement, parameters, List.of("job"));
     return database.isPostgresql() ? claim.rowsRead() : claim.steps();
   }
 

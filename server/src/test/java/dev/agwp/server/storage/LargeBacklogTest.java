@@ -23,7 +23,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Thorough
 final class LargeBacklogTest {
   private static final int JOBS = Integer.getInteger("backlog.jobs", Thorough.ASKED ? 100_000 : 10_000);
-  private static final String JOB_MAPPER = "dev.agwp.server.job.store.JobMapper.";
   private static final String COLUMNS = "insert into job (job_id, queue, state, claimable, due_at, priority, run_at, "
       + "max_attempts, created_at, updated_at, payload) ";
   private static final String VALUES = "'j' || n, 'q' || (n % 2), 'queued', n % 10 <> 0, "
@@ -122,7 +121,7 @@ final class LargeBacklogTest {
   private static Map<String, HotStatement> hotStatements(TestDatabase database) {
     Map<String, HotStatement> statements = new LinkedHashMap<>();
     HotStatements.all().forEach(
-        (name, parameters) -> statements.put(name, new HotStatement(database.url(), JOB_MAPPER + name, parameters, List.of("job"))));
+        (name, parameters) -> statements.put(name, new HotStatement(database.url(), HotStatements.id(name), parameters, List.of("job"))));
     return statements;
   }
 }

@@ -184,7 +184,7 @@ final class ManyEndedJobsTest {
     Map<String, Object> parameters = new HashMap<>(Map.of("states", states, "beforeSeq", Long.MAX_VALUE, "jobsMax", jobsMax));
     parameters.put("queue", queue);
     parameters.put("latestMax", latestMax);
-    return new HotStatement(database.url(), "dev.agwp.server.job.store.JobMapper.newest", parameters, List.of("job", "queue"));
+    return new HotStatement(database.url(), "dev.agwp.server.job.store.SearchMapper.newest", parameters, List.of("job", "queue"));
   }
 
   /** Until the last byte is there. */

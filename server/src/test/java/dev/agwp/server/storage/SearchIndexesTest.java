@@ -30,7 +30,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 final class SearchIndexesTest {
   private static final int JOBS = Thorough.ASKED ? 1_000_000 : 21_000;
   private static final int PAGE = 10;
-  private static final String JOB_MAPPER = "dev.agwp.server.job.store.JobMapper.";
 
   /** What all jobs have but the oldest, and what that one has. */
   private record Filter(String parameter, String by, String frequent, String rare) {}
@@ -100,7 +99,7 @@ final class SearchIndexesTest {
     index(database);
 
     for (Map.Entry<String, Map<String, Object>> hot : HotStatements.all().entrySet()) {
-      assertThat(new HotStatement(database.url(), JOB_MAPPER + hot.getKey(), hot.getValue(), List.of("job"))
+      assertThat(new HotStatement(database.url(), HotStatements.id(hot.getKey()), hot.getValue(), List.of("job"))
           .explained(database.isPostgresql() ? "explain (generic_plan) " : "explain query plan ").toString()).as(hot.getKey())
           .doesNotContain("job_by_worker", "job_by_outcome", "job_by_reason", "job_text");
     }
@@ -120,7 +119,7 @@ final class SearchIndexesTest {
   }
 
   private static void assertLookedUp(TestDatabase database, LookUp lookUp, int rowsMax) throws SQLException {
-    HotStatement hot = new HotStatement(database.url(), JOB_MAPPER + "searchedTo", Map.of("lookUp", lookUp, "queue", lookUp.value(),
+    HotStatement hot = new HotStatement(database.url(), HotStatements.id("searchedTo"), Map.of("lookUp", lookUp, "queue", lookUp.value(),
         "states", List.of("succeeded", "dead"), "fromSeq", 0L, "beforeSeq", Long.MAX_VALUE, "jobsMax", PAGE), List.of("job", "job_label"));
     if (database.isPostgresql()) {
       assertThat(hot.rowsRead()).as(lookUp.toString()).isLessThanOrEqualTo(rowsMax);

@@ -1,7 +1,7 @@
 package dev.agwp.server.cli.upkeep;
 
 import dev.agwp.server.cli.DatabaseOption;
-import dev.agwp.server.job.store.JobMapper;
+import dev.agwp.server.job.store.SearchMapper;
 import dev.agwp.server.operations.RestoredDatabase;
 import dev.agwp.server.operations.RestoredDatabase.Lifted;
 import dev.agwp.server.problem.ApiException;
@@ -68,7 +68,7 @@ public final class RestoredCommand implements Callable<Integer> {
   /** To open a database that is not there would make one, and leave the right one as it is. */
   private boolean isThere() {
     try (Database database = db.openToRead()) {
-      database.read(tx -> JobMapper.of(tx).lastSeq());
+      database.read(tx -> SearchMapper.of(tx).lastSeq());
       return true;
     } catch (CannotOpenDatabase | ApiException | PersistenceException failed) {
       command.commandLine().getErr().println("not done: there is no database of agwp-server at --db: " + DatabaseOption.why(failed));

@@ -14,7 +14,7 @@ import dev.agwp.server.caller.Caller;
 import dev.agwp.server.http.CurrentRequest;
 import dev.agwp.server.http.message.Json;
 import dev.agwp.server.job.search.SearchJobs;
-import dev.agwp.server.job.store.JobMapper;
+import dev.agwp.server.job.store.SearchMapper;
 import dev.agwp.server.message.ChangeJobsRequest;
 import dev.agwp.server.message.JobChange;
 import dev.agwp.server.message.JobChangeKind;
@@ -64,7 +64,7 @@ public final class JobChangeResource implements JobChangesApi {
 
   private JobChangeRow begin(Transaction tx, Caller caller, ChangeJobsRequest request) {
     long now = AuditMapper.of(tx).now();
-    Long last = JobMapper.of(tx).lastSeq();
+    Long last = SearchMapper.of(tx).lastSeq();
     JobChangeRow row = new JobChangeRow(ids.generate().toString(), JobChangeRow.RUNNING, text(request), caller.principal(), request.getRequestId(),
         last == null ? 0 : last + 1, 0, 0, 0, now, null);
     if (JobChangeMapper.of(tx).add(row) == 0) {

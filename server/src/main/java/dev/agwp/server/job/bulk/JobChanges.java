@@ -6,6 +6,7 @@ import dev.agwp.server.http.message.Timestamps;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.store.JobSearch;
+import dev.agwp.server.job.store.SearchMapper;
 import dev.agwp.server.job.write.JobEvents;
 import dev.agwp.server.job.write.JobWrites;
 import dev.agwp.server.message.ChangeJobsRequest;
@@ -107,7 +108,7 @@ public final class JobChanges implements AutoCloseable {
     JobSearch search = search(change.asked());
     int foundMax = change.isDryRun() ? JobSearch.LOOKED_AT_MAX : JOBS_MAX;
     // Not with the one writer of SQLite, since it may read 10,000 large jobs. Where a step ends is told to nobody.
-    JobSearch.Found found = database.read(tx -> search.next(JobMapper.of(tx), change.beforeSeq(), foundMax, true));
+    JobSearch.Found found = database.read(tx -> search.next(SearchMapper.of(tx), change.beforeSeq(), foundMax, true));
     return database.inTransaction(tx -> step(tx, change, search, found));
   }
 
@@ -117,7 +118,7 @@ public final class JobChanges implements AutoCloseable {
       return false;
     }
     JobChangeMapper.of(tx).update(change.isDryRun() ? change.after(found.lookedTo(), found.jobs().size(), 0, 0)
-        : apply(tx, change, found, JobMapper.of(tx).lockFound(search, found.seqs())));
+        : apply(tx, change, found, SearchMapper.of(tx).lockFound(search, found.seqs())));
     return true;
   }
 

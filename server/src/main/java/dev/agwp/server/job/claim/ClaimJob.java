@@ -3,9 +3,9 @@ package dev.agwp.server.job.claim;
 import static java.util.stream.Collectors.toList;
 
 import dev.agwp.server.caller.Caller;
+import dev.agwp.server.job.store.ClaimMapper;
 import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.Holder;
-import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.write.BatchWriter;
 import dev.agwp.server.job.write.DueJobs;
@@ -73,7 +73,7 @@ public final class ClaimJob {
       claimed = database.inTransaction(tx -> writes.claim(tx, List.of(wanted)));
     } catch (UniqueViolation sameRequestWasFaster) {
       // The same request id was delivered twice and the other delivery has claimed: its jobs are the answer of both.
-      return JobWrites.inOrder(database.inTransaction(tx -> JobMapper.of(tx).findClaimed(List.of(wanted))));
+      return JobWrites.inOrder(database.inTransaction(tx -> ClaimMapper.of(tx).findClaimed(List.of(wanted))));
     }
     dueJobs.announce(claimed.settled());
     return claimed.jobs().get(wanted);

@@ -2,8 +2,8 @@ package dev.agwp.server.job.claim;
 
 import static dev.agwp.server.problem.ErrorCode.RESOURCE_EXHAUSTED;
 
+import dev.agwp.server.job.store.ClaimMapper;
 import dev.agwp.server.job.store.Claiming;
-import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.queue.QueueMapper;
@@ -59,7 +59,7 @@ public final class ClaimWaiters implements AutoCloseable {
 
   /** The channel on which replicas hear of it. */
   public Channel channel() {
-    return new Channel(CHANNEL, session -> session.getMapper(JobMapper.class).listen(), this::withdraw);
+    return new Channel(CHANNEL, session -> session.getMapper(ClaimMapper.class).listen(), this::withdraw);
   }
 
   /** Tries the claim now, and again when one of its queues is signalled, until it gets jobs or the wait is over. */
@@ -196,7 +196,7 @@ public final class ClaimWaiters implements AutoCloseable {
   private void lookForRepeats() {
     List<ClaimWaiter> next = nextOfRequests();
     if (!next.isEmpty()) {
-      Set<String> given = database.read(tx -> JobMapper.of(tx).givenJobs(next.stream().map(ClaimWaiter::wanted).toList()));
+      Set<String> given = database.read(tx -> ClaimMapper.of(tx).givenJobs(next.stream().map(ClaimWaiter::wanted).toList()));
       next.stream().filter(waiter -> given.contains(request(waiter.wanted()))).forEach(ClaimWaiter::tryNow);
     }
   }

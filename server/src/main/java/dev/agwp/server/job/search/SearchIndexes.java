@@ -1,6 +1,6 @@
 package dev.agwp.server.job.search;
 
-import dev.agwp.server.job.store.JobMapper;
+import dev.agwp.server.job.store.SearchMapper;
 import dev.agwp.server.storage.Database;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,7 +28,7 @@ public final class SearchIndexes {
    * @throws PersistenceException when the database refuses; searches then go on without them
    */
   public void create() {
-    if (!database.read(tx -> JobMapper.of(tx).hasSearchIndexes())) {
+    if (!database.read(tx -> SearchMapper.of(tx).hasSearchIndexes())) {
       drop();
       run("create_indexes.sql");
     }

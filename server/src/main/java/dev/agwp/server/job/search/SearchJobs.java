@@ -11,6 +11,7 @@ import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.store.JobSearch;
 import dev.agwp.server.job.store.NewJob;
+import dev.agwp.server.job.store.SearchMapper;
 import dev.agwp.server.message.CountJobsResponse;
 import dev.agwp.server.message.JobGroup;
 import dev.agwp.server.message.ListJobsResponse;
@@ -81,13 +82,13 @@ public final class SearchJobs {
     int jobsMax = pageSize == null ? PAGE_SIZE_DEFAULT : pageSize;
     long beforeSeq = pageToken == null ? Long.MAX_VALUE : PageToken.readNumber(pageToken, LIST);
     return database.browse(tx -> {
-      JobMapper jobs = JobMapper.of(tx);
+      SearchMapper jobs = SearchMapper.of(tx);
       JobSearch.Found found = search.isNeeded() ? search.next(jobs, beforeSeq, jobsMax + 1, caller.queues().areAll())
           : new JobSearch.Found(newest(jobs, search.queue(), search.states(), beforeSeq, jobsMax + 1), null);
       Page fit = Page.of(LIST, found.jobs(), jobsMax);
       Page page = fit.nextToken() == null && found.lookedTo() != null ? fit.goingOnAfter(LIST, found.lookedTo()) : fit;
       Long[] seqs = Stream.of(found.seqs()).filter(seq -> seq >= page.oldest()).toArray(Long[]::new);
-      return new ListJobsResponse().jobs(jobs.findAll(seqs).stream().map(JobRow::toMessage).toList()).nextPageToken(page.nextToken());
+      return new ListJobsResponse().jobs(JobMapper.of(tx).findAll(seqs).stream().map(JobRow::toMessage).toList()).nextPageToken(page.nextToken());
     });
   }
 
@@ -97,13 +98,13 @@ public final class SearchJobs {
     String by = groupBy == null ? "state" : groupBy;
     long beforeSeq = pageToken == null ? Long.MAX_VALUE : PageToken.readNumber(pageToken, COUNTS);
     return database.browse(tx -> {
-      JobSearch.Found found = search.next(JobMapper.of(tx), beforeSeq, JobSearch.LOOKED_AT_MAX, caller.queues().areAll());
+      JobSearch.Found found = search.next(SearchMapper.of(tx), beforeSeq, JobSearch.LOOKED_AT_MAX, caller.queues().areAll());
       Map<String, Long> counts = new TreeMap<>();
       Long[] seqs = found.seqs();
       int counted = 0;
       while (counted < seqs.length && counts.size() < GROUPS_MAX) {
         int to = by.equals("label") ? Math.min(counted + LABELLED_AT_ONCE, seqs.length) : seqs.length;
-        JobMapper.of(tx).countBy(by, Arrays.copyOfRange(seqs, counted, to))
+        SearchMapper.of(tx).countBy(by, Arrays.copyOfRange(seqs, counted, to))
             .forEach(group -> values(by, group.shared()).forEach(value -> counts.merge(value, group.jobs(), Long::sum)));
         counted = to;
       }
@@ -123,7 +124,7 @@ public final class SearchJobs {
     };
   }
 
-  private static List<Page.Row> newest(JobMapper jobs, String queue, List<String> states, long beforeSeq, int jobsMax) {
+  private static List<Page.Row> newest(SearchMapper jobs, String queue, List<String> states, long beforeSeq, int jobsMax) {
     if (states.equals(STATES)) {
       return jobs.newest(queue, states, beforeSeq, jobsMax, jobsMax);
     }

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * What {@link JobMapper#claim} gives to one request.
+ * What {@link ClaimMapper#claim} gives to one request.
  *
  * @param requestId null when the request has none
  * @param httpRequestId the X-Request-Id of the call, for the audit log

@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * What {@link JobMapper#complete} writes.
+ * What {@link HolderMapper#complete} writes.
  *
  * @param evidence null for none
  * @param next null for nothing

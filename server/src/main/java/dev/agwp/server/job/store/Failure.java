@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 
 /**
- * What {@link JobMapper#fail} writes.
+ * What {@link HolderMapper#fail} writes.
  *
  * @param retryDelayMs null for the backoff of the job's attempts
  * @param jitterPermille 0..1000: how much of what jitter may take off that backoff it does

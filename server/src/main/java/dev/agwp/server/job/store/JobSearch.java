@@ -63,7 +63,7 @@ public record JobSearch(
    * @param mayKnowOfAll whether who is told where the step ends may know of all queues. How far the index of texts reaches depends on their jobs,
    *     and would let anybody spell out what those say
    */
-  public Found next(JobMapper jobs, long belowSeq, int foundMax, boolean mayKnowOfAll) {
+  public Found next(SearchMapper jobs, long belowSeq, int foundMax, boolean mayKnowOfAll) {
     long fromSeq = fromSeq(jobs);
     long beforeSeq = Math.min(belowSeq, beforeSeq(jobs));
     // Bounded by a place and not by a number, or jobs that change their state between the two statements would make others be passed over.
@@ -81,7 +81,7 @@ public record JobSearch(
     return new Found(found, found.size() == foundMax ? Long.valueOf(found.get(foundMax - 1).seq()) : lookedTo);
   }
 
-  private List<LookUp> lookUps(JobMapper jobs, boolean byText) {
+  private List<LookUp> lookUps(SearchMapper jobs, boolean byText) {
     List<LookUp> all = new ArrayList<>(labels.stream().map(label -> new LookUp("label", label)).toList());
     if (jobs.hasSearchIndexes()) {
       String longEnough = byText && text != null && text.codePointCount(0, text.length()) >= TRIGRAM ? text : null;
@@ -95,17 +95,17 @@ public record JobSearch(
   }
 
   /** No job before this place was enqueued late enough. */
-  private long fromSeq(JobMapper jobs) {
+  private long fromSeq(SearchMapper jobs) {
     return createdAfter == null ? 0 : firstAt(jobs, createdAfter - DISORDER_MS);
   }
 
   /** No job from this place on was enqueued early enough. */
-  private long beforeSeq(JobMapper jobs) {
+  private long beforeSeq(SearchMapper jobs) {
     return createdBefore == null ? Long.MAX_VALUE : firstAt(jobs, createdBefore + DISORDER_MS);
   }
 
   /** By halves: an index by time would cost each job something. */
-  private static long firstAt(JobMapper jobs, long time) {
+  private static long firstAt(SearchMapper jobs, long time) {
     Long last = jobs.lastSeq();
     long low = 0;
     long high = last == null ? 0 : last + 1;

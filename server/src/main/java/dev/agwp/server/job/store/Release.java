@@ -2,5 +2,5 @@ package dev.agwp.server.job.store;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 
-/** What {@link JobMapper#release} hands back. */
+/** What {@link HolderMapper#release} hands back. */
 public record Release(@JsonUnwrapped HolderCall call) implements OfHolder {}

@@ -1,7 +1,7 @@
 package dev.agwp.server.job.store;
 
 /**
- * What {@link JobMapper#settleDue} did to one job that was due.
+ * What {@link DueJobMapper#settleDue} did to one job that was due.
  *
  * @param claimedBy null when nobody holds it
  * @param settledAt milliseconds since 1970 by the database's clock

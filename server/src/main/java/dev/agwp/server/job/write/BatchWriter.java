@@ -9,8 +9,8 @@ import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.Completion;
 import dev.agwp.server.job.store.Failure;
 import dev.agwp.server.job.store.Heartbeat;
+import dev.agwp.server.job.store.HolderMapper;
 import dev.agwp.server.job.store.JobCall;
-import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.store.NewJob;
 import dev.agwp.server.job.store.OfHolder;
@@ -119,7 +119,7 @@ public final class BatchWriter {
    */
   public WriteResult commitAlone(OfHolder call, Function<Transaction, WriteResult> onMiss) {
     Batch batch = database.inTransaction(tx -> {
-      JobMapper.of(tx).awaitHeld(call.jobId(), call.call().holder().name());
+      HolderMapper.of(tx).awaitHeld(call.jobId(), call.call().holder().name());
       Batch written = write(tx, List.of(call));
       return written.results().get(0) instanceof Applied ? written : new Batch(List.of(onMiss.apply(tx)), List.of());
     });
@@ -132,7 +132,7 @@ public final class BatchWriter {
 
   private Batch write(Transaction tx, List<? extends JobCall> calls) {
     IdentityHashMap<JobCall, List<JobRow>> jobs = new IdentityHashMap<>();
-    JobMapper mapper = JobMapper.of(tx);
+    HolderMapper mapper = HolderMapper.of(tx);
     update(tx, only(Completion.class, calls), completions -> complete(tx, completions), jobs);
     update(tx, only(Failure.class, calls), mapper::fail, jobs);
     update(tx, only(Release.class, calls), mapper::release, jobs);
@@ -161,7 +161,7 @@ public final class BatchWriter {
 
   /** Stores attestations only for the rows that the UPDATE changed, so a stale holder leaves none (ADR-0012). */
   private static List<JobRow> complete(Transaction tx, List<Completion> completions) {
-    List<JobRow> finished = JobMapper.of(tx).complete(completions);
+    List<JobRow> finished = HolderMapper.of(tx).complete(completions);
     Map<String, JobRow> byId = JobRow.byId(finished);
     List<AttestationMapper.OfClaim> attestations = new ArrayList<>();
     for (Completion completion : completions) {

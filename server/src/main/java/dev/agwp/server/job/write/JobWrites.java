@@ -5,7 +5,9 @@ import static java.util.stream.Collectors.toList;
 
 import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.job.bookmark.Bookmarks;
+import dev.agwp.server.job.store.ClaimMapper;
 import dev.agwp.server.job.store.Claiming;
+import dev.agwp.server.job.store.DueJobMapper;
 import dev.agwp.server.job.store.JobCall;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
@@ -138,7 +140,7 @@ public final class JobWrites {
     Map<JobCall, List<JobRow>> claimed = new IdentityHashMap<>();
     List<Claiming> repeatable = requests.stream().filter(request -> request.requestId() != null).toList();
     if (!repeatable.isEmpty()) {
-      List<JobRow> before = JobMapper.of(tx).findClaimed(repeatable);
+      List<JobRow> before = ClaimMapper.of(tx).findClaimed(repeatable);
       repeatable.forEach(request -> claimed.put(request, inOrder(before.stream().filter(request::gave).toList())));
       repeatable.forEach(request -> claimed.get(request).forEach(job -> request.answer().need(job.jobId(), job.bytes())));
     }
@@ -167,12 +169,12 @@ public final class JobWrites {
   }
 
   private void claimUnlimited(Transaction tx, List<Claiming> requests, Map<JobCall, List<JobRow>> claimed) {
-    List<JobRow> jobs = claimFirst(JobMapper.of(tx), requests);
+    List<JobRow> jobs = claimFirst(ClaimMapper.of(tx), requests);
     bookmarks.claimed(requests.get(0).queues(), jobs);
     give(tx, requests, jobs, claimed);
   }
 
-  private List<JobRow> claimFirst(JobMapper jobs, List<Claiming> requests) {
+  private List<JobRow> claimFirst(ClaimMapper jobs, List<Claiming> requests) {
     List<String> queues = requests.get(0).queues();
     int maxJobs = requests.get(0).maxJobs();
     int jobsMax = requests.size() * maxJobs;
@@ -196,7 +198,7 @@ public final class JobWrites {
     boolean below = false;
     while (!left.isEmpty()) {
       List<JobRow> jobs =
-          queues.isEmpty() ? new ArrayList<>() : JobMapper.of(tx).claimLimited(queues, left, maxJobs, left.size() * maxJobs, after, below);
+          queues.isEmpty() ? new ArrayList<>() : ClaimMapper.of(tx).claimLimited(queues, left, maxJobs, left.size() * maxJobs, after, below);
       give(tx, left, jobs, claimed);
       if (jobs.isEmpty() && (after == null || below)) {
         return false;
@@ -236,7 +238,7 @@ public final class JobWrites {
     return jobs.stream().sorted(Comparator.comparing(JobRow::claimPosition)).toList();
   }
 
-  /** Looks at jobs whose time has come, see {@link JobMapper#settleDue}. */
+  /** Looks at jobs whose time has come, see {@link DueJobMapper#settleDue}. */
   List<SettledJob> settle(Transaction tx, int jobsMax) {
     long beganNanos = duePortions.nowNanos();
     List<SettledJob> settled = duePortions.tried(() -> settleAndTell(tx, jobsMax));
@@ -247,10 +249,10 @@ public final class JobWrites {
   }
 
   private List<SettledJob> settleAndTell(Transaction tx, int jobsMax) {
-    List<SettledJob> settled = JobMapper.of(tx).settleDue(bookmarks.dueAtMin(), jobsMax);
+    List<SettledJob> settled = DueJobMapper.of(tx).settleDue(bookmarks.dueAtMin(), jobsMax);
     List<SettledJob> expired = settled.stream().filter(SettledJob::leaseExpired).toList();
     String[] again = expired.stream().filter(SettledJob::claimable).map(SettledJob::jobId).toArray(String[]::new);
-    Set<String> later = again.length == 0 ? Set.of() : Set.copyOf(JobMapper.of(tx).backOff(again));
+    Set<String> later = again.length == 0 ? Set.of() : Set.copyOf(DueJobMapper.of(tx).backOff(again));
     changed(tx, expired.stream().map(job -> JobEvents.leaseExpired(job, later.contains(job.jobId()) ? "queued" : job.state())).toList());
     changed(tx, settled.stream().filter(SettledJob::cannotBeClaimed).map(JobEvents::cannotBeClaimed).toList());
     return settled;
@@ -260,8 +262,8 @@ public final class JobWrites {
     return duePortions;
   }
 
-  /** As {@link JobMapper#millisUntilDue}. */
+  /** As {@link DueJobMapper#millisUntilDue}. */
   Long millisUntilDue(Transaction tx) {
-    return JobMapper.of(tx).millisUntilDue(bookmarks.dueAtMin());
+    return DueJobMapper.of(tx).millisUntilDue(bookmarks.dueAtMin());
   }
 }

@@ -35,7 +35,7 @@
   <select id="bookmarks" resultType="dev.agwp.server.job.store.Stretch$Bookmark" databaseId="postgresql">
     with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms)
     select coalesce(run_at, #{atMost}) as from_run_at, coalesce(seq, 0) as from_seq, #{sinceMs} as noted_since, #{untilMs} as noted_until
-      from <include refid="dev.agwp.server.job.store.JobMapper.stretches"/>
+      from <include refid="dev.agwp.server.job.store.ClaimMapper.stretches"/>
       left join lateral (
         select run_at, seq
           from job

@@ -61,7 +61,7 @@
 
   <!-- Of a job that was cancelled meanwhile only if all passed: others may be retried with it. No row: it waits for another, or did not wait. -->
   <select id="unblock" resultType="string" affectData="true" flushCache="true">
-    with <include refid="dev.agwp.server.job.store.JobMapper.clock"/>
+    with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms)
     update job
        set blocked = null,
            claimable = state = 'queued' and run_at &lt;= now_ms,
@@ -81,7 +81,7 @@
 
   <!-- No row: it has ended, or is to be kept or run. -->
   <select id="cancel" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
-    with <include refid="dev.agwp.server.job.store.JobMapper.clock"/>
+    with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms)
     update job
        set state = 'cancelled',
            error_reason = 'dependency_failed',

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.job.HotStatements;
-import dev.agwp.server.job.store.JobMapper;
+import dev.agwp.server.job.store.ClaimMapper;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.store.Stretch;
 import dev.agwp.server.storage.Database;
@@ -208,7 +208,7 @@ final class WatchTest {
 
   private List<String> claim(Found found, List<String> queues, int jobsMax) {
     String worker = UUID.randomUUID().toString();
-    return opened.inTransaction(tx -> JobMapper.of(tx).claimFromBookmarks(found.stretches(queues), HotStatements.claimOf(worker, jobsMax), jobsMax,
+    return opened.inTransaction(tx -> ClaimMapper.of(tx).claimFromBookmarks(found.stretches(queues), HotStatements.claimOf(worker, jobsMax), jobsMax,
         jobsMax)).stream().sorted(JobRow.CLAIM_ORDER).map(JobRow::jobId).toList();
   }
 

@@ -1,5 +1,5 @@
 -- An empty line ends a statement.
--- Each three characters of a text, in small letters as has_text of JobMapper.xml has them. The number of a block of jobs stands before them: an
+-- Each three characters of a text, in small letters as has_text of SearchMapper.xml has them. The number of a block of jobs stands before them: an
 -- index of this kind knows no order within a key.
 create function job_trigrams(told text, block bigint) returns text[] language plpgsql immutable strict as $$
 declare

@@ -1,0 +1,51 @@
+package dev.agwp.server.job.store;
+
+import dev.agwp.server.storage.Transaction;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.ibatis.annotations.Param;
+
+/** Claims. */
+public interface ClaimMapper {
+  static ClaimMapper of(Transaction tx) {
+    return tx.mapper(ClaimMapper.class);
+  }
+
+  /**
+   * In no particular order: RETURNING has none. In {@link JobRow#CLAIM_ORDER} the first are those of the first request.
+   *
+   * @param maxJobs what each of the requests wants
+   * @param jobsMax what all of them want
+   */
+  List<JobRow> claim(
+      @Param("queue") String queue, @Param("rows") List<Claiming> requests, @Param("maxJobs") int maxJobs, @Param("jobsMax") int jobsMax);
+
+  /** As {@link #claim}, from several queues. */
+  List<JobRow> claimFromAny(@Param("queues") List<String> queues, @Param("rows") List<Claiming> requests, @Param("maxJobs") int maxJobs,
+      @Param("jobsMax") int jobsMax);
+
+  /** As {@link #claimFromAny}, on PostgreSQL alone. {@code byQueue} has each queue's priorities, highest first. */
+  List<JobRow> claimFromBookmarks(@Param("byQueue") Map<String, List<Stretch>> byQueue, @Param("rows") List<Claiming> requests,
+      @Param("maxJobs") int maxJobs, @Param("jobsMax") int jobsMax);
+
+  /**
+   * As {@link #claim}, from queues of which some are limited; {@link dev.agwp.server.queue.LimitedQueues#lock} comes before.
+   *
+   * @param after null for all jobs; else only those of its priority that come after it in claim order. SQLite enters the index at the first
+   *     with its {@code run_at}
+   * @param below those of lower priorities instead: the index is entered at one place, and has these behind the others
+   */
+  List<JobRow> claimLimited(@Param("queues") List<String> queues, @Param("rows") List<Claiming> requests, @Param("maxJobs") int maxJobs,
+      @Param("jobsMax") int jobsMax, @Param("after") JobRow after, @Param("below") boolean below);
+
+  /** As {@code Job.waiting_for} in the contract. */
+  String waitingFor(@Param("jobId") String jobId);
+
+  List<JobRow> findClaimed(@Param("rows") List<Claiming> requests);
+
+  /** Those for which {@link #findClaimed} would find some, each as its id, a space and its holder. */
+  Set<String> givenJobs(@Param("rows") List<Claiming> requests);
+
+  int listen();
+}

@@ -1,0 +1,300 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!DOCTYPE mapper PUBLIC "-//mybatis.org//DTD Mapper 3.0//EN" "https://mybatis.org/dtd/mybatis-3-mapper.dtd">
+<!--
+  Claims. Each claim statement locks its candidates in its own way, and ends with the same UPDATE, claim_candidates. The clock is read once, and a
+  scalar subquery of it can serve an index condition. Limits are cast, because SQLite recompiles a statement whose limit is a bare parameter.
+-->
+<mapper namespace="dev.agwp.server.job.store.ClaimMapper">
+
+  <!-- Claims from one queue by walking job_claim_order from its head. The text is static, so MyBatis builds it once (ADR-0029). -->
+  <select id="claim" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
+    with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms),
+    candidate as materialized (
+      select candidate_seq, priority, run_at, bytes
+        from (select seq as candidate_seq, priority, run_at, octet_length(payload) as bytes
+                from job
+               where <include refid="is_of_open_queue"/>
+                 and claimable
+                 and <include refid="may_be_claimed"/>
+               order by priority desc, run_at, seq
+               limit cast(#{jobsMax} as bigint) <include refid="dialect.skip_locked"/>) as of_one_queue
+    ),
+    given as materialized (select <include refid="dialect.json"/> as requests),
+    <include refid="claim_candidates"/>
+    returning <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
+  </select>
+
+  <!--
+    Gives candidates to requests that want up to maxJobs each: the first ones in claim order to the first request. They were picked and locked
+    in a materialized step: as a plain sub-select of the UPDATE the planner may run it again for each row and take more than jobsMax.
+    Beyond the payloads that there is memory for, each request is given its first job only.
+  -->
+  <sql id="claim_candidates">
+    picked as materialized (
+      select candidate_seq as picked_seq,
+             cast((position - 1) % #{maxJobs} + 1 as integer) as place,
+             (select requests from given) -> cast((position - 1) / #{maxJobs} as integer) as request
+        from (
+          select candidate_seq, row_number() over claim_order as position, sum(bytes) over claim_order as bytes_until
+            from candidate
+          window claim_order as (order by priority desc, run_at, candidate_seq)
+        ) as in_order
+       where position &lt;= #{jobsMax}
+         and (bytes_until &lt;= cast(#{rows[0].payloadBytesMax} as bigint) or (position - 1) % #{maxJobs} = 0)
+    )
+    update job
+       set state = 'claimed',
+           claimable = false,
+           due_at = (select now_ms from clock) + cast(request->>'lease_seconds' as bigint) * 1000,
+           attempts = attempts + 1,
+           attempts_used = attempts_used + 1,
+           claimed_by = request->>'holder',
+           lease_expires_at = (select now_ms from clock) + cast(request->>'lease_seconds' as bigint) * 1000,
+           claim_request_id = request->>'request_id',
+           claim_position = place,
+           claimed_at = (select now_ms from clock),
+           claimed_number = attempts + 1,
+           measured_ms = (select now_ms from clock)
+                         - case when state = 'claimed' then lease_expires_at when run_at &gt; updated_at then run_at else updated_at end,
+           progress = null,
+           status_message = null,
+           updated_at = (select now_ms from clock)
+      from picked
+     where seq = picked_seq
+  </sql>
+
+  <sql id="may_be_claimed">
+    (state = 'queued' and run_at &lt;= (select now_ms from clock)
+     or state = 'claimed' and lease_expires_at &lt;= (select now_ms from clock) and attempts_used &lt; max_attempts)
+  </sql>
+
+  <!-- SQLite would repeat the check for each job of a paused queue, so there the queue name becomes null instead. -->
+  <sql id="is_of_open_queue" databaseId="postgresql">
+    queue = #{queue} and not exists (select 1 from queue where name = #{queue} and (paused or limited))
+  </sql>
+  <sql id="is_of_open_queue" databaseId="sqlite">
+    queue = (select #{queue} where not exists (select 1 from queue where name = #{queue} and (paused or limited)))
+  </sql>
+
+  <!-- Like claim, for requests that name several queues. -->
+  <select id="claimFromAny" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
+    with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms),
+    candidate as materialized (
+      <foreach collection="queues" item="queue" separator=" union all ">
+        select candidate_seq, priority, run_at, bytes
+          from (select seq as candidate_seq, priority, run_at, octet_length(payload) as bytes
+                  from job
+                 where <include refid="is_of_open_queue"/>
+                   and claimable
+                   and <include refid="may_be_claimed"/>
+                 order by priority desc, run_at, seq
+                 limit cast(#{jobsMax} as bigint) <include refid="dialect.skip_locked"/>) as of_one_queue
+      </foreach>
+    ),
+    given as materialized (select <include refid="dialect.json"/> as requests),
+    <include refid="claim_candidates"/>
+    returning <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
+  </select>
+
+  <!--
+    The parameter stretches as rows, each with the run_at and seq at which it begins: its bookmark, or a job that has come before that since. Who sees
+    such a job sees its note, since one transaction wrote both. With more notes than are worth reading, it begins at its head.
+  -->
+  <sql id="stretches">
+    rows from (json_to_recordset(cast(#{stretches,typeHandler=dev.agwp.server.storage.values.JsonRows} as json))
+                 as (queue text, highest integer, lowest integer, from_run_at bigint, from_seq bigint, noted_since bigint, noted_until bigint))
+      with ordinality as stretch (queue, highest, lowest, from_run_at, from_seq, noted_since, noted_until, place)
+    cross join lateral (
+      select case when count(*) &lt; 5000 and (select now_ms from clock) between noted_since and noted_until
+                  then least(array[from_run_at, from_seq], min(array[run_at, seq]))
+                  else array[-9223372036854775808, 0] end as beginning
+        from (select run_at, seq from late_job where queue = stretch.queue and priority = highest and noted_at >= noted_since limit 5000) as noted
+    ) as begins
+  </sql>
+
+  <!-- The same jobs, without a walk over what a snapshot keeps before them (ADR-0059). A stretch is read only if those before it gave too few. -->
+  <select id="claimFromBookmarks" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true" databaseId="postgresql">
+    with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms),
+    candidate as materialized (
+      <foreach collection="byQueue" index="queue" item="stretches" separator=" union all ">
+        (select candidate_seq, priority, run_at, bytes
+           from <include refid="stretches"/>,
+                lateral (select seq as candidate_seq, priority, run_at, octet_length(payload) as bytes
+                           from job
+                          where <include refid="is_of_open_queue"/>
+                            and claimable
+                            and <include refid="may_be_claimed"/>
+                            and priority between lowest and highest
+                            and (run_at, seq) >= (beginning[1], beginning[2])
+                          order by priority desc, run_at, seq
+                          limit cast(#{jobsMax} as bigint) <include refid="dialect.skip_locked"/>) as of_stretch
+          order by place
+          limit cast(#{jobsMax} as bigint))
+      </foreach>
+    ),
+    given as materialized (select <include refid="dialect.json"/> as requests),
+    <include refid="claim_candidates"/>
+    returning <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
+  </select>
+
+  <!--
+    The same for queues of which some are limited, and locked by this transaction: what is claimed is counted, so that nothing leaks where a claim
+    ends in whatever way (ADR-0048). A job that is given to the next one after its lease ran out was counted before. Of the first jobs in claim order
+    those stay that are not too many together: who got none for that reason asks again. Without the cross join, whose order it keeps, SQLite reads
+    all jobs that there are to find the busy keys.
+  -->
+  <select id="claimLimited" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
+    with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms),
+    room as materialized (
+      select name,
+             coalesce(concurrency_limit - (select count(*) from job where job.queue = name and state = 'claimed'), #{jobsMax}) as claims_left,
+             coalesce(rate_limit - <include refid="claimed_of_late"/>, #{jobsMax}) as rate_left,
+             coalesce(concurrency_limit_per_key, 1) as of_key_max
+        from queue
+       where name in <foreach collection="queues" item="queue" open="(" separator=", " close=")">#{queue}</foreach>
+         and not paused
+    ),
+    giving as materialized (
+      select name
+        from room
+       where rate_left &gt; 0
+         and (claims_left &gt; 0 or (select count(case when claimable then 1 end) from job where job.queue = name and state = 'claimed') &gt; 0)
+    ),
+    busy as materialized (
+      select queue as busy_queue, concurrency_key as busy_key, count(*) as claims, count(*) &gt;= min(of_key_max) as is_full
+        from room cross join job
+       where queue = name
+         and state = 'claimed'
+         and concurrency_key is not null
+       group by queue, concurrency_key
+    ),
+    first_ones as materialized (
+      <foreach collection="queues" item="queue" separator=" union all ">
+        <!-- Kept small: SQLite allows 1,000 table references per statement. A queue at its limit has no name here, so its backlog is not read. -->
+        select candidate_seq, queue, priority, run_at, bytes, concurrency_key, is_new
+          from (
+            select seq as candidate_seq, queue, priority, run_at, octet_length(payload) as bytes, concurrency_key,
+                   case when state = 'queued' then 1 else 0 end as is_new
+              from job
+             where queue = (select name from giving where name = #{queue})
+               and claimable
+               and <include refid="may_be_claimed"/>
+            <if test="after != null and !below">and priority = #{after.priority} and (run_at, seq) &gt; (#{after.runAt}, #{after.seq})</if>
+            <if test="after != null and below">and priority &lt; #{after.priority}</if>
+               and (state = 'claimed'
+                    or (select claims_left from room where name = #{queue}) &gt; 0
+                       and (concurrency_key is null or concurrency_key not in (select busy_key from busy where busy_queue = #{queue} and is_full)))
+             order by priority desc, run_at, seq
+             limit cast(#{jobsMax} as bigint) <include refid="dialect.skip_locked"/>
+          ) as of_queue
+      </foreach>
+    ),
+    candidate as materialized (<include refid="within_limits"/>),
+    given as materialized (select <include refid="dialect.json"/> as requests),
+    <include refid="claim_candidates"/>
+    returning <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
+  </select>
+
+  <!-- Not those of a clock that was ahead and has been set right: they would stop the queue for as long. -->
+  <sql id="claimed_of_late">
+    (select coalesce(sum(jobs), 0)
+       from queue_claims
+      where queue_claims.queue = name
+        and claimed_at &gt; (select now_ms from clock) - rate_limit_period_seconds * 1000
+        and claimed_at &lt; (select now_ms from clock) + 60000 + rate_limit_period_seconds * 1000)
+  </sql>
+
+  <!--
+    Where the first ones of a queue were too many for their keys, it may have more behind them: jobs of other queues that come later than the last
+    one read must not go before those.
+  -->
+  <sql id="within_limits">
+    select candidate_seq, priority, run_at, bytes
+      from (
+        select of_queues.*,
+               fits = 1 and place &lt;= rate_left and (is_new = 0 or place_of_new &lt;= claims_left) as is_within,
+               count(case when place_read = #{jobsMax} and place &lt; rate_left and place_of_new &lt; claims_left then 1 end)
+                 over (order by priority desc, run_at, candidate_seq rows between unbounded preceding and 1 preceding) as gaps_before
+          from (
+            select of_keys.*, row_number() over claim_order as place_read, sum(fits) over claim_order as place,
+                   sum(fits * is_new) over claim_order as place_of_new
+              from (
+                select first_ones.*, claims_left, rate_left,
+                       case when is_new = 0
+                              or concurrency_key is null
+                              or row_number() over (partition by queue, concurrency_key, is_new order by priority desc, run_at, candidate_seq)
+                                 + coalesce((select claims from busy where busy_queue = queue and busy_key = concurrency_key), 0) &lt;= of_key_max
+                            then 1 else 0 end as fits
+                  from first_ones join room on name = queue
+              ) as of_keys
+            window claim_order as (partition by queue order by priority desc, run_at, candidate_seq)
+          ) as of_queues
+      ) as of_all
+     where is_within
+       and gaps_before = 0
+  </sql>
+
+  <!-- Why no claim takes a job though it is queued; null where one may. -->
+  <select id="waitingFor" resultType="string">
+    with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms)
+    select case when blocked then 'after'
+                when run_at &gt; (select now_ms from clock) then 'run_at'
+                when paused then 'paused'
+                when concurrency_limit &lt;= (select count(*) from job where job.queue = name and state = 'claimed') then 'concurrency_limit'
+                when coalesce(concurrency_limit_per_key, 1) &lt;= (
+                  select count(*)
+                    from job as other
+                   where other.queue = name and other.state = 'claimed' and other.concurrency_key = job.concurrency_key) then 'concurrency_key'
+                when rate_limit &lt;= <include refid="claimed_of_late"/> then 'rate_limit'
+           end
+      from job join queue on name = queue
+     where job_id = #{jobId}
+       and state = 'queued'
+  </select>
+
+  <!--
+    One look-up for each request, which "offset 0" has PostgreSQL keep to: as a join it reads all claimed jobs for each, once its statistics were
+    taken while there were none (ADR-0023). For SQLite an outer join has one order only.
+  -->
+  <sql id="of_request">claimed_by = holder and claim_request_id = request_id and state = 'claimed'</sql>
+
+  <!-- What claim requests were already given and their holders still hold. -->
+  <select id="findClaimed" resultType="dev.agwp.server.job.store.JobRow" databaseId="postgresql">
+    with request as materialized (
+      select value->>'holder' as holder, value->>'request_id' as request_id
+        from <include refid="dialect.rows"/>
+    )
+    select before.*
+      from request,
+           lateral (select <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
+                      from job
+                     where <include refid="of_request"/>
+                    offset 0) as before
+  </select>
+  <select id="findClaimed" resultType="dev.agwp.server.job.store.JobRow" databaseId="sqlite">
+    with request as materialized (
+      select value->>'holder' as holder, value->>'request_id' as request_id
+        from <include refid="dialect.rows"/>
+    ),
+    before as materialized (select seq as before_seq from request left join job on <include refid="of_request"/>)
+    select <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
+      from before join job on seq = before_seq
+  </select>
+
+  <!-- Reads none of their jobs, which may be megabytes for each. -->
+  <select id="givenJobs" resultType="string">
+    with request as materialized (
+      select value->>'holder' as holder, value->>'request_id' as request_id
+        from <include refid="dialect.rows"/>
+    )
+    select request_id || ' ' || holder
+      from request
+     where (select 1 from job where <include refid="of_request"/> limit 1) is not null
+  </select>
+
+  <!-- Hears of claims that shall wait no longer. Only PostgreSQL has replicas. -->
+  <update id="listen" databaseId="postgresql">
+    listen agwp_withdrawn
+  </update>
+
+</mapper>

@@ -1,0 +1,82 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!DOCTYPE mapper PUBLIC "-//mybatis.org//DTD Mapper 3.0//EN" "https://mybatis.org/dtd/mybatis-3-mapper.dtd">
+<!-- Jobs whose delay or lease has expired. -->
+<mapper namespace="dev.agwp.server.job.store.DueJobMapper">
+
+  <sql id="expired">(state = 'claimed' and lease_expires_at &lt;= now_ms)</sql>
+
+  <sql id="spent">(<include refid="expired"/> and attempts_used &gt;= max_attempts)</sql>
+
+  <sql id="ends">
+    (<include refid="spent"/>
+     or not <include refid="dev.agwp.server.job.store.JobMapper.has_numbers"/> and (<include refid="expired"/> or state = 'queued'))
+  </sql>
+
+  <sql id="first_due">
+    from job where due_at between #{dueAtMin} and (select now_ms from clock) order by due_at limit cast(#{jobsMax} as bigint)
+  </sql>
+
+  <sql id="due" databaseId="postgresql">
+    select seq as due_seq, (select now_ms from clock) as now_ms <include refid="first_due"/> <include refid="dialect.skip_locked"/>
+  </sql>
+  <!-- SQLite writes each payload anew, and nothing else meanwhile: none after the first 8 MiB. -->
+  <sql id="due" databaseId="sqlite">
+    select seq as due_seq, (select now_ms from clock) as now_ms
+      from (select seq, sum(bytes) over (order by due_at, seq) - bytes as bytes_before
+              from (select seq, due_at, octet_length(payload) as bytes <include refid="first_due"/>))
+     where bytes_before &lt; 8388608
+  </sql>
+
+  <!--
+    Looks at rows whose due_at has come: a scheduled job becomes claimable, a claim whose lease ran out does too, or ends dead
+    when that was its last attempt, and a claim that was kept by heartbeats is put off to the end of its lease. Dead ends too what has no claim
+    number left.
+  -->
+  <select id="settleDue" resultType="dev.agwp.server.job.store.SettledJob" affectData="true" flushCache="true">
+    with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms),
+    due as materialized (<include refid="due"/>)
+    update job
+       set state = case when <include refid="ends"/> then 'dead' else state end,
+           claimable = (state = 'queued' or <include refid="expired"/>) and not <include refid="ends"/>,
+           due_at = case when state = 'claimed' and not <include refid="expired"/> then lease_expires_at end,
+           lease_expires_at = case when <include refid="ends"/> then null else lease_expires_at end,
+           finished_at = case when <include refid="ends"/> then now_ms end,
+           error_reason = case when <include refid="spent"/> then 'lease_expired'
+                               when <include refid="ends"/> then 'no_claims_left' else error_reason end,
+           error_message = case when <include refid="spent"/> then 'The lease of the last allowed attempt ran out.'
+                                when <include refid="ends"/> then 'It was given the last number that a claim can have.' else error_message end,
+           error_at = case when <include refid="ends"/> then now_ms else error_at end,
+           updated_at = case when <include refid="ends"/> then now_ms else updated_at end
+      from due
+     where seq = due_seq
+    returning job_id, queue, state, claimable, attempts, claimed_by, <include refid="dialect.now_ms"/> as settled_at
+  </select>
+
+  <!-- Of claims that settleDue has just found expired: where the job or its queue has a delay, the claim ends, and with it its place in a limit. -->
+  <select id="backOff" resultType="string" affectData="true" flushCache="true">
+    update job
+       set state = 'queued',
+           claimable = false,
+           run_at = lease_expires_at + <include refid="dev.agwp.server.job.store.JobMapper.queue_delay_ms"/>,
+           due_at = lease_expires_at + <include refid="dev.agwp.server.job.store.JobMapper.queue_delay_ms"/>,
+           claimed_by = null,
+           lease_expires_at = null,
+           error_reason = 'lease_expired',
+           error_message = 'The lease ran out.',
+           error_at = lease_expires_at,
+           updated_at = <include refid="dialect.now_ms"/>
+     where job_id <include refid="dialect.is_among_names"/>
+       and <include refid="dev.agwp.server.job.store.JobMapper.queue_delay_ms"/> is not null
+    returning job_id
+  </select>
+
+  <!-- Milliseconds until the next row is due; negative when it is overdue, null when none is. -->
+  <select id="millisUntilDue" resultType="java.lang.Long">
+    select due_at - <include refid="dialect.now_ms"/>
+      from job
+     where due_at >= #{dueAtMin}
+     order by due_at
+     limit 1
+  </select>
+
+</mapper>
