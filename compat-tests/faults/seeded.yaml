@@ -232,17 +232,17 @@
 
 - fault: a call is answered before its transaction is over
   patches:
-    - file: dev/agwp/server/storage/Database.java
+    - file: dev/agwp/server/storage/PooledDatabase.java
       from: |2-
             try (SqlSession session = sessions.openSession(connection)) {
       to: |2-
             SqlSession session = sessions.openSession(connection);
             {
-    - file: dev/agwp/server/storage/Database.java
+    - file: dev/agwp/server/storage/PooledDatabase.java
       from: |2-
                 commit(transaction);
                 transaction.afterCommit();
-                return answer;
+                return result;
       to: |2-
                 transaction.beforeCommit();
                 CompletableFuture.delayedExecutor(pool == readPool && pool != writePool ? 0 : 30, java.util.concurrent.TimeUnit.MILLISECONDS).execute(() -> {
@@ -250,8 +250,8 @@
                   session.close();
                   transaction.afterCommit();
                 });
-                return answer;
-    - file: dev/agwp/server/storage/Database.java
+                return result;
+    - file: dev/agwp/server/storage/PooledDatabase.java
       from: |2-
                 rollBack(session, failed);
                 throw failed;
@@ -262,19 +262,19 @@
 
 - fault: a transaction that came to nothing is answered as done
   patches:
-    - file: dev/agwp/server/storage/Database.java
+    - file: dev/agwp/server/storage/PooledDatabase.java
       from: |2-
                 commit(transaction);
                 transaction.afterCommit();
-                return answer;
+                return result;
       to: |2-
                 if (java.util.concurrent.ThreadLocalRandom.current().nextInt(50) == 0) {
                   session.rollback(true);
-                  return answer;
+                  return result;
                 }
                 commit(transaction);
                 transaction.afterCommit();
-                return answer;
+                return result;
 
 - fault: a call that was applied is told that nothing was done
   patches:
@@ -460,7 +460,7 @@
   on: postgresql
   meanwhile: [PARTITIONED_DATABASE]
   patches:
-    - file: dev/agwp/server/storage/DatabaseKind.java
+    - file: dev/agwp/server/storage/PostgresqlDatabase.java
       from: |-
         "jit=off",
       to: |-

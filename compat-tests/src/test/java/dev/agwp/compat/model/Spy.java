@@ -19,7 +19,7 @@ public final class Spy {
 
   /** @param opening is given the connection, and answers the session of one transaction */
   public static void onSessions(Database database, Around opening) throws ReflectiveOperationException {
-    Field field = Database.class.getDeclaredField("sessions");
+    Field field = database.getClass().getSuperclass().getDeclaredField("sessions");
     field.setAccessible(true);
     field.set(database, proxy(field.getType(), field.get(database), opening));
   }

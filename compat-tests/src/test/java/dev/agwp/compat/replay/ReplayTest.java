@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ReplayTest {
   private static final Path TODAY = Releases.serverJar(Releases.CURRENT);
   private static final Path ACCEPTED = Path.of("accepted-differences.yaml");
-  private static final Patch UNDONE_ONCE = new Patch("dev/agwp/server/storage/Database.java", "Transaction transaction = new",
+  private static final Patch UNDONE_ONCE = new Patch("dev/agwp/server/storage/PooledDatabase.java", "Transaction transaction = new",
       "work.apply(new Transaction(session, tables).begun(wait)); session.rollback(true); Transaction transaction = new");
   private static final Patch EACH_ALONE = new Patch("dev/agwp/server/job/write/BatchWriter.java", "BYTES_MAX = 64 * 1024", "BYTES_MAX = -1");
 

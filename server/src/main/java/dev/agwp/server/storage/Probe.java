@@ -21,12 +21,12 @@ public final class Probe implements AutoCloseable {
   private static final long KNOWN_FOR_MS = 1_000;
 
   private final ExecutorService thread = Background.started(1, "agwp-probe");
-  private final Database database;
+  private final PooledDatabase database;
   private final Function<Transaction, ?> question;
   private CompletableFuture<String> asked;
   private long askedNanos;
 
-  Probe(Database database, Function<Transaction, ?> question) {
+  Probe(PooledDatabase database, Function<Transaction, ?> question) {
     this.database = database;
     this.question = question;
   }
@@ -56,7 +56,7 @@ public final class Probe implements AutoCloseable {
 
   private String ask() {
     try {
-      database.askApart(question);
+      database.readUnpooled(question);
       return database.isWriterStuck() ? "a write to the database does not end" : null;
     } catch (SQLException notConnected) {
       database.warnOfNoConnection(notConnected);
@@ -68,7 +68,8 @@ public final class Probe implements AutoCloseable {
     } catch (ApiException replaced) {
       return replaced.getMessage();
     } catch (PersistenceException failed) {
-      return database.isAway(failed) ? "the database does not answer" : "the database does not have what this server needs";
+      boolean unavailable = database.kind().isUnavailable(DatabaseKind.sqlCause(failed));
+      return unavailable ? "the database does not answer" : "the database does not have what this server needs";
     }
   }
 

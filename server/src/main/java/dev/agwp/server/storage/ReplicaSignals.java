@@ -31,7 +31,7 @@ public final class ReplicaSignals implements AutoCloseable {
   private static final long SUBSCRIBE_EVERY_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final long STOP_WITHIN_MS = 2_000;
 
-  private final Database database;
+  private final PooledDatabase database;
   private final List<Channel> channels;
   private final Runnable missed;
   private final Object monitor = new Object();
@@ -57,7 +57,7 @@ public final class ReplicaSignals implements AutoCloseable {
    * @param missed called after a new connection: what was sent before it is not known
    */
   public ReplicaSignals(Database database, List<Channel> channels, Runnable missed) {
-    this.database = database;
+    this.database = (PooledDatabase) database;
     this.channels = channels;
     this.missed = missed;
   }
@@ -99,16 +99,16 @@ public final class ReplicaSignals implements AutoCloseable {
   private void listen() {
     boolean wasListening = true;
     while (running()) {
-      int renewals = database.renewals();
+      int generation = database.poolGeneration();
       try (SqlSession session = database.openSession()) {
         subscribe(session);
         try {
           begin(session.getConnection());
           wasListening = true;
-          hear(session, renewals);
+          hear(session, generation);
         } finally {
           begin(null);
-          database.endConnection(session);
+          database.evict(session);
         }
       } catch (SQLException | PersistenceException lost) {
         if (running()) {
@@ -130,11 +130,11 @@ public final class ReplicaSignals implements AutoCloseable {
     channels.forEach(channel -> channel.listen().applyAsInt(session));
   }
 
-  private void hear(SqlSession session, int renewals) throws SQLException {
+  private void hear(SqlSession session, int generation) throws SQLException {
     PGConnection connection = session.getConnection().unwrap(PGConnection.class);
     missed.run();
     long subscribedNanos = System.nanoTime();
-    while (running() && renewals == database.renewals()) {
+    while (running() && generation == database.poolGeneration()) {
       if (System.nanoTime() - subscribedNanos > SUBSCRIBE_EVERY_NANOS) {
         subscribe(session);
         subscribedNanos = System.nanoTime();

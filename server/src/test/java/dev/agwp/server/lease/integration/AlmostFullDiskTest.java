@@ -43,9 +43,9 @@ final class AlmostFullDiskTest {
 
   /** As good as filling it, which takes a mount. */
   private static void reserveAllOfTheDisk(Api api) throws ReflectiveOperationException {
-    Field reserve = Database.class.getDeclaredField("reserve");
+    Database database = FieldSupport.extraction().fieldValue("database", Database.class, api.server());
+    Field reserve = database.getClass().getDeclaredField("reserve");
     reserve.setAccessible(true);
-    reserve.set(FieldSupport.extraction().fieldValue("database", Database.class, api.server()),
-        new DiskReserve(Path.of("."), Long.MAX_VALUE, () -> 0));
+    reserve.set(database, new DiskReserve(Path.of("."), Long.MAX_VALUE, () -> 0));
   }
 }

@@ -1,0 +1,286 @@
+package dev.agwp.server.storage;
+
+import static dev.agwp.server.problem.ErrorCode.UNAVAILABLE;
+import static dev.agwp.server.storage.DatabaseKind.sqlCause;
+import static dev.agwp.server.storage.Transaction.rollBack;
+
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
+import dev.agwp.server.allowance.Deadline;
+import dev.agwp.server.background.RareWarning;
+import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.storage.postgresql.ConnectionWaits;
+import dev.agwp.server.storage.postgresql.LockWaits;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import org.apache.ibatis.exceptions.PersistenceException;
+import org.apache.ibatis.session.SqlSession;
+import org.apache.ibatis.session.SqlSessionFactory;
+
+/** Runs transactions on pooled connections: deadlines, retries, commits and error translation, which are the same for every database. */
+abstract sealed class PooledDatabase implements Database permits PostgresqlDatabase, SqliteDatabase {
+  static final int CONNECTION_TIMEOUT_MS = 5_000;
+  /** Validation of an idle connection cannot be interrupted, so a call may exceed its deadline by this much. */
+  private static final int VALIDATION_TIMEOUT_MS = 500;
+  private static final int MAX_DEADLOCKS = 3;
+
+  final String url;
+  final HikariDataSource writePool;
+  /** May be the same pool as {@link #writePool}. */
+  final HikariDataSource readPool;
+  private final DatabaseKind kind;
+  private final Tables tables;
+  private final SqlSessionFactory sessions;
+  private final ConnectionWaits connectionWaits;
+  private final LockWaits lockWaits = new LockWaits(System::nanoTime);
+  private final AtomicInteger poolGeneration = new AtomicInteger();
+  private final RareWarning unavailable = new RareWarning(Database.class);
+  private final RareWarning readOnly = new RareWarning(Database.class);
+  private final RareWarning noConnection = new RareWarning(Database.class);
+
+  PooledDatabase(DatabaseKind kind, String url, Tables tables, HikariDataSource writePool, HikariDataSource readPool) {
+    this.kind = kind;
+    this.url = url;
+    this.tables = tables;
+    this.writePool = writePool;
+    this.readPool = readPool;
+    sessions = Mappers.sessions(kind, tables.mappers());
+    connectionWaits = new ConnectionWaits(kind.hasReplicas());
+  }
+
+  static HikariConfig poolConfig(String name, String url, int size) {
+    HikariConfig pool = new HikariConfig();
+    pool.setPoolName(name);
+    pool.setJdbcUrl(url);
+    pool.setMaximumPoolSize(size);
+    pool.setConnectionTimeout(CONNECTION_TIMEOUT_MS);
+    pool.setValidationTimeout(VALIDATION_TIMEOUT_MS);
+    // On SQLite, disabling auto-commit begins a transaction and takes the write lock, so idle connections keep it enabled.
+    pool.setAutoCommit(true);
+    return pool;
+  }
+
+  /** Starts the write pool, migrates the schema, and creates the database on that pool. Closes the pool on failure. */
+  static Database migrate(DatabaseKind kind, String url, Tables tables, HikariConfig config, Function<HikariDataSource, Database> create) {
+    // Parsing the mapper files takes as long as everything else here, so their cache is filled concurrently.
+    CompletableFuture<?> mappers = CompletableFuture.supplyAsync(() -> Mappers.sessions(kind, tables.mappers()));
+    HikariDataSource pool = DatabaseKind.start(config);
+    try {
+      Migrations.run(kind, url, pool);
+      mappers.join();
+      return create.apply(pool);
+    } catch (RuntimeException failed) {
+      pool.close();
+      throw failed;
+    }
+  }
+
+  /** Makes one attempt at a write transaction. */
+  abstract <T> T write(LockWaits.Wait wait, Function<Transaction, T> work);
+
+  /** Opens an unpooled connection for reading, with a timeout of a few seconds. */
+  abstract Connection probeConnection() throws SQLException;
+
+  /** Called for each connection that is borrowed from a pool, before its transaction begins. */
+  void prepare(Connection connection) throws SQLException {}
+
+  /** Called when a commit has failed in a way that leaves its result unknown. */
+  void onCommitInDoubt(Duration waited) {}
+
+  /** Whether writes are blocked although reads succeed, as when the disk of an SQLite file hangs. */
+  boolean isWriterStuck() {
+    return false;
+  }
+
+  @Override
+  public <T> T inTransaction(Function<Transaction, T> work) {
+    return retry(wait -> write(wait, work));
+  }
+
+  @Override
+  public <T> T inSharedTransaction(Function<Transaction, T> work) {
+    return retry(lockWaits.ofTransaction(true), wait -> write(wait, work));
+  }
+
+  @Override
+  public <T> T read(Function<Transaction, T> work) {
+    return retry(wait -> execute(readPool, wait, work));
+  }
+
+  <T> T retry(Function<LockWaits.Wait, T> attempt) {
+    return retry(lockWaits.ofTransaction(false), attempt);
+  }
+
+  private <T> T retry(LockWaits.Wait wait, Function<LockWaits.Wait, T> attempt) {
+    for (int deadlocks = 0;;) {
+      try {
+        return attempt.apply(wait);
+      } catch (PersistenceException failed) {
+        SQLException cause = sqlCause(failed);
+        if (kind.mayBeTriedAgain(cause) ? ++deadlocks == MAX_DEADLOCKS : !wait.goesOn(cause)) {
+          throw translate(failed);
+        }
+      }
+    }
+  }
+
+  /** Runs the work once, and commits or rolls back. */
+  <T> T execute(HikariDataSource pool, LockWaits.Wait wait, Function<Transaction, T> work) {
+    Connection connection = borrow(pool, false);
+    try (SqlSession session = sessions.openSession(connection)) {
+      // Another thread cannot abort an SQLite connection, which has a busy timeout instead.
+      Deadline.waitFor(hasReplicas() ? connection : null);
+      try {
+        Transaction transaction = new Transaction(session, tables).begun(wait);
+        T result = work.apply(transaction);
+        commit(transaction);
+        transaction.afterCommit();
+        return result;
+      } catch (Throwable failed) {
+        rollBack(session, failed);
+        throw failed;
+      } finally {
+        Deadline.waitFor(null);
+      }
+    }
+  }
+
+  private void commit(Transaction transaction) {
+    long startNanos = System.nanoTime();
+    try {
+      // The commit may be sent with the last statement.
+      transaction.beforeCommit();
+      transaction.session().commit(true);
+    } catch (PersistenceException failed) {
+      SQLException cause = sqlCause(failed);
+      boolean inDoubt = kind.mayHaveCommitted(cause);
+      transaction.commitFailed(inDoubt);
+      if (inDoubt) {
+        onCommitInDoubt(Duration.ofNanos(System.nanoTime() - startNanos));
+      }
+      if (Deadline.hasPassed() || !inDoubt) {
+        throw failed;
+      }
+      warnUnavailable(cause);
+      throw new ApiException(UNAVAILABLE,
+          "the database connection failed during commit, so the call may have been applied; retry only if it is idempotent");
+    }
+  }
+
+  Connection borrow(HikariDataSource pool, boolean autoCommit) {
+    if (Deadline.hasPassed()) {
+      throw Deadline.refusal();
+    }
+    Connection connection = awaitConnection(pool);
+    try {
+      prepare(connection);
+      connection.setAutoCommit(autoCommit);
+      return connection;
+    } catch (SQLException failed) {
+      // After a failed BEGIN, SQLite's driver assumes an open transaction, so the next work would run without one.
+      pool.evictConnection(connection);
+      throw new PersistenceException(failed);
+    }
+  }
+
+  Connection awaitConnection(HikariDataSource pool) {
+    try {
+      return connectionWaits.free(pool);
+    } catch (SQLException failed) {
+      Optional.ofNullable(failed.getCause()).ifPresent(this::warnOfNoConnection);
+      throw new PersistenceException(failed);
+    }
+  }
+
+  /** Converts a failure to the exception that {@link Database} documents, if there is one. */
+  RuntimeException translate(PersistenceException failed) {
+    if (Deadline.hasPassed()) {
+      return Deadline.refusal();
+    }
+    SQLException cause = sqlCause(failed);
+    if (kind.isUniqueViolation(cause)) {
+      return new UniqueViolation(failed);
+    }
+    if (kind.isUnavailable(cause)) {
+      warnUnavailable(cause);
+      if (DatabaseKind.isReadOnly(cause) && readOnly.log("the database is read-only: connecting anew, in case that has ended or it has moved")) {
+        writePool.getHikariPoolMXBean().softEvictConnections();
+        poolGeneration.incrementAndGet();
+      }
+      return new ApiException(UNAVAILABLE, DatabaseKind.whyUnavailable(cause));
+    }
+    return failed;
+  }
+
+  private void warnUnavailable(SQLException cause) {
+    unavailable.log("database unavailable: {}", cause.getMessage());
+  }
+
+  void warnOfNoConnection(Throwable cause) {
+    noConnection.log("no new connection to the database: {}", cause.getMessage());
+  }
+
+  @Override
+  public SqlSession openSession() {
+    return sessions.openSession(borrow(writePool, true));
+  }
+
+  /** Increases whenever all connections are replaced. The owner of a long-lived session must then reconnect. */
+  int poolGeneration() {
+    return poolGeneration.get();
+  }
+
+  /** Discards the connection of a session from {@link #openSession}, so that a listening or broken connection is not reused. */
+  void evict(SqlSession session) {
+    writePool.evictConnection(session.getConnection());
+  }
+
+  @Override
+  public Probe probe(Function<Transaction, ?> query) {
+    return new Probe(this, query);
+  }
+
+  <T> T readUnpooled(Function<Transaction, T> query) throws SQLException {
+    try (SqlSession session = sessions.openSession(probeConnection())) {
+      return query.apply(new Transaction(session, tables));
+    }
+  }
+
+  @Override
+  public boolean isConnected() {
+    return readPool.getHikariPoolMXBean().getTotalConnections() > 0;
+  }
+
+  @Override
+  public boolean isCurrent() {
+    return Migrations.isCurrent(readPool);
+  }
+
+  @Override
+  public int connectionsMax() {
+    return writePool.getMaximumPoolSize();
+  }
+
+  @Override
+  public DatabaseKind kind() {
+    return kind;
+  }
+
+  @Override
+  public Path file() {
+    return kind.file(url);
+  }
+
+  @Override
+  public void close() {
+    // Closing a pool twice has no effect.
+    readPool.close();
+    writePool.close();
+  }
+}

@@ -1,0 +1,168 @@
+package dev.agwp.server.storage;
+
+import static dev.agwp.server.problem.ErrorCode.UNAVAILABLE;
+
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
+import dev.agwp.server.allowance.Bulkhead;
+import dev.agwp.server.allowance.Deadline;
+import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.storage.postgresql.LockWaits;
+import dev.agwp.server.storage.sqlite.DiskReserve;
+import dev.agwp.server.storage.sqlite.FileMapper;
+import dev.agwp.server.storage.sqlite.OneWriter;
+import dev.agwp.server.storage.sqlite.OpenFile;
+import dev.agwp.server.storage.sqlite.SqliteUrl;
+import dev.agwp.server.storage.sqlite.StatementCache;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.function.Function;
+import org.apache.ibatis.exceptions.PersistenceException;
+import org.sqlite.SQLiteConfig;
+import org.sqlite.SQLiteConnection;
+import org.sqlite.SQLiteOpenMode;
+
+/** An SQLite file, with one connection for writes and a pool for reads. */
+final class SqliteDatabase extends PooledDatabase {
+  private static final int MAX_READERS = 6;
+  private static final int MAX_LONG_READS = 4;
+  /** One long write runs while the next waits for the writer. */
+  private static final int MAX_LONG_WRITES = 2;
+  private static final int BUSY_TIMEOUT_MS = 5_000;
+  /** A vacuum blocks all other writes, so each one is small. */
+  private static final int MAX_PAGES_PER_VACUUM = 1_000;
+
+  private final OneWriter writer = new OneWriter(CONNECTION_TIMEOUT_MS);
+  private final Bulkhead longReads = new Bulkhead(MAX_LONG_READS, CONNECTION_TIMEOUT_MS);
+  private final Bulkhead longWrites = new Bulkhead(MAX_LONG_WRITES, CONNECTION_TIMEOUT_MS);
+  private final DiskReserve reserve;
+  private final OpenFile openFile;
+
+  private SqliteDatabase(String url, Tables tables, HikariDataSource writePool, HikariDataSource readPool) {
+    super(DatabaseKind.SQLITE, url, tables, writePool, readPool);
+    reserve = new DiskReserve(file(), DiskReserve.BYTES, () -> read(tx -> tx.mapper(FileMapper.class).freeBytes()));
+    openFile = new OpenFile(file());
+  }
+
+  static Database open(String url, Tables tables) {
+    try {
+      return migrate(DatabaseKind.SQLITE, url, tables, writePoolConfig(url), pool -> new SqliteDatabase(url, tables, pool, startReadPool(url)));
+    } catch (CannotOpenDatabase failed) {
+      Path file = SqliteUrl.file(url);
+      throw DiskReserve.lacksRoomToOpen(file) ? CannotOpenDatabase.onFullDisk(file, failed) : failed;
+    }
+  }
+
+  static Database openToRead(String url, Tables tables) {
+    HikariDataSource pool = startReadPool(url);
+    return new SqliteDatabase(url, tables, pool, pool);
+  }
+
+  private static HikariConfig writePoolConfig(String url) {
+    // OneWriter queues for the only connection, because SQLite's own waiting is neither fair nor cheap.
+    HikariConfig pool = poolConfig("agwp-write", url, 1);
+    SQLiteConfig config = driverConfig(SQLiteConfig.TransactionMode.IMMEDIATE);
+    // The journal mode is stored in the file, so readers do not set it.
+    config.setJournalMode(SQLiteConfig.JournalMode.WAL);
+    pool.setDataSource(StatementCache.connections(url, config));
+    return pool;
+  }
+
+  private static HikariDataSource startReadPool(String url) {
+    HikariConfig pool = poolConfig("agwp-read", url, MAX_READERS);
+    pool.setDataSource(StatementCache.connections(url, readerConfig()));
+    pool.setConnectionInitSql("pragma query_only = on");
+    return DatabaseKind.start(pool);
+  }
+
+  private static SQLiteConfig readerConfig() {
+    // In any other mode, a reader would take the write lock when it begins.
+    SQLiteConfig config = driverConfig(SQLiteConfig.TransactionMode.DEFERRED);
+    // A mistyped file name must not create an empty database.
+    config.resetOpenMode(SQLiteOpenMode.CREATE);
+    return config;
+  }
+
+  private static SQLiteConfig driverConfig(SQLiteConfig.TransactionMode mode) {
+    SQLiteConfig config = new SQLiteConfig();
+    // With FULL, an acknowledged write survives a power cut. WAL alone would lose the last writes.
+    config.setSynchronous(SQLiteConfig.SynchronousMode.FULL);
+    config.setBusyTimeout(BUSY_TIMEOUT_MS);
+    config.setTransactionMode(mode);
+    // Generated keys are unused, and the driver would match every statement against a slow pattern to detect them.
+    config.setGetGeneratedKeys(false);
+    return config;
+  }
+
+  @Override
+  <T> T write(LockWaits.Wait wait, Function<Transaction, T> work) {
+    return writer.afterOthers(() -> execute(writePool, wait, tx -> {
+      writer.hasBegun();
+      return work.apply(tx);
+    }));
+  }
+
+  @Override
+  public <T> T inTurn(Function<Transaction, T> work) {
+    return retry(wait -> longWrites.within(() -> write(wait, work)));
+  }
+
+  @Override
+  public <T> T browse(Function<Transaction, T> work) {
+    return retry(wait -> longReads.within(() -> execute(readPool, wait, work)));
+  }
+
+  @Override
+  Connection awaitConnection(HikariDataSource pool) {
+    openFile.check();
+    return super.awaitConnection(pool);
+  }
+
+  @Override
+  void prepare(Connection connection) throws SQLException {
+    connection.unwrap(SQLiteConnection.class).setBusyTimeout((int) Deadline.leftMs(BUSY_TIMEOUT_MS));
+  }
+
+  @Override
+  Connection probeConnection() throws SQLException {
+    openFile.check();
+    return DriverManager.getConnection(url, readerConfig().toProperties());
+  }
+
+  @Override
+  boolean isWriterStuck() {
+    return writer.isStuck();
+  }
+
+  @Override
+  public void checkRoom() {
+    if (reserve.isUsedUp()) {
+      throw new ApiException(UNAVAILABLE, "the disk of the database is almost full, and the rest is reserved for finishing and deleting jobs; "
+          + "its operator must free space");
+    }
+  }
+
+  @Override
+  public boolean shrink() {
+    int excess = read(tx -> tx.mapper(FileMapper.class).excessPages(DiskReserve.BYTES));
+    try {
+      return excess > 0 && writer.afterOthers(() -> vacuum(Math.min(excess, MAX_PAGES_PER_VACUUM))) < excess;
+    } catch (PersistenceException failed) {
+      throw translate(failed);
+    }
+  }
+
+  /** Uses JDBC, because MyBatis runs only the first step of the statement, which frees one page. */
+  private int vacuum(int pages) {
+    try (Connection connection = borrow(writePool, true); Statement statement = connection.createStatement()) {
+      writer.hasBegun();
+      statement.executeUpdate("pragma incremental_vacuum(" + pages + ")");
+      return pages;
+    } catch (SQLException failed) {
+      throw new PersistenceException(failed);
+    }
+  }
+}
