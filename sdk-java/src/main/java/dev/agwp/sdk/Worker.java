@@ -250,7 +250,7 @@ public final class Worker implements AutoCloseable {
   private void handBack(Claim withoutThread) {
     claims.release(withoutThread);
     if (!closing) {
-      LOG.error("the system gives no thread for a handler, so its job is handed back; raise the limit of processes, or lower the concurrency");
+      LOG.error("cannot create a thread for a handler, so its job is released; raise the process limit or lower the concurrency");
     }
   }
 
