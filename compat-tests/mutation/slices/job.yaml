@@ -47,14 +47,10 @@ survivors:
       why: A batch of one call then has a transaction of its own, which costs time and changes no answer.
     - line: calls.size() > 1 && calls.stream()
       change: with true
-      times: 2
       why: A batch that claims nothing then has a transaction of its own, which costs time and changes no answer.
     - line: '!call.call().token().isGiven());'
       change: with true
       why: A batch with all its tokens then has a transaction of its own, which costs time and changes no answer.
-    - line: instanceof RetryAlone && !claimedNext.contains(
-      change: with true
-      why: The reason is the same. Only a call without a token, by another worker than the one of its request that has claimed the job, is told it in other words.
     - line: addClaimedNext(result, claimedNext);
       change: removed call
       why: It counts where the shared transaction has failed, and a claim is lost after rejectLostClaims has run. No test brings both about.

@@ -22,7 +22,7 @@ import java.util.Set;
 
 /**
  * The attestation of a completion as far as its bytes and its sender's keys tell (ADR-0019). What its job and queue make of it is decided
- * with the completion, in {@code JobMapper.xml#complete}: a queue that requires nothing takes any, and what is wrong is shown (ADR-0025).
+ * with the completion, in {@code HolderMapper.xml#complete}: a queue that requires nothing takes any, and what is wrong is shown (ADR-0025).
  *
  * @param statement null when the bytes are something else, or could not be read
  * @param enveloped whether the statement came in a DSSE envelope
