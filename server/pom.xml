@@ -335,7 +335,7 @@
               <inputSpec>${project.basedir}/../spec/openapi.yaml</inputSpec>
               <generatorName>jaxrs-spec</generatorName>
               <output>${project.build.directory}/generated-sources/openapi</output>
-              <!-- One line of the stock template is replaced: an operation marked x-long-poll answers a CompletionStage. -->
+              <!-- Each method receives the RequestContext, and an operation marked x-long-poll returns a CompletionStage. -->
               <templateDirectory>${project.basedir}/src/main/openapi-templates</templateDirectory>
               <generateSupportingFiles>false</generateSupportingFiles>
               <apiPackage>dev.agwp.server.api</apiPackage>

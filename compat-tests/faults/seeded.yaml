@@ -240,7 +240,7 @@
             {
     - file: dev/agwp/server/storage/PooledDatabase.java
       from: |2-
-                commit(transaction);
+                commit(deadline, transaction);
                 transaction.afterCommit();
                 return result;
       to: |2-
@@ -264,7 +264,7 @@
   patches:
     - file: dev/agwp/server/storage/PooledDatabase.java
       from: |2-
-                commit(transaction);
+                commit(deadline, transaction);
                 transaction.afterCommit();
                 return result;
       to: |2-
@@ -272,7 +272,7 @@
                   session.rollback(true);
                   return result;
                 }
-                commit(transaction);
+                commit(deadline, transaction);
                 transaction.afterCommit();
                 return result;
 
@@ -451,10 +451,10 @@
   patches:
     - file: dev/agwp/server/job/claim/ClaimJob.java
       from: |-
-        claimed = database.inTransaction(tx -> writes.claim(tx, List.of(wanted)));
+        claimed = database.inTransaction(deadline, tx -> writes.claim(tx, List.of(wanted)));
       to: |-
         JobWrites.Claimed[] before = {null};
-        claimed = database.inTransaction(tx -> before[0] != null && wanted.requestId() == null ? before[0] : (before[0] = writes.claim(tx, List.of(wanted))));
+        claimed = database.inTransaction(deadline, tx -> before[0] != null && wanted.requestId() == null ? before[0] : (before[0] = writes.claim(tx, List.of(wanted))));
 
 - fault: a commit does not wait for the standby
   on: postgresql

@@ -5,10 +5,6 @@ tests:
   - audit.AuditEventsTest
 
 survivors:
-  attestation.ReadingRoom:
-    - line: FREE.acquireUninterruptibly(taken);
-      change: removed call
-      why: ReadingRoomTest fails with it, and then without it too, since the one room of the process was given back what had not been taken.
   attestation.RegisteredKeys:
     - line: return stored;
       change: return value with 0

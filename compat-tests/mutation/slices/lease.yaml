@@ -9,14 +9,14 @@ survivors:
       change: boundary
       why: A wait of no time ends at once, with the same refusal.
   lease.Grant:
-    - line: Deadline.leftMs(Long.MAX_VALUE) / 2
+    - line: deadline.remainingMs(Long.MAX_VALUE) / 2
       change: division
       why: Each hundred of expired leases is then a transaction of its own. The call goes on, and answers the same.
     - line: from >= ENDED_IN_A_TRANSACTION_MAX
       change: boundary
       times: 3
       why: A transaction ends a hundred leases later, or a millisecond sooner. The call goes on, and answers the same.
-    - line: Deadline.leftMs(Long.MAX_VALUE) < forCommitMs
+    - line: deadline.remainingMs(Long.MAX_VALUE) < forCommitMs
       change: negated
       why: A transaction then ends after its first hundred of leases, long before its time is short. The call goes on, and answers the same.
   lease.LeaseWaiters:

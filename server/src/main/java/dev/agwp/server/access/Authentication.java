@@ -8,9 +8,11 @@ import dev.agwp.server.caller.Caller;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.OpenToEveryone;
 import dev.agwp.server.caller.Scope;
-import dev.agwp.server.http.connection.ClientConnection;
-import dev.agwp.server.http.tls.ClientCertificate;
+import dev.agwp.server.http.TraceContext;
+import dev.agwp.server.http.message.RequestId;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.request.Deadline;
+import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 import dev.agwp.spec.Contract;
 import io.micrometer.core.instrument.Counter;
@@ -20,7 +22,6 @@ import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.core.HttpHeaders;
-import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -58,14 +59,14 @@ public final class Authentication implements ContainerRequestFilter {
     jwts = new JwtIdentities(options.issuers());
     requests = new RateLimit(options.requestsPerSecond(), Duration.ofSeconds(1));
     badCredentials = new BadCredentials(options.badCredentialsPerMinute());
-    if (options.exposed() && !asksForCredentials()) {
+    if (options.exposed() && !asksForCredentials(Deadline.NONE)) {
       throw new BadAccessOptions("no credentials are asked for, so whoever reaches this server could end any job: make a token first, with "
           + "`agwp-server token create`, or name an issuer with --jwt-issuer, or authorities with --tls-client-ca");
     }
   }
 
-  private boolean asksForCredentials() {
-    return !options.issuers().isEmpty() || !options.ofCertificates().isEmpty() || tokens.anyEver();
+  private boolean asksForCredentials(Deadline deadline) {
+    return !options.issuers().isEmpty() || !options.ofCertificates().isEmpty() || tokens.anyEver(deadline);
   }
 
   @Override
@@ -80,16 +81,18 @@ public final class Authentication implements ContainerRequestFilter {
       checkOtherResource(request);
       return;
     }
+    RequestContext context = RequestContext.of(request);
     List<String> credentials = credentials(request);
-    Caller certified = certified(request);
-    Caller caller = callerFrom(ClientConnection.address(request), credentials, certified);
+    Caller certified = certified(context);
+    Caller caller = callerFrom(context, credentials, certified);
     if (caller == Caller.LOCAL) {
       anonymousCalls.computeIfAbsent(name, this::anonymousCalls).increment();
     }
     calls.count(caller.principal(), name);
     countRequest(caller.principal());
     checkScopes(caller, ofOperation);
-    caller.makes(request, () -> isRefused(credentials, certified));
+    context.authenticate(caller.inRequest(RequestId.of(request), TraceContext.of(request)),
+        () -> isRefused(context.deadline(), credentials, certified));
   }
 
   /** A credential for some queues only is not enough: these resources tell of all. */
@@ -97,7 +100,8 @@ public final class Authentication implements ContainerRequestFilter {
     if (!options.exposed()) {
       return;
     }
-    Caller caller = callerFrom(ClientConnection.address(request), credentials(request), certified(request));
+    RequestContext context = RequestContext.of(request);
+    Caller caller = callerFrom(context, credentials(request), certified(context));
     checkScopes(caller, OF_OTHER_RESOURCES);
     if (!caller.queues().areAll()) {
       throw new ApiException(PERMISSION_DENIED, "this credential is for " + caller.queues() + " only, but this endpoint covers all queues");
@@ -125,25 +129,25 @@ public final class Authentication implements ContainerRequestFilter {
   }
 
   /** Null for a client that has shown no certificate. */
-  private Caller certified(ContainerRequestContext request) {
-    String principal = (String) request.getProperty(ClientCertificate.PRINCIPAL);
+  private Caller certified(RequestContext context) {
+    String principal = context.client().certificatePrincipal();
     return principal == null ? null : new Caller(principal, options.ofCertificates(), NamePatterns.ALL);
   }
 
-  private Caller callerFrom(InetAddress address, List<String> credentials, Caller certified) {
+  private Caller callerFrom(RequestContext context, List<String> credentials, Caller certified) {
     // Who sends none is refused without a look at anything.
-    return credentials.isEmpty() ? caller(credentials, certified)
-        : badCredentials.checked(address, credentials.get(0), () -> caller(credentials, certified));
+    return credentials.isEmpty() ? caller(context.deadline(), credentials, certified)
+        : badCredentials.checked(context.client().address(), credentials.get(0), () -> caller(context.deadline(), credentials, certified));
   }
 
-  private Caller caller(List<String> credentials, Caller certified) {
+  private Caller caller(Deadline deadline, List<String> credentials, Caller certified) {
     if (credentials.isEmpty() && certified != null) {
       return certified;
     }
     // What was sent twice matches no more than what is no token.
     Matcher bearer = BEARER.matcher(String.join(", ", credentials));
     boolean isOurs = bearer.matches() && bearer.group(1).startsWith(TokenText.PREFIX);
-    if (!isOurs && !asksForCredentials()) {
+    if (!isOurs && !asksForCredentials(deadline)) {
       // A proxy or a .netrc adds credentials of its own, which were no business of a server that asks for none, and are not now (ADR-0025).
       return Caller.LOCAL;
     }
@@ -156,12 +160,12 @@ public final class Authentication implements ContainerRequestFilter {
     if (!bearer.matches()) {
       throw unauthenticated("Authorization must be sent once, as Bearer and a token");
     }
-    return isOurs ? tokens.caller(bearer.group(1)) : jwts.caller(bearer.group(1));
+    return isOurs ? tokens.caller(deadline, bearer.group(1)) : jwts.caller(bearer.group(1));
   }
 
-  private boolean isRefused(List<String> credentials, Caller certified) {
+  private boolean isRefused(Deadline deadline, List<String> credentials, Caller certified) {
     try {
-      caller(credentials, certified);
+      caller(deadline, credentials, certified);
       return false;
     } catch (ApiException refusal) {
       // Without keys nobody would see a JWT expire.

@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.agwp.server.caller.Caller;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.request.Deadline;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.waiting.SingleFlight;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +36,7 @@ final class BearerTokens {
   BearerTokens(Database database) {
     this.database = database;
     // Before the first call: it must not be let in because nobody has looked yet.
-    anyEver = look();
+    anyEver = look(Deadline.NONE);
   }
 
   /**
@@ -47,12 +48,12 @@ final class BearerTokens {
   private record Known(TokenRow row, AtomicBoolean useToBeStored) {}
 
   /** @throws ApiException {@code unauthenticated}, in the same words for a token that is unknown and for a secret that is wrong */
-  Caller caller(String text) {
+  Caller caller(Deadline deadline, String text) {
     TokenText token = TokenText.parse(text);
     if (token == null) {
       throw Authentication.notValid();
     }
-    Known found = Objects.requireNonNullElseGet(known.getIfPresent(token.id()), () -> reads.share(token.id(), () -> read(token.id())));
+    Known found = Objects.requireNonNullElseGet(known.getIfPresent(token.id()), () -> reads.share(token.id(), () -> read(deadline, token.id())));
     TokenRow row = found.row();
     if (!isEqual(token.hash(), row == null ? NO_HASH : row.secretHash())) {
       throw Authentication.notValid();
@@ -65,21 +66,21 @@ final class BearerTokens {
       throw Authentication.unauthenticated("the token " + token + " has expired; ask for a new one");
     }
     if (found.useToBeStored().compareAndSet(true, false)) {
-      storeUse(row.id());
+      storeUse(deadline, row.id());
     }
     return row.caller();
   }
 
-  private Known read(String id) {
-    TokenRow row = database.read(tx -> TokenMapper.of(tx).find(id));
+  private Known read(Deadline deadline, String id) {
+    TokenRow row = database.read(deadline, tx -> TokenMapper.of(tx).find(id));
     Known found = new Known(row, new AtomicBoolean(row != null && row.isUseToBeStored()));
     known.put(id, found);
     return found;
   }
 
-  private void storeUse(String id) {
+  private void storeUse(Deadline deadline, String id) {
     try {
-      database.inTransaction(tx -> TokenMapper.of(tx).used(id));
+      database.inTransaction(deadline, tx -> TokenMapper.of(tx).used(id));
     } catch (ApiException unavailable) {
       // The caller is who it is, whether that is written down or not.
       LOG.debug("the use of token {} was not stored: {}", id, unavailable.getMessage());
@@ -91,16 +92,16 @@ final class BearerTokens {
   }
 
   /** Whether there is a token or ever was one. It is looked for once a second until one is found. */
-  boolean anyEver() {
+  boolean anyEver(Deadline deadline) {
     long now = System.nanoTime();
     long next = nextLookNanos.get();
-    if (!anyEver && now - next >= 0 && nextLookNanos.compareAndSet(next, now + LOOK_EVERY_NANOS) && look()) {
+    if (!anyEver && now - next >= 0 && nextLookNanos.compareAndSet(next, now + LOOK_EVERY_NANOS) && look(deadline)) {
       anyEver = true;
     }
     return anyEver;
   }
 
-  private boolean look() {
-    return database.read(tx -> TokenMapper.of(tx).anyEver());
+  private boolean look(Deadline deadline) {
+    return database.read(deadline, tx -> TokenMapper.of(tx).anyEver());
   }
 }

@@ -3,6 +3,9 @@ package dev.agwp.server.access;
 import dev.agwp.server.caller.Caller;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.Scope;
+import dev.agwp.server.http.TraceContext;
+import dev.agwp.server.http.message.RequestId;
+import dev.agwp.server.request.RequestContext;
 import jakarta.annotation.Priority;
 import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.container.ContainerRequestContext;
@@ -34,6 +37,6 @@ public final class OneCaller implements ContainerRequestFilter {
     if (!MessageDigest.isEqual(("Bearer " + token).getBytes(StandardCharsets.UTF_8), sent.getBytes(StandardCharsets.UTF_8))) {
       throw Authentication.notValid();
     }
-    caller.makes(request, () -> false);
+    RequestContext.of(request).authenticate(caller.inRequest(RequestId.of(request), TraceContext.of(request)), () -> false);
   }
 }

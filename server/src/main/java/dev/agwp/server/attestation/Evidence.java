@@ -14,6 +14,7 @@ import dev.agwp.attestation.MalformedAttestation;
 import dev.agwp.attestation.Statement;
 import dev.agwp.attestation.VerificationKey;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.request.RequestContext;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -38,28 +39,33 @@ public record Evidence(
   /**
    * Null for null.
    *
-   * @param principal whose keys count
+   * @param context of the completion; the keys of its caller count
    */
-  public static Evidence of(StoredAttestation stored, String principal, String jobId, SigningKeys keys) {
+  public static Evidence of(RequestContext context, StoredAttestation stored, String jobId, SigningKeys keys) {
     if (stored == null) {
       return null;
     }
     try {
-      return read(stored, principal, jobId, keys);
+      return read(context, stored, jobId, keys);
     } catch (MalformedAttestation malformed) {
       return new Evidence(stored, null, false, List.of(), Set.of(EvidenceFault.of(malformed)), notWhatItSays(malformed.getMessage()));
     }
   }
 
-  private static Evidence read(StoredAttestation stored, String principal, String jobId, SigningKeys keys) {
+  private static Evidence read(RequestContext context, StoredAttestation stored, String jobId, SigningKeys keys) {
+    String principal = context.caller().principal();
     if (stored.mediaType().equalsIgnoreCase(Statement.MEDIA_TYPE)) {
-      return held(stored, ReadingRoom.read(stored.body().length, () -> Statement.parse(stored.body())), false, List.of(), principal, jobId);
+      context.memory().requireToParse(stored.body(), 0);
+      return held(stored, Statement.parse(stored.body()), false, List.of(), principal, jobId);
     }
     if (stored.mediaType().equalsIgnoreCase(DsseEnvelope.MEDIA_TYPE)) {
-      DsseEnvelope envelope = ReadingRoom.read(stored.body().length, () -> DsseEnvelope.parse(stored.body()));
-      Statement statement = ReadingRoom.read(stored.body().length, envelope::statement);
-      List<String> keyIds = keys.of(principal).stream().filter(envelope::isSignedBy).limit(Math.min(envelope.signatureCount(), KEYS_MAX))
-          .map(VerificationKey::id).toList();
+      context.memory().requireToParse(stored.body(), 0);
+      DsseEnvelope envelope = DsseEnvelope.parse(stored.body());
+      context.memory().requireToParse(envelope.payload(), 0);
+      Statement statement = envelope.statement();
+      List<String> keyIds =
+          keys.of(context.deadline(), principal).stream().filter(envelope::isSignedBy).limit(Math.min(envelope.signatureCount(), KEYS_MAX))
+              .map(VerificationKey::id).toList();
       return held(stored, statement, true, keyIds, principal, jobId);
     }
     return new Evidence(stored, null, false, List.of(), Set.of(NOT_A_STATEMENT), null);

@@ -3,6 +3,7 @@ package dev.agwp.server.attestation;
 import static java.util.stream.Collectors.groupingBy;
 
 import dev.agwp.attestation.VerificationKey;
+import dev.agwp.server.request.Deadline;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.waiting.SingleFlight;
 import java.util.List;
@@ -30,18 +31,18 @@ public final class SigningKeys {
   }
 
   /** Those of one principal that are not revoked. */
-  public List<VerificationKey> of(String principal) {
+  public List<VerificationKey> of(Deadline deadline, String principal) {
     Known keys = known;
     if (keys == null || System.nanoTime() - keys.readNanos() > FRESH_NANOS) {
-      keys = reads.share(database, this::read);
+      keys = reads.share(database, () -> read(deadline));
     }
     return keys.byPrincipal().getOrDefault(principal, List.of()).stream()
         .map(key -> checked.computeIfAbsent(key.keyId(), id -> VerificationKey.ofDer(key.publicKey()))).toList();
   }
 
-  private Known read() {
+  private Known read(Deadline deadline) {
     long now = System.nanoTime();
-    List<KeyRow> all = database.read(tx -> KeyMapper.of(tx).list());
+    List<KeyRow> all = database.read(deadline, tx -> KeyMapper.of(tx).list());
     known = new Known(all.stream().filter(key -> key.revokedAt() == null).collect(groupingBy(KeyRow::principal)), now);
     return known;
   }

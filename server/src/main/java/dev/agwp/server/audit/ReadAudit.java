@@ -1,10 +1,11 @@
 package dev.agwp.server.audit;
 
 import dev.agwp.attestation.Sha256;
-import dev.agwp.server.allowance.AnswerShare;
 import dev.agwp.server.http.message.Timestamps;
 import dev.agwp.server.message.AuditHead;
 import dev.agwp.server.message.ListAuditEventsResponse;
+import dev.agwp.server.request.Deadline;
+import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 import dev.agwp.spec.audit.CheckpointKey;
 import java.util.List;
@@ -26,19 +27,19 @@ public final class ReadAudit {
     this.key = key;
   }
 
-  ListAuditEventsResponse page(Long after, Integer limit) {
-    List<EventRow> events = database.browse(tx -> {
+  ListAuditEventsResponse page(RequestContext context, Long after, Integer limit) {
+    List<EventRow> events = database.browse(context.deadline(), tx -> {
       List<EventRow> rows = AuditMapper.of(tx).eventsBehindCut(after == null ? AFTER_DEFAULT : after, limit == null ? LIMIT_DEFAULT : limit);
       // Not shorter where memory is short: the command line of 1.7.0 counts on whole pages.
-      AnswerShare.ofCall().need("events", rows.stream().mapToLong(row -> TOLD_TIMES * row.preimage().length).sum());
+      context.memory().requireRow("events", rows.stream().mapToLong(row -> TOLD_TIMES * row.preimage().length).sum());
       return rows;
     });
     return new ListAuditEventsResponse().events(events.stream().map(EventRow::toMessage).toList());
   }
 
-  AuditHead head() {
-    Long unsealedAgeMs = unsealedAgeMs();
-    HeadRow head = database.read(tx -> AuditMapper.of(tx).head());
+  AuditHead head(Deadline deadline) {
+    Long unsealedAgeMs = unsealedAgeMs(deadline);
+    HeadRow head = database.read(deadline, tx -> AuditMapper.of(tx).head());
     return new AuditHead()
         .seq(head.seq())
         .chainHash(Sha256.written(head.chainHash()))
@@ -52,13 +53,13 @@ public final class ReadAudit {
     if (!database.isConnected()) {
       return Double.NaN;
     }
-    Long ageMs = unsealedAgeMs();
+    Long ageMs = unsealedAgeMs(Deadline.NONE);
     return ageMs == null ? 0 : (double) ageMs / MS_PER_SECOND;
   }
 
   /** Null when every event is sealed. */
-  private Long unsealedAgeMs() {
-    Long ageMs = database.read(tx -> AuditMapper.of(tx).unsealedAgeMs());
+  private Long unsealedAgeMs(Deadline deadline) {
+    Long ageMs = database.read(deadline, tx -> AuditMapper.of(tx).unsealedAgeMs());
     // A clock that was set back must not give an age below nothing.
     return ageMs == null ? null : Math.max(0, ageMs);
   }

@@ -2,15 +2,10 @@ package dev.agwp.server.caller;
 
 import static dev.agwp.server.problem.ErrorCode.PERMISSION_DENIED;
 
-import dev.agwp.server.http.TraceContext;
-import dev.agwp.server.http.connection.ClientConnection;
-import dev.agwp.server.http.message.RequestId;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.problem.Quoted;
-import jakarta.ws.rs.container.ContainerRequestContext;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 
 /**
  * Who calls, and what it may do: as its credential says, and nothing else of the request (ADR-0017).
@@ -23,33 +18,13 @@ public record Caller(String principal, Set<Scope> scopes, NamePatterns queues, S
   /** Who calls without a credential, where none is asked for. */
   public static final Caller LOCAL = new Caller("local", Set.of(Scope.values()), NamePatterns.ALL);
 
-  private static final String PROPERTY = "agwp.caller";
-  private static final String LAPSED = "agwp.credentialLapsed";
-
   public Caller(String principal, Set<Scope> scopes, NamePatterns queues) {
     this(principal, scopes, queues, null, null);
   }
 
-  public static Caller of(ContainerRequestContext request) {
-    return (Caller) request.getProperty(PROPERTY);
-  }
-
-  /** Tells, whenever asked, whether the credential of a request that is not answered yet has ceased to be valid. */
-  public static BooleanSupplier lapsed(ContainerRequestContext request) {
-    return (BooleanSupplier) request.getProperty(LAPSED);
-  }
-
-  /** As {@link #lapsed}, or whether the caller has closed its connection. */
-  public static BooleanSupplier goneOrLapsed(ContainerRequestContext request) {
-    BooleanSupplier gone = ClientConnection.gone(request);
-    BooleanSupplier lapsed = lapsed(request);
-    return () -> gone.getAsBoolean() || lapsed.getAsBoolean();
-  }
-
-  /** Makes this the caller of a request. */
-  public void makes(ContainerRequestContext request, BooleanSupplier lapsed) {
-    request.setProperty(PROPERTY, new Caller(principal, scopes, queues, RequestId.of(request), TraceContext.of(request)));
-    request.setProperty(LAPSED, lapsed);
+  /** Returns this caller with the IDs of one request. */
+  public Caller inRequest(String requestId, String traceparent) {
+    return new Caller(principal, scopes, queues, requestId, traceparent);
   }
 
   /** @throws ApiException {@code permission_denied} when what the field asks for needs a scope beside the operation's, which is missing */

@@ -5,17 +5,15 @@ import static dev.agwp.server.problem.ErrorCode.INVALID_ARGUMENT;
 import dev.agwp.server.api.EventsApi;
 import dev.agwp.server.audit.AuditMapper;
 import dev.agwp.server.caller.Caller;
-import dev.agwp.server.http.CurrentRequest;
-import dev.agwp.server.http.connection.ClientConnection;
 import dev.agwp.server.http.message.Timestamps;
 import dev.agwp.server.job.ReadJobs;
 import dev.agwp.server.message.Job;
 import dev.agwp.server.message.WatchEventsResponse;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.problem.Quoted;
+import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
-import dev.agwp.spec.audit.Event;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.HttpHeaders;
 import java.util.concurrent.CompletableFuture;
@@ -40,29 +38,31 @@ public final class EventResource implements EventsApi {
   }
 
   @Override
-  public CompletionStage<WatchEventsResponse> watchEvents(String queue, String jobId, String kinds, Long after, Integer waitSeconds) {
-    ContainerRequestContext request = CurrentRequest.get();
-    Caller caller = Caller.of(request);
+  public CompletionStage<WatchEventsResponse> watchEvents(RequestContext context, String queue, String jobId, String kinds, Long after,
+      Integer waitSeconds) {
+    ContainerRequestContext request = context.http();
+    Caller caller = context.caller();
     if (queue != null) {
       caller.checkQueue("queue", queue);
     }
     EventFilter.checkKinds(kinds);
     EventFilter filter = new EventFilter(caller.queues(), queue, jobId, EventFilter.kinds(kinds));
     Long named = resumed(request, after);
-    Job job = jobId == null || named != null ? null : jobs.one(caller, jobId);
+    Job job = jobId == null || named != null ? null : jobs.one(context, jobId);
     boolean waits = waitSeconds != null && waitSeconds > 0;
     // The waiters read on without a thread of calls: after an outage all who follow the log come at once, and far behind.
     int windowsMax = (waits || StreamedAnswers.isAsked(request)) && waiters.hasRoom() ? 1 : WINDOWS_MAX;
-    WatchEventsResponse first = database.browse(tx -> first(tx, filter, job == null ? EventWindow.start(tx, named) : before(tx, job), windowsMax));
+    WatchEventsResponse first =
+        database.browse(context.deadline(), tx -> first(tx, filter, job == null ? EventWindow.start(tx, named) : before(tx, job), windowsMax));
 
     EventWaiters.Reader reader =
-        new EventWaiters.Reader(filter, waits ? waitSeconds : HEARTBEAT_SECONDS, Caller.goneOrLapsed(request), ClientConnection.behind(request));
+        new EventWaiters.Reader(filter, waits ? waitSeconds : HEARTBEAT_SECONDS, context::isAbandoned, context.client()::hasUnreadData);
     if (StreamedAnswers.isAsked(request)) {
       waiters.checkRoom();
       StreamedAnswers.goOnAs(request, new EventStream(waiters, reader));
     } else if (waits && first.getEvents().isEmpty()) {
       waiters.checkRoom();
-      return waiters.next(reader, first.getLastSeq());
+      return waiters.next(context.deadline(), reader, first.getLastSeq());
     }
     return CompletableFuture.completedFuture(first);
   }

@@ -3,6 +3,7 @@ package dev.agwp.server.event;
 import dev.agwp.server.http.message.Json;
 import dev.agwp.server.message.AuditEvent;
 import dev.agwp.server.message.WatchEventsResponse;
+import dev.agwp.server.request.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -42,7 +43,7 @@ final class EventStream {
         return;
       }
       write(page);
-      waiters.next(reader, page.getLastSeq()).whenComplete(this::goOn);
+      waiters.next(Deadline.NONE, reader, page.getLastSeq()).whenComplete(this::goOn);
     } catch (IOException | UncheckedIOException left) {
       LOG.debug("a reader of events has left: {}", left.getMessage());
     }

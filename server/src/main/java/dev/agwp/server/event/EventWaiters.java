@@ -8,6 +8,7 @@ import dev.agwp.server.audit.AuditMapper;
 import dev.agwp.server.message.AuditEvent;
 import dev.agwp.server.message.WatchEventsResponse;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.request.Deadline;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.waiting.Waiter;
 import dev.agwp.server.waiting.Waiters;
@@ -89,10 +90,10 @@ public final class EventWaiters implements AutoCloseable {
   }
 
   /** Answered with the next events that it wants, or with none when its time is over. */
-  CompletionStage<WatchEventsResponse> next(Reader reader, long after) {
+  CompletionStage<WatchEventsResponse> next(Deadline deadline, Reader reader, long after) {
     Next next = new Next(reader, after);
     waiters.add(next);
-    waiters.endAfter(reader.waitSeconds(), next, Next::end);
+    waiters.endAfter(deadline, reader.waitSeconds(), next, Next::end);
     wake();
     if (isClosing()) {
       next.end();

@@ -37,7 +37,7 @@ final class AllowedCalls implements ValidationInterceptor {
   public void onValidate(ValidationInterceptorContext call) {
     List<ValueRules> ofArguments = byOperation.computeIfAbsent(call.getInvocable().getDefinitionMethod(), this::ofArguments);
     for (int i = 0; i < ofArguments.size(); i++) {
-      if (!ofArguments.get(i).allow(call.getArgs()[i])) {
+      if (!ofArguments.get(i).allow(call.getArgs()[i + 1])) {
         refuseWithTooManyFaults(ofArguments, call.getArgs());
         call.proceed();
         return;
@@ -47,7 +47,7 @@ final class AllowedCalls implements ValidationInterceptor {
 
   private static void refuseWithTooManyFaults(List<ValueRules> ofArguments, Object[] arguments) {
     for (int i = 0; i < ofArguments.size(); i++) {
-      List<FieldError> faults = ofArguments.get(i).faults("", arguments[i]).limit(FAULTS_MAX + 1).toList();
+      List<FieldError> faults = ofArguments.get(i).faults("", arguments[i + 1]).limit(FAULTS_MAX + 1).toList();
       if (faults.size() > FAULTS_MAX) {
         // Jersey asks no mapper about another exception from here.
         throw new MappableException(new ApiException(INVALID_ARGUMENT, faults.get(0).getField() + " " + faults.get(0).getMessage()
@@ -56,10 +56,10 @@ final class AllowedCalls implements ValidationInterceptor {
     }
   }
 
-  /** None for what stands beside the contract. */
+  /** None for what stands beside the contract. Omits the first parameter, which is the request context. */
   private List<ValueRules> ofArguments(Method operation) {
     String id = operation.getName();
     return contract.operations().stream().noneMatch(known -> known.id().equals(id)) ? List.of()
-        : Stream.of(operation.getParameters()).map(parameter -> rules.of(id, parameter)).toList();
+        : Stream.of(operation.getParameters()).skip(1).map(parameter -> rules.of(id, parameter)).toList();
   }
 }

@@ -1,8 +1,8 @@
 package dev.agwp.server.http;
 
-import dev.agwp.server.allowance.Deadline;
 import dev.agwp.server.http.message.RequestId;
 import dev.agwp.server.problem.ErrorCode;
+import dev.agwp.server.request.RequestContext;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import java.util.regex.Pattern;
 import org.glassfish.jersey.server.ExtendedUriInfo;
@@ -34,7 +34,7 @@ public record Call(ContainerRequestContext request) {
 
   /** {@code ok}, or the error code that it is answered with. */
   public String outcome() {
-    if (Deadline.wasAnsweredInstead()) {
+    if (RequestContext.of(request).deadline().wasStuck()) {
       return ErrorCode.UNAVAILABLE.word();
     }
     return request.getProperty(REFUSAL) instanceof String code ? code : "ok";

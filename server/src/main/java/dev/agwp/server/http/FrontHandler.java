@@ -6,23 +6,20 @@ import static dev.agwp.server.problem.ErrorCode.METHOD_NOT_ALLOWED;
 import static dev.agwp.server.problem.ErrorCode.UNAVAILABLE;
 import static dev.agwp.server.problem.ErrorCode.UNSUPPORTED_MEDIA_TYPE;
 
-import dev.agwp.server.allowance.AnswerMemory;
-import dev.agwp.server.allowance.AnswerShare;
-import dev.agwp.server.allowance.Deadline;
-import dev.agwp.server.allowance.Deadlines;
-import dev.agwp.server.http.connection.ClientConnection;
 import dev.agwp.server.http.connection.OpenConnection;
 import dev.agwp.server.http.connection.RawRefusal;
 import dev.agwp.server.http.connection.StrictHttpCodec;
 import dev.agwp.server.http.connection.WholeRequests;
 import dev.agwp.server.http.entrance.Entrance;
-import dev.agwp.server.http.message.BodyMemory;
 import dev.agwp.server.http.message.Format;
 import dev.agwp.server.http.message.Negotiation;
 import dev.agwp.server.http.message.Problems;
 import dev.agwp.server.http.message.RequestId;
-import dev.agwp.server.http.tls.ClientCertificate;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.request.Deadlines;
+import dev.agwp.server.request.MemoryBudget;
+import dev.agwp.server.request.RequestContext;
+import dev.agwp.server.request.RequestMemory;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -53,12 +50,11 @@ final class FrontHandler extends HttpHandler {
   private final HttpHandler jersey;
   private final Problems problems;
   private final ServedPaths paths;
-  private final BodyMemory memory;
-  private final AnswerMemory answers;
+  private final MemoryBudget budget;
   private final DeprecatedOperations deprecated;
   private final AllowedOrigins origins;
 
-  FrontHandler(HttpHandler jersey, Problems problems, ServedPaths paths, BodyMemory memory, AnswerMemory answers,
+  FrontHandler(HttpHandler jersey, Problems problems, ServedPaths paths, MemoryBudget budget,
       DeprecatedOperations deprecated, AllowedOrigins origins, Admission admission, Deadlines deadlines) {
     super("agwp");
     this.admission = admission;
@@ -66,8 +62,7 @@ final class FrontHandler extends HttpHandler {
     this.jersey = jersey;
     this.problems = problems;
     this.paths = paths;
-    this.memory = memory;
-    this.answers = answers;
+    this.budget = budget;
     this.deprecated = deprecated;
     this.origins = origins;
     setAllowCustomStatusMessage(false);
@@ -100,7 +95,6 @@ final class FrontHandler extends HttpHandler {
   public void service(Request request, Response response) throws Exception {
     String id = RequestId.of(request.getHeader(RequestId.HEADER));
     request.getRequest().getHeaders().setValue(RequestId.HEADER).setString(id);
-    request.setAttribute(ClientConnection.PROPERTY, request.getRequest().getConnection());
     Map<String, String> headers = headersOfAnyAnswer(request, id);
     headers.forEach(response::setHeader);
     response.setHeader(Header.Date, FastHttpDateFormat.getCurrentDate());
@@ -111,10 +105,6 @@ final class FrontHandler extends HttpHandler {
     }
     request.addAfterServiceListener(answered -> client.isAnswered());
     client.letGo();
-    String principal = client.principal();
-    if (principal != null) {
-      request.setAttribute(ClientCertificate.PRINCIPAL, principal);
-    }
     ApiException refusal = refusal(request);
     if (origins.isPreflight(request) && isWhole(request)) {
       AllowedOrigins.answerPreflight(response);
@@ -139,10 +129,10 @@ final class FrontHandler extends HttpHandler {
   private void handOn(Request request, Response response, OpenConnection client, Map<String, String> headers) throws Exception {
     // Nothing from here on asks under which name it was called, and Jersey fails at names that Java's URI has not, such as a_b.
     request.getRequest().getHeaders().setValue(Header.Host).setString(HOST);
-    Deadline deadline = deadlines.begin((long) request.getAttribute(Call.STARTED_NANOS), answerInstead(request, client, headers));
-    AnswerShare answer = answers.begin(request.getRequest().getConnection()::isOpen, client.unread());
-    request.addAfterServiceListener(answered -> answer.isWritten());
-    try {
+    RequestMemory memory = new RequestMemory(budget);
+    request.addAfterServiceListener(answered -> memory.close());
+    try (Deadlines.Running deadline = deadlines.start((long) request.getAttribute(Call.STARTED_NANOS), answerInstead(request, client, headers))) {
+      request.setAttribute(RequestContext.PROPERTY, new RequestContext(client.forCurrentRequest(), deadline, memory));
       jersey.service(request, response);
     } catch (RuntimeException unmapped) {
       // Jersey asks ProblemMapper about most failures, and of the others neither it nor Grizzly would say a word.
@@ -152,15 +142,13 @@ final class FrontHandler extends HttpHandler {
       }
       throw unmapped;
     } finally {
-      deadlines.end(deadline);
-      answer.leaveThread();
-      CurrentRequest.end();
-      memory.release();
+      memory.releaseBody();
+      client.releaseOnClose(memory);
     }
   }
 
   /** For another thread, where this one is stuck. It touches neither request nor response, which may be those of the next call by then. */
-  private BiConsumer<ApiException, StackTraceElement> answerInstead(Request request, OpenConnection client, Map<String, String> headers) {
+  private BiConsumer<ApiException, String> answerInstead(Request request, OpenConnection client, Map<String, String> headers) {
     long number = client.requests();
     boolean headersOnly = request.getMethod() == Method.HEAD;
     return (refusal, at) -> {

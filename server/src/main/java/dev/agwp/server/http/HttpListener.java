@@ -1,11 +1,9 @@
 package dev.agwp.server.http;
 
-import dev.agwp.server.allowance.AnswerMemory;
-import dev.agwp.server.allowance.Deadlines;
-import dev.agwp.server.allowance.SmallPools;
 import dev.agwp.server.http.connection.Handshakes;
 import dev.agwp.server.http.connection.Limits;
 import dev.agwp.server.http.connection.OpenConnections;
+import dev.agwp.server.http.connection.SmallPools;
 import dev.agwp.server.http.connection.StrictHttpCodec;
 import dev.agwp.server.http.connection.UpgradesIgnored;
 import dev.agwp.server.http.connection.WholeRequests;
@@ -16,13 +14,14 @@ import dev.agwp.server.http.entrance.FirstBytes;
 import dev.agwp.server.http.entrance.LastingSelectors;
 import dev.agwp.server.http.entrance.TlsEntrance;
 import dev.agwp.server.http.message.Answer;
-import dev.agwp.server.http.message.BodyMemory;
 import dev.agwp.server.http.message.FieldRules;
 import dev.agwp.server.http.message.MessageBodies;
 import dev.agwp.server.http.message.Negotiation;
 import dev.agwp.server.http.message.Problems;
 import dev.agwp.server.http.tls.TlsFiles;
 import dev.agwp.server.http.tls.WaitingHandshakes;
+import dev.agwp.server.request.Deadlines;
+import dev.agwp.server.request.MemoryBudget;
 import dev.agwp.spec.Contract;
 import dev.agwp.spec.WireSchema;
 import io.micrometer.core.instrument.Gauge;
@@ -67,7 +66,7 @@ public final class HttpListener {
   private static final long STOP_LOOKS_EVERY_MS = 1_000;
   private static final Duration PROBE_SENDS_WITHIN = Duration.ofSeconds(2);
   private static final Limits OF_PROBES =
-      new Limits(256, 256, PROBE_SENDS_WITHIN, PROBE_SENDS_WITHIN, PROBE_SENDS_WITHIN, Duration.ofSeconds(15), 1024 * 1024);
+      new Limits(256, 256, PROBE_SENDS_WITHIN, PROBE_SENDS_WITHIN, PROBE_SENDS_WITHIN, Duration.ofSeconds(15), 3 * 1024 * 1024);
 
   private final HttpServer server;
   private final NetworkListener listener;
@@ -102,19 +101,19 @@ public final class HttpListener {
       Contract contract, MeterRegistry metrics, Collection<Object> resources) throws IOException {
     DeprecatedOperations deprecated = new DeprecatedOperations(contract);
     TlsFiles tls = tlsOptions == null ? null : TlsFiles.open(tlsOptions);
-    BodyMemory memory = new BodyMemory(limits.heldBytesMax());
+    MemoryBudget memory = new MemoryBudget(limits.memoryBytes());
     FieldRules rules = new FieldRules(contract);
-    MessageBodies bodies = new MessageBodies(WireSchema.of(contract), rules, memory);
+    MessageBodies bodies = new MessageBodies(WireSchema.of(contract), rules);
     Problems problems = new Problems(bodies);
     ServedPaths paths = new ServedPaths(resources);
     GrizzlyHttpContainer jersey = ContainerFactory.createContainer(
         GrizzlyHttpContainer.class, jersey(contract, metrics, rules, bodies, new ProblemMapper(problems, rules, paths), resources));
     Admission admission = new Admission(calls, WORKERS, metrics);
-    FrontHandler front = new FrontHandler(jersey, problems, paths, memory, new AnswerMemory(limits.heldBytesMax()), deprecated, origins,
+    FrontHandler front = new FrontHandler(jersey, problems, paths, memory, deprecated, origins,
         admission, new Deadlines(calls.time()));
 
     HttpServer server = new HttpServer();
-    OpenConnections connections = new OpenConnections(limits, Descriptors.ofOpenConnections(), problems, metrics);
+    OpenConnections connections = new OpenConnections(limits, memory, Descriptors.ofOpenConnections(), problems, metrics);
     NetworkListener listener = listener("agwp", host, port, WORKERS + SPARE_WORKERS, front, limits);
     listener.registerAddOn((each, filters) -> guard(filters, each, connections, limits, problems));
     Entrance entrance = new Entrance(connections, admission);
@@ -122,7 +121,7 @@ public final class HttpListener {
       entrance.standBefore(listener.getTransport());
       listener.registerAddOn((each, filters) -> filters.add(filters.indexOfType(TransportFilter.class) + 1, new FirstBytes()));
     } else {
-      secure(listener, tls, connections, limits, metrics);
+      secure(listener, tls, connections, limits, memory, metrics);
     }
     server.addListener(listener);
     ServerConfiguration configuration = server.getServerConfiguration();
@@ -167,7 +166,7 @@ public final class HttpListener {
     probes.getTransport().setSelectorRunnersCount(1);
     // Not among the metrics, which are about callers.
     Descriptors.keepSomeBack();
-    ofProbes = new OpenConnections(OF_PROBES, Long.MAX_VALUE, problems, new SimpleMeterRegistry());
+    ofProbes = new OpenConnections(OF_PROBES, new MemoryBudget(OF_PROBES.memoryBytes()), Long.MAX_VALUE, problems, new SimpleMeterRegistry());
     probes.registerAddOn((each, filters) -> guard(filters, each, ofProbes, OF_PROBES, problems));
     server.addListener(probes);
     if (!probes.isStarted()) {
@@ -176,12 +175,13 @@ public final class HttpListener {
     return probes.getPort();
   }
 
-  private static void secure(NetworkListener listener, TlsFiles tls, OpenConnections connections, Limits limits, MeterRegistry metrics) {
+  private static void secure(NetworkListener listener, TlsFiles tls, OpenConnections connections, Limits limits, MemoryBudget memory,
+      MeterRegistry metrics) {
     WaitingHandshakes waiting = new WaitingHandshakes();
     listener.getTransport().setSelectorHandler(new TlsEntrance(connections, waiting, limits));
     listener.setSecure(true);
     listener.setSSLEngineConfig(tls);
-    listener.registerAddOn((each, filters) -> filters.set(filters.indexOfType(SSLBaseFilter.class), new Handshakes(tls, limits, waiting)));
+    listener.registerAddOn((each, filters) -> filters.set(filters.indexOfType(SSLBaseFilter.class), new Handshakes(tls, limits, memory, waiting)));
     tls.measure(metrics);
     Gauge.builder("agwp.tls.handshakes.waiting", waiting::count).description("Clients that wait for their handshake to begin").register(metrics);
   }
@@ -203,7 +203,7 @@ public final class HttpListener {
     config.property(ServerProperties.RESPONSE_SET_STATUS_OVER_SEND_ERROR, true);
     // Made absolute, a Location would have the scheme and host that a proxy called, not its client.
     config.property(ServerProperties.LOCATION_HEADER_RELATIVE_URI_RESOLUTION_DISABLED, true);
-    config.register(new CurrentRequest());
+    config.register(new RequestContextProvider());
     config.register(new Negotiation());
     config.register(new TimeParameters());
     config.register(new RepeatedParameters(contract));
@@ -247,7 +247,7 @@ public final class HttpListener {
 
   /** Calls that are not answered in so many milliseconds are refused then, as when their own time is over. */
   public void refuseAllIn(long ms) {
-    front.deadlines().cutShortIn(ms);
+    front.deadlines().expireAllIn(ms);
   }
 
   /** Takes no new connections and gives the requests in flight this long to be answered. */

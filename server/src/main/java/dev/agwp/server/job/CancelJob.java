@@ -9,6 +9,7 @@ import dev.agwp.server.job.write.JobEvents;
 import dev.agwp.server.job.write.JobWrites;
 import dev.agwp.server.message.Job;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
 import java.util.List;
@@ -23,8 +24,9 @@ public final class CancelJob {
     this.writes = writes;
   }
 
-  Job run(Caller caller, String jobId) {
-    return database.inTransaction(tx -> {
+  Job run(RequestContext context, String jobId) {
+    Caller caller = context.caller();
+    return database.inTransaction(context.deadline(), tx -> {
       HiddenJobs.refuse(tx, caller, jobId);
       return cancel(tx, caller, jobId).toMessage();
     });

@@ -3,7 +3,6 @@ package dev.agwp.server.job;
 import dev.agwp.server.attestation.Evidence;
 import dev.agwp.server.attestation.SigningKeys;
 import dev.agwp.server.attestation.StoredAttestation;
-import dev.agwp.server.caller.Caller;
 import dev.agwp.server.http.message.JsonObject;
 import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.Completion;
@@ -14,6 +13,7 @@ import dev.agwp.server.message.CompleteJobRequest;
 import dev.agwp.server.message.Job;
 import dev.agwp.server.message.JobCompletion;
 import dev.agwp.server.message.JobResults;
+import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -43,19 +43,19 @@ public final class CompleteJob {
     this.compress = compress;
   }
 
-  Job one(Caller caller, String jobId, CompleteJobRequest request) {
-    return ManyCalls.toJob(caller, execute(caller, List.of(completion(caller, jobId, request))).get(0));
+  Job one(RequestContext context, String jobId, CompleteJobRequest request) {
+    return ManyCalls.toJob(context.caller(), execute(context, List.of(completion(context, jobId, request))).get(0));
   }
 
-  JobResults all(Caller caller, List<JobCompletion> requests) {
+  JobResults all(RequestContext context, List<JobCompletion> requests) {
     List<Completion> completions = ManyCalls.of("completions", "completion", requests,
-        each -> completion(caller, each.getJobId(), each.getCompletion()));
-    refuseAllForOne(caller, completions);
-    return ManyCalls.toMessage(caller, execute(caller, completions));
+        each -> completion(context, each.getJobId(), each.getCompletion()));
+    refuseAllForOne(context, completions);
+    return ManyCalls.toMessage(context.caller(), execute(context, completions));
   }
 
-  private List<WriteResult> execute(Caller caller, List<Completion> completions) {
-    List<WriteResult> results = executor.execute(caller, completions);
+  private List<WriteResult> execute(RequestContext context, List<Completion> completions) {
+    List<WriteResult> results = executor.execute(context, completions);
     for (int i = 0; i < results.size(); i++) {
       if (results.get(i) instanceof Applied applied) {
         count(completions.get(i), applied.jobs().get(0).queue());
@@ -68,14 +68,14 @@ public final class CompleteJob {
    * As releases since 1.4.0 have answered: where a queue objects to the evidence of one, whoever holds its job, none is applied. What the
    * queues require is read before; of one whose policy changes meanwhile the UPDATE decides, for each completion by itself.
    */
-  private void refuseAllForOne(Caller caller, List<Completion> completions) {
+  private void refuseAllForOne(RequestContext context, List<Completion> completions) {
     List<Completion> faulty = completions.stream().filter(each -> each.objection() != null).toList();
     if (faulty.isEmpty()) {
       return;
     }
-    Completion first = database.read(tx -> RefusedAttestation.first(tx, caller, faulty));
+    Completion first = database.read(context.deadline(), tx -> RefusedAttestation.first(tx, context.caller(), faulty));
     if (first != null) {
-      rejections.rejectCompletion(first, first.objection());
+      rejections.rejectCompletion(context.deadline(), first, first.objection());
       throw first.objection().within("completions[" + completions.indexOf(first) + "].completion");
     }
   }
@@ -92,8 +92,8 @@ public final class CompleteJob {
         .increment();
   }
 
-  private Completion completion(Caller caller, String jobId, CompleteJobRequest request) {
-    HolderCall call = executor.newCall(caller, request.getWorker(), jobId, request.getFencingToken());
+  private Completion completion(RequestContext context, String jobId, CompleteJobRequest request) {
+    HolderCall call = executor.newCall(context, request.getWorker(), jobId, request.getFencingToken());
     StoredAttestation attestation = StoredAttestation.of(request.getAttestation(), compress);
     return new Completion(
         call,
@@ -101,7 +101,7 @@ public final class CompleteJob {
         request.getSummary(),
         JsonObject.text("result", request.getResult()),
         request.getLogUrl(),
-        Evidence.of(attestation, caller.principal(), jobId, keys),
-        Claiming.next(caller, call, request.getClaimNext()));
+        Evidence.of(context, attestation, jobId, keys),
+        Claiming.next(context.caller(), call, request.getClaimNext()));
   }
 }

@@ -3,7 +3,6 @@ package dev.agwp.server.job;
 import static dev.agwp.server.problem.ErrorCode.INVALID_ARGUMENT;
 import static dev.agwp.server.problem.ErrorCode.UNAVAILABLE;
 
-import dev.agwp.server.allowance.AnswerShare;
 import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.caller.Caller;
 import dev.agwp.server.http.message.JsonObject;
@@ -25,6 +24,8 @@ import dev.agwp.server.message.Job;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.problem.Quoted;
 import dev.agwp.server.queue.QueueSignals;
+import dev.agwp.server.request.RequestContext;
+import dev.agwp.server.request.RequestMemory;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
 import java.util.ArrayList;
@@ -63,24 +64,26 @@ public final class EnqueueJob {
 
   record Enqueued(Job job, boolean stored) {}
 
-  Enqueued one(Caller caller, EnqueueJobRequest request) {
+  Enqueued one(RequestContext context, EnqueueJobRequest request) {
+    Caller caller = context.caller();
     caller.checkQueue("queue", request.getQueue());
-    database.checkRoom();
+    database.checkRoom(context.deadline());
     NewJob job = newJob(caller, request, "");
-    WriteResult result = job.after().isEmpty() ? writer.submit(List.of(job)).get(0) : new RetryAlone();
-    Found found = result instanceof RetryAlone ? storeAll(List.of(job), place -> "").get(0) : new Found(result.jobs().get(0), true);
+    WriteResult result = job.after().isEmpty() ? writer.submit(context.deadline(), List.of(job)).get(0) : new RetryAlone();
+    Found found = result instanceof RetryAlone ? storeAll(context, List.of(job), place -> "").get(0) : new Found(result.jobs().get(0), true);
     announce(List.of(found));
     return new Enqueued(found.row().toMessage(), found.stored());
   }
 
-  List<Job> all(Caller caller, List<EnqueueJobRequest> requests) {
+  List<Job> all(RequestContext context, List<EnqueueJobRequest> requests) {
+    Caller caller = context.caller();
     List<NewJob> jobs = new ArrayList<>();
     for (int i = 0; i < requests.size(); i++) {
       caller.checkQueue("jobs[" + i + "].queue", requests.get(i).getQueue());
       jobs.add(newJob(caller, requests.get(i), "jobs[" + i + "]."));
     }
-    database.checkRoom();
-    List<Found> found = storeAll(jobs, place -> "jobs[" + place + "].");
+    database.checkRoom(context.deadline());
+    List<Found> found = storeAll(context, jobs, place -> "jobs[" + place + "].");
     announce(found);
     return found.stream().map(job -> job.row().toMessage()).toList();
   }
@@ -128,20 +131,20 @@ public final class EnqueueJob {
     return labels == null || labels.isEmpty() ? null : String.join(NewJob.BETWEEN_LABELS, new LinkedHashSet<>(labels));
   }
 
-  private List<Found> storeAll(List<NewJob> jobs, IntFunction<String> within) {
+  private List<Found> storeAll(RequestContext context, List<NewJob> jobs, IntFunction<String> within) {
     if (!JobGraph.isAmong(jobs)) {
-      return inTurn(jobs, tx -> store(tx, jobs));
+      return inTurn(context, jobs, tx -> store(tx, context.memory(), jobs));
     }
     JobGraph graph = new JobGraph(jobs, within);
-    List<JobRow> rows = inTurn(jobs, tx -> graph.store(tx, some -> store(tx, some).stream().map(Found::row).toList()));
+    List<JobRow> rows = inTurn(context, jobs, tx -> graph.store(tx, some -> store(tx, context.memory(), some).stream().map(Found::row).toList()));
     return IntStream.range(0, jobs.size()).mapToObj(place -> new Found(rows.get(place), jobs.get(place).isStoredAs(rows.get(place)))).toList();
   }
 
   /** Calls with the same unique keys in different orders can wait for each other. The one that is broken off for that goes alone the next time. */
-  private <T> T inTurn(List<NewJob> jobs, Function<Transaction, T> work) {
+  private <T> T inTurn(RequestContext context, List<NewJob> jobs, Function<Transaction, T> work) {
     boolean mayDeadlock = database.hasReplicas() && jobs.stream().filter(job -> job.uniqueKey() != null).count() > 1;
     AtomicBoolean wasTried = new AtomicBoolean();
-    return database.inTurn(tx -> {
+    return database.inTurn(context.deadline(), tx -> {
       if (mayDeadlock) {
         JobMapper.of(tx).lockUniqueKeys(wasTried.getAndSet(true) && !tx.waitsBriefly());
       }
@@ -149,15 +152,15 @@ public final class EnqueueJob {
     });
   }
 
-  private List<Found> store(Transaction tx, List<NewJob> jobs) {
+  private List<Found> store(Transaction tx, RequestMemory memory, List<NewJob> jobs) {
     Map<NewJob, JobRow> stored = writes.enqueue(tx, jobs);
-    Map<NewJob, JobRow> alive = findAlive(tx, jobs.stream().filter(job -> !stored.containsKey(job)).toList());
+    Map<NewJob, JobRow> alive = findAlive(tx, memory, jobs.stream().filter(job -> !stored.containsKey(job)).toList());
     return jobs.stream().map(job -> stored.containsKey(job) ? new Found(stored.get(job), true)
-        : alive.containsKey(job) ? new Found(alive.get(job), false) : storeOrFind(tx, job)).toList();
+        : alive.containsKey(job) ? new Found(alive.get(job), false) : storeOrFind(tx, memory, job)).toList();
   }
 
   /** The jobs that have their unique keys; none for one whose key is free again. */
-  private static Map<NewJob, JobRow> findAlive(Transaction tx, List<NewJob> jobs) {
+  private static Map<NewJob, JobRow> findAlive(Transaction tx, RequestMemory memory, List<NewJob> jobs) {
     Map<NewJob, JobRow> alive = new IdentityHashMap<>();
     for (int from = 0; from < jobs.size(); from += FOUND_AT_ONCE) {
       Map<UniqueKey, List<NewJob>> byKey = jobs.stream().skip(from).limit(FOUND_AT_ONCE)
@@ -165,7 +168,7 @@ public final class EnqueueJob {
       for (JobRow row : JobMapper.of(tx).findLiveByUniqueKeys(List.copyOf(byKey.keySet()))) {
         for (NewJob job : byKey.get(new UniqueKey(row.queue(), row.uniqueKey()))) {
           // Its payload is not that of the request, and may be far larger.
-          AnswerShare.ofCall().need(job.jobId(), row.bytes());
+          memory.requireRow(job.jobId(), row.bytes());
           alive.put(job, row);
         }
       }
@@ -173,9 +176,9 @@ public final class EnqueueJob {
     return alive;
   }
 
-  private static Found storeOrFind(Transaction tx, NewJob job) {
+  private static Found storeOrFind(Transaction tx, RequestMemory memory, NewJob job) {
     for (int tries = 0; tries < UNIQUE_KEY_TRIES_MAX; tries++) {
-      JobRow alive = findAlive(tx, List.of(job)).get(job);
+      JobRow alive = findAlive(tx, memory, List.of(job)).get(job);
       if (alive != null) {
         return new Found(alive, false);
       }

@@ -1,6 +1,5 @@
 package dev.agwp.server.job;
 
-import dev.agwp.server.caller.Caller;
 import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.Failure;
 import dev.agwp.server.job.store.HolderCall;
@@ -13,6 +12,7 @@ import dev.agwp.server.message.Job;
 import dev.agwp.server.message.JobFailure;
 import dev.agwp.server.message.JobResults;
 import dev.agwp.server.queue.QueueSignals;
+import dev.agwp.server.request.RequestContext;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -32,24 +32,24 @@ public final class FailJob {
     this.dueJobs = dueJobs;
   }
 
-  Job one(Caller caller, String jobId, FailJobRequest request) {
-    return ManyCalls.toJob(caller, execute(caller, List.of(failure(caller, jobId, request))).get(0));
+  Job one(RequestContext context, String jobId, FailJobRequest request) {
+    return ManyCalls.toJob(context.caller(), execute(context, List.of(failure(context, jobId, request))).get(0));
   }
 
-  JobResults all(Caller caller, List<JobFailure> requests) {
+  JobResults all(RequestContext context, List<JobFailure> requests) {
     List<Failure> failures = ManyCalls.of("failures", "failure", requests,
-        each -> failure(caller, each.getJobId(), each.getFailure()));
-    return ManyCalls.toMessage(caller, execute(caller, failures));
+        each -> failure(context, each.getJobId(), each.getFailure()));
+    return ManyCalls.toMessage(context.caller(), execute(context, failures));
   }
 
-  private List<WriteResult> execute(Caller caller, List<Failure> failures) {
-    List<WriteResult> results = executor.execute(caller, failures);
+  private List<WriteResult> execute(RequestContext context, List<Failure> failures) {
+    List<WriteResult> results = executor.execute(context, failures);
     results.stream().filter(Applied.class::isInstance).forEach(result -> announce(result.jobs().get(0)));
     return results;
   }
 
-  private Failure failure(Caller caller, String jobId, FailJobRequest request) {
-    HolderCall call = executor.newCall(caller, request.getWorker(), jobId, request.getFencingToken());
+  private Failure failure(RequestContext context, String jobId, FailJobRequest request) {
+    HolderCall call = executor.newCall(context, request.getWorker(), jobId, request.getFencingToken());
     return new Failure(
         call,
         request.getReason() == null ? REASON_DEFAULT : request.getReason(),
@@ -57,7 +57,7 @@ public final class FailJob {
         request.getRetryDelaySeconds() == null ? null : request.getRetryDelaySeconds() * MS_PER_SECOND,
         ThreadLocalRandom.current().nextInt(PERMILLE_MAX + 1),
         Boolean.TRUE.equals(request.getTerminal()),
-        Claiming.next(caller, call, request.getClaimNext()));
+        Claiming.next(context.caller(), call, request.getClaimNext()));
   }
 
   private void announce(JobRow ended) {

@@ -2,7 +2,6 @@ package dev.agwp.server.job;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.agwp.server.allowance.AnswerShare;
 import dev.agwp.server.caller.Caller;
 import dev.agwp.server.job.store.FencingToken;
 import dev.agwp.server.job.store.Holder;
@@ -14,6 +13,8 @@ import dev.agwp.server.job.write.WriteResult.Applied;
 import dev.agwp.server.job.write.WriteResult.Rejected;
 import dev.agwp.server.job.write.WriteResult.RetryAlone;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.request.Deadline;
+import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.UniqueViolation;
 import java.util.ArrayList;
@@ -38,8 +39,9 @@ final class HolderCallExecutor {
     this.fencingRequired = fencingRequired;
   }
 
-  HolderCall newCall(Caller caller, String worker, String jobId, Long fencingToken) {
-    return new HolderCall(jobId, Holder.of(caller, worker), FencingToken.of(fencingToken, fencingRequired), caller.requestId(), AnswerShare.ofCall());
+  HolderCall newCall(RequestContext context, String worker, String jobId, Long fencingToken) {
+    Caller caller = context.caller();
+    return new HolderCall(jobId, Holder.of(caller, worker), FencingToken.of(fencingToken, fencingRequired), caller.requestId(), context.memory());
   }
 
   /**
@@ -47,21 +49,23 @@ final class HolderCallExecutor {
    *
    * @param calls the calls of one request, each for a different job
    */
-  List<WriteResult> execute(Caller caller, List<? extends OfHolder> calls) {
+  List<WriteResult> execute(RequestContext context, List<? extends OfHolder> calls) {
+    Caller caller = context.caller();
+    Deadline deadline = context.deadline();
     Set<String> hidden = caller.queues().areAll() ? Set.of()
-        : database.read(tx -> HiddenJobs.among(tx, caller, calls.stream().map(OfHolder::jobId).toList()));
-    Map<String, WriteResult> byJobId = write(calls.stream().filter(call -> !hidden.contains(call.jobId())).toList());
+        : database.read(deadline, tx -> HiddenJobs.among(tx, caller, calls.stream().map(OfHolder::jobId).toList()));
+    Map<String, WriteResult> byJobId = write(deadline, calls.stream().filter(call -> !hidden.contains(call.jobId())).toList());
     Set<String> claimedNext = new HashSet<>();
     byJobId.values().forEach(result -> addClaimedNext(result, claimedNext));
 
-    byJobId.putAll(rejections.rejectLostClaims(
+    byJobId.putAll(rejections.rejectLostClaims(deadline,
         calls.stream().filter(call -> byJobId.get(call.jobId()) instanceof RetryAlone && !claimedNext.contains(call.jobId())).toList()));
 
     List<WriteResult> results = new ArrayList<>();
     for (OfHolder call : calls) {
-      WriteResult result = hidden.contains(call.jobId()) ? rejections.rejectHidden(call) : requireNonNull(byJobId.get(call.jobId()));
+      WriteResult result = hidden.contains(call.jobId()) ? rejections.rejectHidden(deadline, call) : requireNonNull(byJobId.get(call.jobId()));
       if (result instanceof RetryAlone) {
-        result = retryAlone(call, claimedNext);
+        result = retryAlone(deadline, call, claimedNext);
         addClaimedNext(result, claimedNext);
       }
       results.add(result);
@@ -69,11 +73,11 @@ final class HolderCallExecutor {
     return results;
   }
 
-  private Map<String, WriteResult> write(List<? extends OfHolder> calls) {
+  private Map<String, WriteResult> write(Deadline deadline, List<? extends OfHolder> calls) {
     // A call without a token would match a claim that another call of this request makes. In a single batch, all claims come last.
     boolean needsSingleBatch = calls.size() > 1 && calls.stream().anyMatch(call -> call.next() != null)
         && calls.stream().anyMatch(call -> !call.call().token().isGiven());
-    Iterator<WriteResult> results = (needsSingleBatch ? writer.commit(calls) : writer.submit(calls)).iterator();
+    Iterator<WriteResult> results = (needsSingleBatch ? writer.commit(deadline, calls) : writer.submit(deadline, calls)).iterator();
     Map<String, WriteResult> byJobId = new HashMap<>();
     calls.forEach(call -> byJobId.put(call.jobId(), results.next()));
     return byJobId;
@@ -85,24 +89,24 @@ final class HolderCallExecutor {
     }
   }
 
-  private WriteResult retryAlone(OfHolder call, Set<String> claimedNext) {
+  private WriteResult retryAlone(Deadline deadline, OfHolder call, Set<String> claimedNext) {
     try {
       boolean predatesClaim = !call.call().token().isGiven() && claimedNext.contains(call.jobId());
-      return predatesClaim ? rejections.rejectReclaimed(call) : commitAlone(call);
+      return predatesClaim ? rejections.rejectReclaimed(deadline, call) : commitAlone(deadline, call);
     } catch (ApiException error) {
       return new Rejected(error);
     }
   }
 
-  private WriteResult commitAlone(OfHolder call) {
+  private WriteResult commitAlone(Deadline deadline, OfHolder call) {
     try {
-      return writer.commitAlone(call, tx -> Rejections.explainMiss(tx, call));
+      return writer.commitAlone(deadline, call, tx -> Rejections.explainMiss(tx, call));
     } catch (UniqueViolation duplicateClaim) {
       if (call.next() == null) {
         throw duplicateClaim;
       }
       // Another delivery of the same claim_next committed first. The second attempt finds its job.
-      return writer.commitAlone(call, tx -> Rejections.explainMiss(tx, call));
+      return writer.commitAlone(deadline, call, tx -> Rejections.explainMiss(tx, call));
     }
   }
 }

@@ -1,11 +1,7 @@
 package dev.agwp.server.job;
 
-import dev.agwp.server.allowance.AnswerShare;
-import dev.agwp.server.allowance.Deadline;
 import dev.agwp.server.api.JobsApi;
 import dev.agwp.server.attestation.StoredAttestation;
-import dev.agwp.server.caller.Caller;
-import dev.agwp.server.http.CurrentRequest;
 import dev.agwp.server.http.message.Answer;
 import dev.agwp.server.job.search.SearchJobs;
 import dev.agwp.server.job.store.JobSearch;
@@ -25,7 +21,7 @@ import dev.agwp.server.message.Job;
 import dev.agwp.server.message.JobResults;
 import dev.agwp.server.message.ListJobsResponse;
 import dev.agwp.server.message.ReleaseJobRequest;
-import jakarta.ws.rs.container.ContainerRequestContext;
+import dev.agwp.server.request.RequestContext;
 import java.time.OffsetDateTime;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -43,106 +39,105 @@ public final class JobResource implements JobsApi {
   }
 
   @Override
-  public Job enqueueJob(EnqueueJobRequest message) {
-    EnqueueJob.Enqueued enqueued = operations.enqueue().one(Caller.of(CurrentRequest.get()), message);
+  public Job enqueueJob(RequestContext context, EnqueueJobRequest message) {
+    EnqueueJob.Enqueued enqueued = operations.enqueue().one(context, message);
     if (enqueued.stored()) {
-      Answer.status(CurrentRequest.get(), CREATED);
+      Answer.status(context, CREATED);
     }
     return enqueued.job();
   }
 
   @Override
-  public EnqueueJobsResponse enqueueJobs(EnqueueJobsRequest message) {
-    Answer.status(CurrentRequest.get(), CREATED);
-    return new EnqueueJobsResponse().jobs(operations.enqueue().all(Caller.of(CurrentRequest.get()), message.getJobs()));
+  public EnqueueJobsResponse enqueueJobs(RequestContext context, EnqueueJobsRequest message) {
+    Answer.status(context, CREATED);
+    return new EnqueueJobsResponse().jobs(operations.enqueue().all(context, message.getJobs()));
   }
 
   @Override
-  public ListJobsResponse listJobs(String queue, String state, Integer pageSize, String pageToken, String labels, String worker, String outcome,
+  public ListJobsResponse listJobs(RequestContext context, String queue, String state, Integer pageSize, String pageToken, String labels,
+      String worker, String outcome,
       String errorReason, String text, OffsetDateTime createdAfter, OffsetDateTime createdBefore) {
     JobSearch search = SearchJobs.asked(queue, state, labels, worker, outcome, errorReason, text, createdAfter, createdBefore);
-    return operations.search().page(Caller.of(CurrentRequest.get()), search, pageSize, pageToken);
+    return operations.search().page(context, search, pageSize, pageToken);
   }
 
   @Override
-  public CountJobsResponse countJobs(String groupBy, String queue, String state, String pageToken, String labels, String worker, String outcome,
+  public CountJobsResponse countJobs(RequestContext context, String groupBy, String queue, String state, String pageToken, String labels,
+      String worker, String outcome,
       String errorReason, String text, OffsetDateTime createdAfter, OffsetDateTime createdBefore) {
     JobSearch search = SearchJobs.asked(queue, state, labels, worker, outcome, errorReason, text, createdAfter, createdBefore);
-    return operations.search().count(Caller.of(CurrentRequest.get()), search, groupBy, pageToken);
+    return operations.search().count(context, search, groupBy, pageToken);
   }
 
   @Override
-  public CompletionStage<ClaimJobResponse> claimJob(ClaimJobRequest message) {
-    ContainerRequestContext request = CurrentRequest.get();
-    return operations.claim().run(Caller.of(request), message, Caller.goneOrLapsed(request));
+  public CompletionStage<ClaimJobResponse> claimJob(RequestContext context, ClaimJobRequest message) {
+    return operations.claim().run(context, message);
   }
 
   @Override
-  public JobResults heartbeatJobs(HeartbeatJobsRequest message) {
-    return operations.heartbeat().all(Caller.of(CurrentRequest.get()), message.getHeartbeats());
+  public JobResults heartbeatJobs(RequestContext context, HeartbeatJobsRequest message) {
+    return operations.heartbeat().all(context, message.getHeartbeats());
   }
 
   @Override
-  public JobResults completeJobs(CompleteJobsRequest message) {
-    return operations.complete().all(Caller.of(CurrentRequest.get()), message.getCompletions());
+  public JobResults completeJobs(RequestContext context, CompleteJobsRequest message) {
+    return operations.complete().all(context, message.getCompletions());
   }
 
   @Override
-  public JobResults failJobs(FailJobsRequest message) {
-    return operations.fail().all(Caller.of(CurrentRequest.get()), message.getFailures());
+  public JobResults failJobs(RequestContext context, FailJobsRequest message) {
+    return operations.fail().all(context, message.getFailures());
   }
 
   @Override
-  public CompletionStage<Job> getJob(String jobId, Integer waitSeconds) {
-    ContainerRequestContext request = CurrentRequest.get();
-    Caller caller = Caller.of(request);
-    AnswerShare answer = AnswerShare.ofCall();
+  public CompletionStage<Job> getJob(RequestContext context, String jobId, Integer waitSeconds) {
     boolean mayWait = waitSeconds != null && waitSeconds > 0;
     // A call that is going to wait holds no memory meanwhile.
-    Job job = operations.read().one(caller, jobId, row -> answer.needToRead(mayWait && row.finishedAt() == null ? 0 : row.bytes()));
+    Job job = operations.read().one(context, jobId, row -> context.memory().requireRecord(mayWait && row.finishedAt() == null ? 0 : row.bytes()));
     if (!mayWait || job.getFinishedAt() != null) {
       return CompletableFuture.completedFuture(job);
     }
-    CompletionStage<Boolean> waited = waiters.untilEnded(jobId, waitSeconds, Caller.goneOrLapsed(request));
-    CompletionStage<Job> atLast = waited.thenApply(ended -> operations.read().one(caller, jobId, row -> answer.needToRead(row.bytes())));
-    return Deadline.afterWaiting(waitSeconds, atLast.toCompletableFuture());
+    CompletionStage<Boolean> waited = waiters.untilEnded(context, jobId, waitSeconds);
+    CompletionStage<Job> atLast =
+        waited.thenApply(ended -> operations.read().one(context, jobId, row -> context.memory().requireRecord(row.bytes())));
+    return context.deadline().limitLongPoll(waitSeconds, atLast.toCompletableFuture());
   }
 
   @Override
-  public Job heartbeatJob(String jobId, HeartbeatJobRequest message) {
-    return operations.heartbeat().one(Caller.of(CurrentRequest.get()), jobId, message);
+  public Job heartbeatJob(RequestContext context, String jobId, HeartbeatJobRequest message) {
+    return operations.heartbeat().one(context, jobId, message);
   }
 
   @Override
-  public Job completeJob(String jobId, CompleteJobRequest message) {
-    return operations.complete().one(Caller.of(CurrentRequest.get()), jobId, message);
+  public Job completeJob(RequestContext context, String jobId, CompleteJobRequest message) {
+    return operations.complete().one(context, jobId, message);
   }
 
   @Override
-  public Job failJob(String jobId, FailJobRequest message) {
-    return operations.fail().one(Caller.of(CurrentRequest.get()), jobId, message);
+  public Job failJob(RequestContext context, String jobId, FailJobRequest message) {
+    return operations.fail().one(context, jobId, message);
   }
 
   @Override
-  public Job releaseJob(String jobId, ReleaseJobRequest message) {
-    return operations.release().run(Caller.of(CurrentRequest.get()), jobId, message);
+  public Job releaseJob(RequestContext context, String jobId, ReleaseJobRequest message) {
+    return operations.release().run(context, jobId, message);
   }
 
   @Override
-  public Job cancelJob(String jobId) {
-    return operations.cancel().run(Caller.of(CurrentRequest.get()), jobId);
+  public Job cancelJob(RequestContext context, String jobId) {
+    return operations.cancel().run(context, jobId);
   }
 
   @Override
-  public Job retryJob(String jobId) {
-    return operations.retry().run(Caller.of(CurrentRequest.get()), jobId);
+  public Job retryJob(RequestContext context, String jobId) {
+    return operations.retry().run(context, jobId);
   }
 
   @Override
-  public byte[] getAttestation(String jobId) {
-    StoredAttestation attestation = operations.read().attestation(Caller.of(CurrentRequest.get()), jobId);
-    AnswerShare.ofCall().needToRead(attestation.body().length);
-    Answer.mediaType(CurrentRequest.get(), attestation.mediaType());
+  public byte[] getAttestation(RequestContext context, String jobId) {
+    StoredAttestation attestation = operations.read().attestation(context, jobId);
+    context.memory().requireRecord(attestation.body().length);
+    Answer.mediaType(context, attestation.mediaType());
     return attestation.body();
   }
 }

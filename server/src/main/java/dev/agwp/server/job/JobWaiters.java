@@ -4,13 +4,13 @@ import static dev.agwp.server.problem.ErrorCode.RESOURCE_EXHAUSTED;
 
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.waiting.Waiter;
 import dev.agwp.server.waiting.Waiters;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 import org.apache.ibatis.exceptions.PersistenceException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,13 +33,13 @@ public final class JobWaiters implements AutoCloseable {
   }
 
   /** Answered when the job has ended, or after so many seconds. */
-  CompletionStage<Boolean> untilEnded(String jobId, int waitSeconds, BooleanSupplier callerGone) {
+  CompletionStage<Boolean> untilEnded(RequestContext context, String jobId, int waitSeconds) {
     if (waiters.waiting() >= WAITERS_MAX) {
       throw new ApiException(RESOURCE_EXHAUSTED, WAITERS_MAX + " calls are already waiting for jobs; retry, or set wait_seconds to 0");
     }
-    Waiter<Boolean> waiter = new Waiter<>(List.of(jobId), callerGone);
+    Waiter<Boolean> waiter = new Waiter<>(List.of(jobId), context::isAbandoned);
     waiters.add(waiter);
-    waiters.endAfter(waitSeconds, waiter, JobWaiters::waitIsOver);
+    waiters.endAfter(context.deadline(), waitSeconds, waiter, JobWaiters::waitIsOver);
     // It may have ended before anybody would have told this one.
     wake(jobId);
     if (waiters.isClosing()) {

@@ -11,6 +11,7 @@ import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.message.Job;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.problem.Reason;
+import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 import java.util.function.Consumer;
 
@@ -22,13 +23,14 @@ public final class ReadJobs {
     this.database = database;
   }
 
-  public Job one(Caller caller, String jobId) {
-    return one(caller, jobId, job -> {});
+  public Job one(RequestContext context, String jobId) {
+    return one(context, jobId, job -> {});
   }
 
   /** @param found is told of its row, and may refuse the call */
-  Job one(Caller caller, String jobId, Consumer<JobRow> found) {
-    return database.read(tx -> {
+  Job one(RequestContext context, String jobId, Consumer<JobRow> found) {
+    Caller caller = context.caller();
+    return database.read(context.deadline(), tx -> {
       JobRow job = JobMapper.of(tx).find(jobId);
       if (job == null || !caller.queues().allow(job.queue())) {
         throw LostClaim.unknown(tx, jobId);
@@ -38,8 +40,9 @@ public final class ReadJobs {
     });
   }
 
-  StoredAttestation attestation(Caller caller, String jobId) {
-    return database.read(tx -> {
+  StoredAttestation attestation(RequestContext context, String jobId) {
+    Caller caller = context.caller();
+    return database.read(context.deadline(), tx -> {
       HiddenJobs.refuse(tx, caller, jobId);
       StoredAttestation attestation = AttestationMapper.of(tx).find(jobId);
       // It may be kept longer than its job, whose queue it then tells itself.

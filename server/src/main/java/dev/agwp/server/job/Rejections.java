@@ -22,6 +22,7 @@ import dev.agwp.server.job.write.WriteResult.Rejected;
 import dev.agwp.server.job.write.WriteResult.Repeated;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.problem.ErrorCode;
+import dev.agwp.server.request.Deadline;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
 import dev.agwp.spec.audit.Event;
@@ -47,7 +48,7 @@ final class Rejections {
       return reject(tx, call, null, LostClaim.unknown(tx, call.jobId()));
     }
     if (isRepeated(call, job.status())) {
-      call.call().answer().need(job.jobId(), job.bytes());
+      call.call().memory().requireRow(job.jobId(), job.bytes());
       List<JobRow> next = call.next() == null ? List.of() : ClaimMapper.of(tx).findClaimed(List.of(call.next()));
       return new Repeated(next.isEmpty() ? List.of(job) : List.of(job, next.get(0)));
     }
@@ -71,13 +72,13 @@ final class Rejections {
    * Finds the lost claims among the misses with one query, and returns their rejections by job ID (ADR-0070). A single miss is skipped, because
    * retrying it alone also takes one transaction.
    */
-  Map<String, Rejected> rejectLostClaims(List<? extends OfHolder> misses) {
+  Map<String, Rejected> rejectLostClaims(Deadline deadline, List<? extends OfHolder> misses) {
     if (misses.size() < 2) {
       return Map.of();
     }
     Map<String, Rejected> rejected = new HashMap<>();
     try {
-      return database.inTransaction(tx -> collectLostClaims(tx, misses, rejected));
+      return database.inTransaction(deadline, tx -> collectLostClaims(tx, misses, rejected));
     } catch (ApiException unavailable) {
       // The audit events may have been committed, so a retry could record them twice.
       rejected.replaceAll((jobId, rejection) -> new Rejected(unavailable));
@@ -113,20 +114,20 @@ final class Rejections {
   }
 
   /** Rejects a call for a job that the caller may not see. The audit event omits the queue, whose subscribers must not learn of the caller. */
-  Rejected rejectHidden(OfHolder call) {
-    ApiException error = database.read(tx -> LostClaim.unknown(tx, call.jobId()));
-    return call instanceof Completion ? database.inTransaction(tx -> reject(tx, call, null, error)) : new Rejected(error);
+  Rejected rejectHidden(Deadline deadline, OfHolder call) {
+    ApiException error = database.read(deadline, tx -> LostClaim.unknown(tx, call.jobId()));
+    return call instanceof Completion ? database.inTransaction(deadline, tx -> reject(tx, call, null, error)) : new Rejected(error);
   }
 
   /** Rejects a call without a fencing token whose job another call of the same request has claimed. */
-  Rejected rejectReclaimed(OfHolder call) {
+  Rejected rejectReclaimed(Deadline deadline, OfHolder call) {
     ApiException error = LostClaim.justClaimedAgain(call.call(), lostClaimCode(call));
-    return call instanceof Completion completion ? rejectCompletion(completion, error) : new Rejected(error);
+    return call instanceof Completion completion ? rejectCompletion(deadline, completion, error) : new Rejected(error);
   }
 
   /** Writes the audit event in a transaction of its own. */
-  Rejected rejectCompletion(Completion completion, ApiException error) {
-    return database.inTransaction(tx -> {
+  Rejected rejectCompletion(Deadline deadline, Completion completion, ApiException error) {
+    return database.inTransaction(deadline, tx -> {
       JobRow job = JobMapper.of(tx).find(completion.jobId());
       return reject(tx, completion, job == null ? null : job.queue(), error);
     });

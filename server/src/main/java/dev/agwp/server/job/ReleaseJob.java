@@ -1,12 +1,12 @@
 package dev.agwp.server.job;
 
-import dev.agwp.server.caller.Caller;
 import dev.agwp.server.job.store.HolderCall;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.store.Release;
 import dev.agwp.server.message.Job;
 import dev.agwp.server.message.ReleaseJobRequest;
 import dev.agwp.server.queue.QueueSignals;
+import dev.agwp.server.request.RequestContext;
 import java.util.List;
 
 /** releaseJob: hands a claim back without using up an attempt. */
@@ -19,9 +19,9 @@ public final class ReleaseJob {
     this.signals = signals;
   }
 
-  Job run(Caller caller, String jobId, ReleaseJobRequest request) {
-    HolderCall call = executor.newCall(caller, request.getWorker(), jobId, request.getFencingToken());
-    JobRow released = executor.execute(caller, List.of(new Release(call))).get(0).jobs().get(0);
+  Job run(RequestContext context, String jobId, ReleaseJobRequest request) {
+    HolderCall call = executor.newCall(context, request.getWorker(), jobId, request.getFencingToken());
+    JobRow released = executor.execute(context, List.of(new Release(call))).get(0).jobs().get(0);
     signals.mayBeClaimable(released.queue());
     return released.toMessage();
   }

@@ -11,6 +11,7 @@ import dev.agwp.server.job.write.JobWrites;
 import dev.agwp.server.message.Job;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.queue.QueueSignals;
+import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
 import dev.agwp.server.storage.UniqueViolation;
@@ -31,10 +32,11 @@ public final class RetryJob {
     this.signals = signals;
   }
 
-  Job run(Caller caller, String jobId) {
+  Job run(RequestContext context, String jobId) {
+    Caller caller = context.caller();
     JobRow retried;
     try {
-      retried = database.inTransaction(tx -> {
+      retried = database.inTransaction(context.deadline(), tx -> {
         HiddenJobs.refuse(tx, caller, jobId);
         return retry(tx, caller, jobId);
       });

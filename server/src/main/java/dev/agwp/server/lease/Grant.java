@@ -4,9 +4,9 @@ import static dev.agwp.server.problem.ErrorCode.INVALID_ARGUMENT;
 
 import com.fasterxml.uuid.Generators;
 import com.fasterxml.uuid.impl.TimeBasedEpochGenerator;
-import dev.agwp.server.allowance.Deadline;
 import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.request.Deadline;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
 import java.util.List;
@@ -24,9 +24,9 @@ final class Grant {
   private Grant() {}
 
   /** @param then part of the transaction */
-  static Attempt attempt(Database database, Acquiring asked, BiConsumer<Transaction, Attempt> then) {
-    return untilDecided(() -> database.inTurn(tx -> {
-      Attempt tried = attempt(tx, LeaseRepo.lock(tx, asked.repo()), asked, null);
+  static Attempt attempt(Database database, Deadline deadline, Acquiring asked, BiConsumer<Transaction, Attempt> then) {
+    return untilDecided(() -> database.inTurn(deadline, tx -> {
+      Attempt tried = attempt(tx, deadline, LeaseRepo.lock(tx, asked.repo()), asked, null);
       if (!tried.isToGoOn()) {
         then.accept(tx, tried);
       }
@@ -43,7 +43,7 @@ final class Grant {
     return untilDecided(() -> database.inTransaction(tx -> {
       LeaseRepo repo = LeaseRepo.lock(tx, asked.repo());
       locked.run();
-      Attempt tried = attempt(tx, repo, asked, ticket);
+      Attempt tried = attempt(tx, Deadline.NONE, repo, asked, ticket);
       if (tried.isGranted()) {
         Tickets.drop(tx, List.of(ticket));
       }
@@ -60,7 +60,7 @@ final class Grant {
   }
 
   /** @param ticket null for an acquire that has none */
-  private static Attempt attempt(Transaction tx, LeaseRepo repo, Acquiring asked, Long ticket) {
+  private static Attempt attempt(Transaction tx, Deadline deadline, LeaseRepo repo, Acquiring asked, Long ticket) {
     LeaseRow before = asked.requestId() == null ? null
         : LeaseMapper.of(tx).findRepeated(asked.repo(), asked.holder(), asked.requestId(), repo.nowMs());
     if (before != null) {
@@ -70,7 +70,7 @@ final class Grant {
     if (blocker != null) {
       return Attempt.blocked(blocker);
     }
-    return hasEndedExpired(tx, asked, repo) ? Attempt.given(give(tx, asked, repo)) : Attempt.TO_GO_ON;
+    return hasEndedExpired(tx, deadline, asked, repo) ? Attempt.given(give(tx, asked, repo)) : Attempt.TO_GO_ON;
   }
 
   private static LeaseRow sameRequest(Acquiring asked, LeaseRow before) {
@@ -82,11 +82,11 @@ final class Grant {
   }
 
   /** Nothing unexpired is in the way: what overlaps has expired, and can be renewed no longer. False when there is more of it. */
-  private static boolean hasEndedExpired(Transaction tx, Acquiring asked, LeaseRepo repo) {
+  private static boolean hasEndedExpired(Transaction tx, Deadline deadline, Acquiring asked, LeaseRepo repo) {
     List<Long> overlapping = LeaseMapper.of(tx).overlapping(asked.repo(), asked.ranges());
-    long forCommitMs = Deadline.leftMs(Long.MAX_VALUE) / 2;
+    long forCommitMs = deadline.remainingMs(Long.MAX_VALUE) / 2;
     for (int from = 0; from < overlapping.size(); from += ENDED_AT_ONCE_MAX) {
-      if (from >= ENDED_IN_A_TRANSACTION_MAX || from > 0 && Deadline.leftMs(Long.MAX_VALUE) < forCommitMs) {
+      if (from >= ENDED_IN_A_TRANSACTION_MAX || from > 0 && deadline.remainingMs(Long.MAX_VALUE) < forCommitMs) {
         return false;
       }
       List<Long> some = overlapping.subList(from, Math.min(from + ENDED_AT_ONCE_MAX, overlapping.size()));

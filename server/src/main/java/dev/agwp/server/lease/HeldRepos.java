@@ -1,6 +1,7 @@
 package dev.agwp.server.lease;
 
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.request.Deadline;
 import dev.agwp.server.storage.Database;
 import java.util.Collection;
 import java.util.HashMap;
@@ -35,7 +36,7 @@ final class HeldRepos {
 
   private boolean isFree(String repo) {
     try {
-      database.inSharedTransaction(tx -> LeaseRepo.lock(tx, repo));
+      database.inSharedTransaction(Deadline.NONE, tx -> LeaseRepo.lock(tx, repo));
       return true;
     } catch (ApiException | PersistenceException stillHeld) {
       return false;

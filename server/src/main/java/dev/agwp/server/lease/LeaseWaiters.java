@@ -4,6 +4,8 @@ import static dev.agwp.server.problem.ErrorCode.RESOURCE_EXHAUSTED;
 import static dev.agwp.server.problem.ErrorCode.UNAVAILABLE;
 
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.request.Deadline;
+import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.ReplicaSignals.Channel;
 import dev.agwp.server.waiting.Waiters;
@@ -20,7 +22,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -61,11 +62,11 @@ public final class LeaseWaiters implements AutoCloseable {
   }
 
   /** Tries now, and again whenever something may have come free, until it gets the lease or the wait is over. */
-  CompletionStage<Attempt> acquireOrWait(Acquiring asked, int waitSeconds, BooleanSupplier callerGone) {
+  CompletionStage<Attempt> acquireOrWait(RequestContext context, Acquiring asked, int waitSeconds) {
     reserve(asked);
-    LeaseWaiter waiter = new LeaseWaiter(asked, callerGone);
+    LeaseWaiter waiter = new LeaseWaiter(asked, context::isAbandoned);
     waiter.answer().whenComplete((attempt, failure) -> bytes.addAndGet(-asked.bytes()));
-    tryFirst(waiter);
+    tryFirst(context.deadline(), waiter);
     if (!waiter.answer().isDone()) {
       waiter.waitsFor(waitSeconds);
       waiters.add(waiter);
@@ -73,14 +74,14 @@ public final class LeaseWaiters implements AutoCloseable {
         leftBehind.add(waiter.ticket());
         return null;
       });
-      waiters.endAfter(waitSeconds, waiter, this::waitIsOver);
+      waiters.endAfter(context.deadline(), waitSeconds, waiter, this::waitIsOver);
       // What came free between its first try and now nobody has told it.
       wake(asked.repo());
     }
     if (waiters.isClosing()) {
       // Not during a try, which the thread of all may have begun.
       synchronized (waiter) {
-        stop(List.of(waiter));
+        stop(context.deadline(), List.of(waiter));
       }
     }
     return waiter.answer();
@@ -110,9 +111,9 @@ public final class LeaseWaiters implements AutoCloseable {
   }
 
   /** On the caller's thread: what is free is given at once, and what is not gives the place in the order. */
-  private void tryFirst(LeaseWaiter waiter) {
+  private void tryFirst(Deadline deadline, LeaseWaiter waiter) {
     try {
-      waiter.tried(Grant.attempt(database, waiter.asked(), (tx, attempt) -> {
+      waiter.tried(Grant.attempt(database, deadline, waiter.asked(), (tx, attempt) -> {
         if (!attempt.isGranted()) {
           waiter.hasTicket(Tickets.take(tx, waiter.asked()));
         }
@@ -218,28 +219,28 @@ public final class LeaseWaiters implements AutoCloseable {
   }
 
   private void giveUp(List<LeaseWaiter> some) {
-    dropOfUnanswered(some);
+    dropOfUnanswered(Deadline.NONE, some);
     some.forEach(LeaseWaiter::refuse);
     repos(some).forEach(this::wake);
   }
 
   /** Their wait is not over, but must go on at another server or at the next one here. */
-  private void stop(List<LeaseWaiter> some) {
-    dropOfUnanswered(some);
+  private void stop(Deadline deadline, List<LeaseWaiter> some) {
+    dropOfUnanswered(deadline, some);
     some.forEach(waiter -> waiter.refuse(
         new ApiException(UNAVAILABLE, "this server is stopping and cannot wait for the lease; nothing was leased, send the request again")));
   }
 
-  private void dropOfUnanswered(List<LeaseWaiter> some) {
+  private void dropOfUnanswered(Deadline deadline, List<LeaseWaiter> some) {
     List<Long> tickets = some.stream().filter(waiter -> !waiter.answer().isDone()).map(LeaseWaiter::ticket).toList();
     if (!tickets.isEmpty()) {
-      drop(tickets);
+      drop(deadline, tickets);
     }
   }
 
-  private boolean drop(List<Long> tickets) {
+  private boolean drop(Deadline deadline, List<Long> tickets) {
     try {
-      database.inSharedTransaction(tx -> Tickets.drop(tx, tickets));
+      database.inSharedTransaction(deadline, tx -> Tickets.drop(tx, tickets));
       return true;
     } catch (ApiException | PersistenceException databaseFailed) {
       LOG.debug("could not drop {} tickets: {}", tickets.size(), databaseFailed.getMessage());
@@ -250,7 +251,7 @@ public final class LeaseWaiters implements AutoCloseable {
   private void look() {
     waiters.all().stream().filter(LeaseWaiter::callerIsGone).forEach(LeaseWaiter::refuse);
     List<Long> left = List.copyOf(leftBehind);
-    if (!left.isEmpty() && drop(left)) {
+    if (!left.isEmpty() && drop(Deadline.NONE, left)) {
       left.forEach(leftBehind::remove);
     }
     held.look(waiters.names());
@@ -273,6 +274,6 @@ public final class LeaseWaiters implements AutoCloseable {
   /** Refuses every acquire that waits; later ones do not wait. Again it does nothing. */
   @Override
   public void close() {
-    waiters.close(any -> stop(waiters.all()));
+    waiters.close(any -> stop(Deadline.NONE, waiters.all()));
   }
 }

@@ -3,6 +3,7 @@ package dev.agwp.server.lease;
 import dev.agwp.server.http.page.Page;
 import dev.agwp.server.http.page.PageToken;
 import dev.agwp.server.message.ListLeasesResponse;
+import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 
 /** listLeases. */
@@ -16,11 +17,11 @@ final class ReadLeases {
     this.database = database;
   }
 
-  ListLeasesResponse page(String repo, Integer pageSize, String pageToken) {
+  ListLeasesResponse page(RequestContext context, String repo, Integer pageSize, String pageToken) {
     int leasesMax = pageSize == null ? PAGE_SIZE_DEFAULT : pageSize;
     long beforeToken = pageToken == null ? Long.MAX_VALUE : PageToken.readNumber(pageToken, LIST);
-    return database.browse(tx -> {
-      Page page = Page.of(LIST, LeaseMapper.of(tx).sizes(repo, beforeToken, leasesMax + 1), leasesMax);
+    return database.browse(context.deadline(), tx -> {
+      Page page = Page.of(context.memory(), LIST, LeaseMapper.of(tx).sizes(repo, beforeToken, leasesMax + 1), leasesMax);
       return new ListLeasesResponse()
           .leases(LeaseMapper.of(tx).list(repo, page.newest(), page.oldest()).stream().map(LeaseRow::toMessage).toList())
           .nextPageToken(page.nextToken());

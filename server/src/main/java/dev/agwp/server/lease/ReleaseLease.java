@@ -2,9 +2,9 @@ package dev.agwp.server.lease;
 
 import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.audit.AuditMapper;
-import dev.agwp.server.caller.Caller;
 import dev.agwp.server.message.Lease;
 import dev.agwp.server.message.ReleaseLeaseRequest;
+import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
 import java.util.List;
@@ -21,9 +21,9 @@ final class ReleaseLease {
     this.freed = freed;
   }
 
-  Lease run(Caller caller, String leaseId, ReleaseLeaseRequest request) {
-    LeaseCall call = LeaseCall.of(caller, leaseId, request.getHolder(), request.getFencingToken());
-    LeaseRow released = database.inTransaction(tx -> {
+  Lease run(RequestContext context, String leaseId, ReleaseLeaseRequest request) {
+    LeaseCall call = LeaseCall.of(context.caller(), leaseId, request.getHolder(), request.getFencingToken());
+    LeaseRow released = database.inTransaction(context.deadline(), tx -> {
       LeaseRow lease = LeaseMapper.of(tx).release(call);
       if (lease == null) {
         return releasedBefore(tx, call);

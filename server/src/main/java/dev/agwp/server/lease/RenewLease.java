@@ -1,9 +1,9 @@
 package dev.agwp.server.lease;
 
 import dev.agwp.server.audit.AuditLog;
-import dev.agwp.server.caller.Caller;
 import dev.agwp.server.message.Lease;
 import dev.agwp.server.message.RenewLeaseRequest;
+import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 
 /** renewLease: lets a lease expire later. */
@@ -14,10 +14,10 @@ final class RenewLease {
     this.database = database;
   }
 
-  Lease run(Caller caller, String leaseId, RenewLeaseRequest request) {
-    LeaseCall call = LeaseCall.of(caller, leaseId, request.getHolder(), request.getFencingToken());
+  Lease run(RequestContext context, String leaseId, RenewLeaseRequest request) {
+    LeaseCall call = LeaseCall.of(context.caller(), leaseId, request.getHolder(), request.getFencingToken());
     int ttlSeconds = request.getTtlSeconds() == null ? AcquireLease.TTL_SECONDS_DEFAULT : request.getTtlSeconds();
-    return database.inTransaction(tx -> {
+    return database.inTransaction(context.deadline(), tx -> {
       LeaseRow renewed = LeaseMapper.of(tx).renew(call, ttlSeconds);
       if (renewed == null) {
         throw LostLease.explain(tx, call, LeaseMapper.of(tx).find(call.leaseId()));

@@ -1,10 +1,12 @@
 package dev.agwp.server.operations;
 
 import dev.agwp.server.caller.OpenToEveryone;
+import dev.agwp.server.request.RequestContext;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
 import java.util.Set;
@@ -34,12 +36,12 @@ public final class DashboardResource {
 
   @GET
   @Path("{name: [a-z]+}.{type: css|js|svg}")
-  public Response file(@PathParam("name") String name, @PathParam("type") String type) {
+  public Response file(@Context RequestContext context, @PathParam("name") String name, @PathParam("type") String type) {
     String file = name + "." + type;
     if (!PLOTS.containsKey(file) && !FILES.contains(file)) {
       throw new NotFoundException();
     }
-    return answer(files.toAnswer(file, () -> PLOTS.containsKey(file) ? plots.file(PLOTS.get(file)) : Webjar.ours("dashboard/" + file)),
+    return answer(files.toAnswer(context, file, () -> PLOTS.containsKey(file) ? plots.file(PLOTS.get(file)) : Webjar.ours("dashboard/" + file)),
         TYPES.get(type));
   }
 

@@ -2,6 +2,7 @@ package dev.agwp.server.operations;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.server.caller.OpenToEveryone;
+import dev.agwp.server.request.RequestContext;
 import dev.agwp.spec.Contract;
 import dev.agwp.spec.ProtoWriter;
 import jakarta.ws.rs.GET;
@@ -9,6 +10,7 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
@@ -35,15 +37,15 @@ public final class DocsResource {
   @GET
   @Path("openapi.yaml")
   @Produces("application/yaml")
-  public byte[] contract() {
-    return files.toAnswer("openapi.yaml", () -> contract.yaml().getBytes(StandardCharsets.UTF_8));
+  public byte[] contract(@Context RequestContext context) {
+    return files.toAnswer(context, "openapi.yaml", () -> contract.yaml().getBytes(StandardCharsets.UTF_8));
   }
 
   @GET
   @Path("agwp.proto")
   @Produces("text/plain; charset=utf-8")
-  public byte[] protobuf() {
-    return files.toAnswer("agwp.proto", () -> ProtoWriter.write(contract).getBytes(StandardCharsets.UTF_8));
+  public byte[] protobuf(@Context RequestContext context) {
+    return files.toAnswer(context, "agwp.proto", () -> ProtoWriter.write(contract).getBytes(StandardCharsets.UTF_8));
   }
 
   @GET
@@ -64,8 +66,8 @@ public final class DocsResource {
   @GET
   @Path("docs/openapi.json")
   @Produces(MediaType.APPLICATION_JSON)
-  public byte[] contractHere() {
-    return files.toAnswer("openapi.json", () -> {
+  public byte[] contractHere(@Context RequestContext context) {
+    return files.toAnswer(context, "openapi.json", () -> {
       ObjectNode here = contract.document().deepCopy();
       here.putArray("servers").addObject().put("url", "/");
       return here.toString().getBytes(StandardCharsets.UTF_8);
@@ -74,12 +76,12 @@ public final class DocsResource {
 
   @GET
   @Path("docs/{asset}")
-  public Response asset(@PathParam("asset") String asset) {
+  public Response asset(@Context RequestContext context, @PathParam("asset") String asset) {
     String type = ASSETS.get(asset);
     if (type == null) {
       throw new NotFoundException();
     }
-    return Response.ok(files.toAnswer(asset, () -> swaggerUi.file(asset))).type(type).build();
+    return Response.ok(files.toAnswer(context, asset, () -> swaggerUi.file(asset))).type(type).build();
   }
 
   private static String text(String name) {

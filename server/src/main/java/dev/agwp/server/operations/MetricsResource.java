@@ -1,11 +1,12 @@
 package dev.agwp.server.operations;
 
-import dev.agwp.server.allowance.Deadline;
+import dev.agwp.server.request.RequestContext;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -30,8 +31,8 @@ public final class MetricsResource {
   /** @param timeoutSeconds after which Prometheus gives up, as it tells; null of other scrapers */
   @GET
   @Produces(PROMETHEUS_TEXT)
-  public byte[] scrape(@HeaderParam("X-Prometheus-Scrape-Timeout-Seconds") String timeoutSeconds) {
-    long waitMs = (long) (SHARE_OF_THE_DATABASE * Deadline.leftMs(timeoutMs(timeoutSeconds)));
+  public byte[] scrape(@Context RequestContext context, @HeaderParam("X-Prometheus-Scrape-Timeout-Seconds") String timeoutSeconds) {
+    long waitMs = (long) (SHARE_OF_THE_DATABASE * context.deadline().remainingMs(timeoutMs(timeoutSeconds)));
     CompletableFuture<String> ofDatabase = stored.read().completeOnTimeout("", waitMs, TimeUnit.MILLISECONDS);
     return (metrics.scrape() + ofDatabase.join()).getBytes(StandardCharsets.UTF_8);
   }

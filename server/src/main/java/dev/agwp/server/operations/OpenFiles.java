@@ -1,6 +1,6 @@
 package dev.agwp.server.operations;
 
-import dev.agwp.server.allowance.AnswerShare;
+import dev.agwp.server.request.RequestContext;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -10,14 +10,14 @@ final class OpenFiles {
   private final Map<String, byte[]> read = new ConcurrentHashMap<>();
 
   /**
-   * For the answer to the call that this thread works on.
+   * Returns the file as the response to the request.
    *
    * @param name one of a few that the server knows, never a caller's word: it is kept
    * @throws dev.agwp.server.problem.ApiException {@code unavailable} while too many others fetch large ones
    */
-  byte[] toAnswer(String name, Supplier<byte[]> content) {
+  byte[] toAnswer(RequestContext context, String name, Supplier<byte[]> content) {
     byte[] file = read.computeIfAbsent(name, first -> content.get());
-    AnswerShare.ofCall().needFile(file.length);
+    context.memory().requirePublicFile(file.length);
     return file;
   }
 }

@@ -1,7 +1,7 @@
 package dev.agwp.server.queue;
 
-import dev.agwp.server.allowance.Deadline;
 import dev.agwp.server.background.RareWarning;
+import dev.agwp.server.request.Deadline;
 import dev.agwp.server.storage.Database;
 import java.time.Duration;
 import java.util.HashMap;
@@ -25,20 +25,20 @@ final class ClaimsUnderWay {
   }
 
   /** Until the transactions that write to jobs now have ended; some seconds at most, and half of what the call has left. */
-  void await(String queue) {
-    long lastNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Deadline.leftMs(2 * WAIT_MAX.toMillis()) / 2);
-    Map<String, Long> open = waitedUntil(writers());
+  void await(Deadline deadline, String queue) {
+    long lastNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(deadline.remainingMs(2 * WAIT_MAX.toMillis()) / 2);
+    Map<String, Long> open = waitedUntil(writers(deadline));
     while (isAhead(lastNanos) && open.values().stream().anyMatch(ClaimsUnderWay::isAhead)) {
       LockSupport.parkNanos(LOOK_AGAIN.toNanos());
-      open.keySet().retainAll(writers());
+      open.keySet().retainAll(writers(deadline));
     }
     if (!open.isEmpty()) {
       warning.log("a transaction from before the change of queue {} is still open; if it is a claim, it may yet be given jobs", queue);
     }
   }
 
-  private Set<String> writers() {
-    return database.read(tx -> QueueMapper.of(tx).writersOfJobs());
+  private Set<String> writers(Deadline deadline) {
+    return database.read(deadline, tx -> QueueMapper.of(tx).writersOfJobs());
   }
 
   private synchronized Map<String, Long> waitedUntil(Set<String> writers) {

@@ -1,11 +1,10 @@
 package dev.agwp.server.queue;
 
 import dev.agwp.server.api.QueuesApi;
-import dev.agwp.server.caller.Caller;
-import dev.agwp.server.http.CurrentRequest;
 import dev.agwp.server.message.ListQueuesResponse;
 import dev.agwp.server.message.Queue;
 import dev.agwp.server.message.UpdateQueueRequest;
+import dev.agwp.server.request.RequestContext;
 
 /** The queue operations over HTTP. */
 public final class QueueResource implements QueuesApi {
@@ -18,17 +17,17 @@ public final class QueueResource implements QueuesApi {
   }
 
   @Override
-  public ListQueuesResponse listQueues(Integer pageSize, String pageToken) {
-    return readQueues.page(Caller.of(CurrentRequest.get()).queues(), pageSize, pageToken);
+  public ListQueuesResponse listQueues(RequestContext context, Integer pageSize, String pageToken) {
+    return readQueues.page(context, pageSize, pageToken);
   }
 
   @Override
-  public Queue getQueue(String queue) {
-    return readQueues.one(Caller.of(CurrentRequest.get()), queue);
+  public Queue getQueue(RequestContext context, String queue) {
+    return readQueues.one(context, queue);
   }
 
   @Override
-  public Queue updateQueue(String queue, UpdateQueueRequest request) {
-    return updateQueue.run(Caller.of(CurrentRequest.get()), queue, request);
+  public Queue updateQueue(RequestContext context, String queue, UpdateQueueRequest request) {
+    return updateQueue.run(context, queue, request);
   }
 }

@@ -12,6 +12,7 @@ import dev.agwp.server.message.ListQueuesResponse;
 import dev.agwp.server.message.Queue;
 import dev.agwp.server.message.UnfencedCalls;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
 import java.time.Duration;
@@ -31,9 +32,10 @@ public final class ReadQueues {
     this.database = database;
   }
 
-  Queue one(Caller caller, String name) {
+  Queue one(RequestContext context, String name) {
+    Caller caller = context.caller();
     caller.checkQueue("queue", name);
-    return database.browse(tx -> one(tx, name));
+    return database.browse(context.deadline(), tx -> one(tx, name));
   }
 
   static Queue one(Transaction tx, String name) {
@@ -54,11 +56,12 @@ public final class ReadQueues {
     return new ApiException(NOT_FOUND, "there is no queue named " + name + "; check the name, or enqueue a job there first");
   }
 
-  /** One page of the queues with such names, in the order of the names. */
-  public ListQueuesResponse page(NamePatterns names, Integer pageSize, String pageToken) {
+  /** One page of the queues that the caller may see, in the order of the names. */
+  public ListQueuesResponse page(RequestContext context, Integer pageSize, String pageToken) {
+    NamePatterns names = context.caller().queues();
     int queuesMax = pageSize == null ? PAGE_SIZE_DEFAULT : pageSize;
     String afterName = pageToken == null ? "" : PageToken.read(pageToken);
-    return database.browse(tx -> {
+    return database.browse(context.deadline(), tx -> {
       // One more than asked for tells whether there is a next page.
       List<QueueRow> rows = QueueMapper.of(tx).list(names.areAll() ? null : names.patterns(), afterName, queuesMax + 1);
       boolean last = rows.size() <= queuesMax;

@@ -9,6 +9,7 @@ import dev.agwp.server.caller.Scope;
 import dev.agwp.server.message.Queue;
 import dev.agwp.server.message.UpdateQueueRequest;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 import dev.agwp.spec.audit.Event;
 import dev.agwp.spec.audit.Event.Field;
@@ -37,7 +38,8 @@ public final class UpdateQueue {
     this.claims = new ClaimsUnderWay(database);
   }
 
-  Queue run(Caller caller, String name, UpdateQueueRequest request) {
+  Queue run(RequestContext context, String name, UpdateQueueRequest request) {
+    Caller caller = context.caller();
     caller.checkQueue("queue", name);
     checkDeadLetterQueue(caller, name, request.getDeadLetterQueue());
     String attestation = request.getAttestation() == null ? null : request.getAttestation().toString();
@@ -47,7 +49,7 @@ public final class UpdateQueue {
         request.getRetainDeadSeconds(), request.getRetainCancelledSeconds(), request.getRetainAttestationsSeconds(),
         request.getRetryDelaySeconds(), request.getRetryDelayMaxSeconds(), request.getNonRetryableReasons(), request.getMaxAttempts(),
         request.getDeadLetterQueue(), request.getRetryJitterPercent());
-    Queue queue = database.inTransaction(tx -> {
+    Queue queue = database.inTransaction(context.deadline(), tx -> {
       if (ofLater) {
         // What holds from the first job on can be said before that.
         QueueMapper.of(tx).ensure(Set.of(name));
@@ -71,13 +73,13 @@ public final class UpdateQueue {
       signals.mayBeClaimable(name);
     }
     boolean holdsBack = limits || Boolean.TRUE.equals(request.getPaused());
-    return holdsBack && database.hasReplicas() ? countedAfterClaims(queue) : queue;
+    return holdsBack && database.hasReplicas() ? countedAfterClaims(context, queue) : queue;
   }
 
-  private Queue countedAfterClaims(Queue queue) {
+  private Queue countedAfterClaims(RequestContext context, Queue queue) {
     try {
-      claims.await(queue.getQueue());
-      QueueLoad load = database.browse(tx -> QueueLoad.of(tx, List.of(queue.getQueue()))).get(0);
+      claims.await(context.deadline(), queue.getQueue());
+      QueueLoad load = database.browse(context.deadline(), tx -> QueueLoad.of(tx, List.of(queue.getQueue()))).get(0);
       return queue.depth(load.depth()).oldestClaimableAgeSeconds(load.oldestClaimableAgeSeconds());
     } catch (ApiException | PersistenceException databaseFailed) {
       // The change is stored, which a refusal would deny.

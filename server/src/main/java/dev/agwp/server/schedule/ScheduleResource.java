@@ -1,12 +1,11 @@
 package dev.agwp.server.schedule;
 
 import dev.agwp.server.api.SchedulesApi;
-import dev.agwp.server.caller.Caller;
-import dev.agwp.server.http.CurrentRequest;
 import dev.agwp.server.job.EnqueueJob;
 import dev.agwp.server.message.ListSchedulesResponse;
 import dev.agwp.server.message.Schedule;
 import dev.agwp.server.message.UpdateScheduleRequest;
+import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 
 /** The operations on schedules over HTTP. */
@@ -18,22 +17,22 @@ public final class ScheduleResource implements SchedulesApi {
   }
 
   @Override
-  public ListSchedulesResponse listSchedules(Integer pageSize, String pageToken) {
-    return schedules.page(Caller.of(CurrentRequest.get()).queues(), pageSize, pageToken);
+  public ListSchedulesResponse listSchedules(RequestContext context, Integer pageSize, String pageToken) {
+    return schedules.page(context, pageSize, pageToken);
   }
 
   @Override
-  public Schedule getSchedule(String schedule) {
-    return schedules.one(Caller.of(CurrentRequest.get()), schedule);
+  public Schedule getSchedule(RequestContext context, String schedule) {
+    return schedules.one(context, schedule);
   }
 
   @Override
-  public Schedule updateSchedule(String schedule, UpdateScheduleRequest request) {
-    return schedules.update(Caller.of(CurrentRequest.get()), schedule, request);
+  public Schedule updateSchedule(RequestContext context, String schedule, UpdateScheduleRequest request) {
+    return schedules.update(context, schedule, request);
   }
 
   @Override
-  public Schedule removeSchedule(String schedule) {
-    return schedules.remove(Caller.of(CurrentRequest.get()), schedule);
+  public Schedule removeSchedule(RequestContext context, String schedule) {
+    return schedules.remove(context, schedule);
   }
 }

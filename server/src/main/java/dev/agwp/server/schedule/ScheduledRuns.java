@@ -8,6 +8,7 @@ import dev.agwp.server.job.store.NewJob;
 import dev.agwp.server.message.EnqueueJobRequest;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.queue.AfterCommit;
+import dev.agwp.server.request.Deadline;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.RepeatedFailure;
 import dev.agwp.server.storage.Transaction;
@@ -74,7 +75,7 @@ public final class ScheduledRuns implements AutoCloseable {
       boolean mayBeMore = true;
       while (mayBeMore && !repeated.isStopping()) {
         // Without room they stay due, and are missed as if no server ran.
-        database.checkRoom();
+        database.checkRoom(Deadline.NONE);
         mayBeMore = runSome();
         if (System.nanoTime() - leftOutNanos > TimeUnit.MILLISECONDS.toNanos(LOOK_EVERY_MS)) {
           leftOut.clear();
@@ -90,7 +91,7 @@ public final class ScheduledRuns implements AutoCloseable {
     List<NewJob> jobs = new ArrayList<>();
     running = null;
     try {
-      boolean mayBeMore = database.inSharedTransaction(tx -> run(tx, jobs));
+      boolean mayBeMore = database.inSharedTransaction(Deadline.NONE, tx -> run(tx, jobs));
       jobs.forEach(enqueue::announce);
       return mayBeMore;
     } catch (ApiException | PersistenceException failed) {

@@ -6,7 +6,6 @@ import static dev.agwp.server.problem.ErrorCode.PERMISSION_DENIED;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.agwp.server.allowance.AnswerShare;
 import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.audit.AuditMapper;
 import dev.agwp.server.caller.Caller;
@@ -22,6 +21,7 @@ import dev.agwp.server.message.Schedule;
 import dev.agwp.server.message.UpdateScheduleRequest;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.problem.Quoted;
+import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
 import dev.agwp.spec.audit.Event;
@@ -47,9 +47,10 @@ final class Schedules {
     this.enqueue = enqueue;
   }
 
-  Schedule one(Caller caller, String name) {
-    ScheduleRow schedule = database.read(tx -> known(caller, name, ScheduleMapper.of(tx).find(name)));
-    AnswerShare.ofCall().needToRead(schedule.job().getBytes(StandardCharsets.UTF_8).length);
+  Schedule one(RequestContext context, String name) {
+    Caller caller = context.caller();
+    ScheduleRow schedule = database.read(context.deadline(), tx -> known(caller, name, ScheduleMapper.of(tx).find(name)));
+    context.memory().requireRecord(schedule.job().getBytes(StandardCharsets.UTF_8).length);
     return schedule.toMessage();
   }
 
@@ -60,13 +61,15 @@ final class Schedules {
     return row;
   }
 
-  ListSchedulesResponse page(NamePatterns queues, Integer pageSize, String pageToken) {
+  ListSchedulesResponse page(RequestContext context, Integer pageSize, String pageToken) {
+    NamePatterns queues = context.caller().queues();
     int asked = pageSize == null ? PAGE_SIZE_DEFAULT : pageSize;
     String afterName = pageToken == null ? "" : PageToken.read(pageToken, LIST);
     List<String> patterns = queues.areAll() ? null : queues.patterns();
-    int schedulesMax = Page.rowsThatFit(database.browse(tx -> ScheduleMapper.of(tx).sizes(patterns, afterName, asked)));
+    int schedulesMax = Page.rowsThatFit(context.memory(),
+        database.browse(context.deadline(), tx -> ScheduleMapper.of(tx).sizes(patterns, afterName, asked)));
     // One more than asked for tells whether there is a next page.
-    List<ScheduleRow> rows = database.browse(tx -> ScheduleMapper.of(tx).list(patterns, afterName, schedulesMax + 1));
+    List<ScheduleRow> rows = database.browse(context.deadline(), tx -> ScheduleMapper.of(tx).list(patterns, afterName, schedulesMax + 1));
     boolean last = rows.size() <= schedulesMax;
     List<ScheduleRow> page = last ? rows : rows.subList(0, schedulesMax);
     return new ListSchedulesResponse()
@@ -74,13 +77,14 @@ final class Schedules {
         .nextPageToken(last ? null : PageToken.of(LIST + page.get(schedulesMax - 1).name()));
   }
 
-  Schedule update(Caller caller, String name, UpdateScheduleRequest request) {
+  Schedule update(RequestContext context, String name, UpdateScheduleRequest request) {
+    Caller caller = context.caller();
     if (request.getTimeZone() != null && !RunTimes.knows(request.getTimeZone())) {
       throw new ApiException(INVALID_ARGUMENT, "time_zone must be an IANA time zone known to this server, such as Europe/Berlin or UTC, got "
           + Quoted.text(request.getTimeZone())).at("time_zone");
     }
-    String job = request.getJob() == null ? null : checked(caller, request.getJob());
-    return database.inTransaction(tx -> store(tx, caller, name, request, job)).toMessage();
+    String job = request.getJob() == null ? null : checked(context, request.getJob());
+    return database.inTransaction(context.deadline(), tx -> store(tx, caller, name, request, job)).toMessage();
   }
 
   private static ScheduleRow store(Transaction tx, Caller caller, String name, UpdateScheduleRequest request, String job) {
@@ -135,7 +139,8 @@ final class Schedules {
   }
 
   /** As it is stored, if it could be enqueued now. */
-  private String checked(Caller caller, EnqueueJobRequest job) {
+  private String checked(RequestContext context, EnqueueJobRequest job) {
+    Caller caller = context.caller();
     caller.checkQueue("job.queue", job.getQueue());
     if (job.getRunAt() != null) {
       throw new ApiException(INVALID_ARGUMENT, "job.run_at must be omitted: cron sets the run time").at("job.run_at");
@@ -143,7 +148,7 @@ final class Schedules {
     if (JobGraph.isAmong(List.of(enqueue.newJob(caller, job, "job.")))) {
       throw new ApiException(INVALID_ARGUMENT, "job must not set name or after: have its worker enqueue the dependent jobs").at("job");
     }
-    database.checkRoom();
+    database.checkRoom(context.deadline());
     String text = text(job);
     if (ScheduleRow.read(text, EnqueueJobRequest.class).isEmpty()) {
       // As 10e2147483647, which is written with an exponent that is one greater.
@@ -161,8 +166,9 @@ final class Schedules {
     }
   }
 
-  Schedule remove(Caller caller, String name) {
-    return database.inTransaction(tx -> {
+  Schedule remove(RequestContext context, String name) {
+    Caller caller = context.caller();
+    return database.inTransaction(context.deadline(), tx -> {
       ScheduleRow removed = known(caller, name, ScheduleMapper.of(tx).lock(name));
       ScheduleMapper.of(tx).remove(name);
       tell(tx, caller, EventKind.SCHEDULE_REMOVED, removed);

@@ -1,6 +1,7 @@
 package dev.agwp.server.storage;
 
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.request.Deadline;
 import java.nio.file.Path;
 import java.util.function.Function;
 import org.apache.ibatis.session.SqlSession;
@@ -10,7 +11,7 @@ import org.apache.ibatis.session.SqlSession;
  *
  * <p>Every method that accepts {@code work} runs it in one transaction. A deadlock or lock timeout restarts the transaction, even at its commit, so
  * the work must return its result and change nothing outside the database (ADR-0071). These methods throw {@link ApiException} {@code unavailable} if
- * the database is unreachable or too busy, and {@link UniqueViolation} if a unique index rejects a row.
+ * the database is unreachable or too busy or the deadline has passed, and {@link UniqueViolation} if a unique index rejects a row.
  */
 public sealed interface Database extends AutoCloseable permits PooledDatabase {
   /**
@@ -39,19 +40,34 @@ public sealed interface Database extends AutoCloseable permits PooledDatabase {
   }
 
   /** Runs a short write. */
-  <T> T inTransaction(Function<Transaction, T> work);
+  <T> T inTransaction(Deadline deadline, Function<Transaction, T> work);
 
   /** Runs the writes of several callers. Fails early where a lock may be held for long, so that one blocked call does not delay the others. */
-  <T> T inSharedTransaction(Function<Transaction, T> work);
+  <T> T inSharedTransaction(Deadline deadline, Function<Transaction, T> work);
 
   /** Runs a long write, such as a batch of jobs. Concurrency is limited, so that lease holders do not queue behind long writes. */
-  <T> T inTurn(Function<Transaction, T> work);
+  <T> T inTurn(Deadline deadline, Function<Transaction, T> work);
 
   /** Runs a short read. On SQLite, reads do not wait for the writer. */
-  <T> T read(Function<Transaction, T> work);
+  <T> T read(Deadline deadline, Function<Transaction, T> work);
 
   /** Runs a long read, such as a list or a count. Concurrency is limited, so that a connection remains for lease holders. */
-  <T> T browse(Function<Transaction, T> work);
+  <T> T browse(Deadline deadline, Function<Transaction, T> work);
+
+  /** For background work, which has no deadline. */
+  default <T> T inTransaction(Function<Transaction, T> work) {
+    return inTransaction(Deadline.NONE, work);
+  }
+
+  /** For background work, which has no deadline. */
+  default <T> T read(Function<Transaction, T> work) {
+    return read(Deadline.NONE, work);
+  }
+
+  /** For background work, which has no deadline. */
+  default <T> T browse(Function<Transaction, T> work) {
+    return browse(Deadline.NONE, work);
+  }
 
   /** Opens an auto-commit session, as LISTEN needs. The session keeps a connection of the write pool until it is closed. */
   SqlSession openSession();
@@ -61,7 +77,7 @@ public sealed interface Database extends AutoCloseable permits PooledDatabase {
    *
    * @throws ApiException {@code unavailable} if only the reserve for finishing and deleting jobs is left
    */
-  void checkRoom();
+  void checkRoom(Deadline deadline);
 
   /**
    * Returns a few megabytes of free pages to the file system.

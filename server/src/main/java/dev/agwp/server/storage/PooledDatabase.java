@@ -6,9 +6,9 @@ import static dev.agwp.server.storage.Transaction.rollBack;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-import dev.agwp.server.allowance.Deadline;
 import dev.agwp.server.background.RareWarning;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.request.Deadline;
 import dev.agwp.server.storage.postgresql.ConnectionWaits;
 import dev.agwp.server.storage.postgresql.LockWaits;
 import java.nio.file.Path;
@@ -82,13 +82,13 @@ abstract sealed class PooledDatabase implements Database permits PostgresqlDatab
   }
 
   /** Makes one attempt at a write transaction. */
-  abstract <T> T write(LockWaits.Wait wait, Function<Transaction, T> work);
+  abstract <T> T write(Deadline deadline, LockWaits.Wait wait, Function<Transaction, T> work);
 
   /** Opens an unpooled connection for reading, with a timeout of a few seconds. */
   abstract Connection probeConnection() throws SQLException;
 
   /** Called for each connection that is borrowed from a pool, before its transaction begins. */
-  void prepare(Connection connection) throws SQLException {}
+  void prepare(Deadline deadline, Connection connection) throws SQLException {}
 
   /** Called when a commit has failed in a way that leaves its result unknown. */
   void onCommitInDoubt(Duration waited) {}
@@ -99,59 +99,59 @@ abstract sealed class PooledDatabase implements Database permits PostgresqlDatab
   }
 
   @Override
-  public <T> T inTransaction(Function<Transaction, T> work) {
-    return retry(wait -> write(wait, work));
+  public <T> T inTransaction(Deadline deadline, Function<Transaction, T> work) {
+    return retry(deadline, wait -> write(deadline, wait, work));
   }
 
   @Override
-  public <T> T inSharedTransaction(Function<Transaction, T> work) {
-    return retry(lockWaits.ofTransaction(true), wait -> write(wait, work));
+  public <T> T inSharedTransaction(Deadline deadline, Function<Transaction, T> work) {
+    return retry(deadline, lockWaits.ofTransaction(true), wait -> write(deadline, wait, work));
   }
 
   @Override
-  public <T> T read(Function<Transaction, T> work) {
-    return retry(wait -> execute(readPool, wait, work));
+  public <T> T read(Deadline deadline, Function<Transaction, T> work) {
+    return retry(deadline, wait -> execute(deadline, readPool, wait, work));
   }
 
-  <T> T retry(Function<LockWaits.Wait, T> attempt) {
-    return retry(lockWaits.ofTransaction(false), attempt);
+  <T> T retry(Deadline deadline, Function<LockWaits.Wait, T> attempt) {
+    return retry(deadline, lockWaits.ofTransaction(false), attempt);
   }
 
-  private <T> T retry(LockWaits.Wait wait, Function<LockWaits.Wait, T> attempt) {
+  private <T> T retry(Deadline deadline, LockWaits.Wait wait, Function<LockWaits.Wait, T> attempt) {
     for (int deadlocks = 0;;) {
       try {
         return attempt.apply(wait);
       } catch (PersistenceException failed) {
         SQLException cause = sqlCause(failed);
         if (kind.mayBeTriedAgain(cause) ? ++deadlocks == MAX_DEADLOCKS : !wait.goesOn(cause)) {
-          throw translate(failed);
+          throw translate(deadline, failed);
         }
       }
     }
   }
 
   /** Runs the work once, and commits or rolls back. */
-  <T> T execute(HikariDataSource pool, LockWaits.Wait wait, Function<Transaction, T> work) {
-    Connection connection = borrow(pool, false);
+  <T> T execute(Deadline deadline, HikariDataSource pool, LockWaits.Wait wait, Function<Transaction, T> work) {
+    Connection connection = borrow(deadline, pool, false);
     try (SqlSession session = sessions.openSession(connection)) {
       // Another thread cannot abort an SQLite connection, which has a busy timeout instead.
-      Deadline.waitFor(hasReplicas() ? connection : null);
+      deadline.abortOnTimeout(hasReplicas() ? connection : null);
       try {
         Transaction transaction = new Transaction(session, tables).begun(wait);
         T result = work.apply(transaction);
-        commit(transaction);
+        commit(deadline, transaction);
         transaction.afterCommit();
         return result;
       } catch (Throwable failed) {
         rollBack(session, failed);
         throw failed;
       } finally {
-        Deadline.waitFor(null);
+        deadline.abortOnTimeout(null);
       }
     }
   }
 
-  private void commit(Transaction transaction) {
+  private void commit(Deadline deadline, Transaction transaction) {
     long startNanos = System.nanoTime();
     try {
       // The commit may be sent with the last statement.
@@ -164,7 +164,7 @@ abstract sealed class PooledDatabase implements Database permits PostgresqlDatab
       if (inDoubt) {
         onCommitInDoubt(Duration.ofNanos(System.nanoTime() - startNanos));
       }
-      if (Deadline.hasPassed() || !inDoubt) {
+      if (deadline.hasPassed() || !inDoubt) {
         throw failed;
       }
       warnUnavailable(cause);
@@ -173,13 +173,13 @@ abstract sealed class PooledDatabase implements Database permits PostgresqlDatab
     }
   }
 
-  Connection borrow(HikariDataSource pool, boolean autoCommit) {
-    if (Deadline.hasPassed()) {
-      throw Deadline.refusal();
+  Connection borrow(Deadline deadline, HikariDataSource pool, boolean autoCommit) {
+    if (deadline.hasPassed()) {
+      throw Deadline.exceeded();
     }
-    Connection connection = awaitConnection(pool);
+    Connection connection = awaitConnection(deadline, pool);
     try {
-      prepare(connection);
+      prepare(deadline, connection);
       connection.setAutoCommit(autoCommit);
       return connection;
     } catch (SQLException failed) {
@@ -189,9 +189,9 @@ abstract sealed class PooledDatabase implements Database permits PostgresqlDatab
     }
   }
 
-  Connection awaitConnection(HikariDataSource pool) {
+  Connection awaitConnection(Deadline deadline, HikariDataSource pool) {
     try {
-      return connectionWaits.free(pool);
+      return connectionWaits.free(deadline, pool);
     } catch (SQLException failed) {
       Optional.ofNullable(failed.getCause()).ifPresent(this::warnOfNoConnection);
       throw new PersistenceException(failed);
@@ -199,9 +199,9 @@ abstract sealed class PooledDatabase implements Database permits PostgresqlDatab
   }
 
   /** Converts a failure to the exception that {@link Database} documents, if there is one. */
-  RuntimeException translate(PersistenceException failed) {
-    if (Deadline.hasPassed()) {
-      return Deadline.refusal();
+  RuntimeException translate(Deadline deadline, PersistenceException failed) {
+    if (deadline.hasPassed()) {
+      return Deadline.exceeded();
     }
     SQLException cause = sqlCause(failed);
     if (kind.isUniqueViolation(cause)) {
@@ -228,7 +228,7 @@ abstract sealed class PooledDatabase implements Database permits PostgresqlDatab
 
   @Override
   public SqlSession openSession() {
-    return sessions.openSession(borrow(writePool, true));
+    return sessions.openSession(borrow(Deadline.NONE, writePool, true));
   }
 
   /** Increases whenever all connections are replaced. The owner of a long-lived session must then reconnect. */

@@ -2,7 +2,8 @@ package dev.agwp.server.storage;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-import dev.agwp.server.allowance.Bulkhead;
+import dev.agwp.server.request.Bulkhead;
+import dev.agwp.server.request.Deadline;
 import dev.agwp.server.storage.postgresql.CommitMapper;
 import dev.agwp.server.storage.postgresql.HangingCommits;
 import dev.agwp.server.storage.postgresql.LockWaits;
@@ -59,21 +60,22 @@ final class PostgresqlDatabase extends PooledDatabase {
   }
 
   @Override
-  <T> T write(LockWaits.Wait wait, Function<Transaction, T> work) {
-    return execute(writePool, wait, tx -> {
+  <T> T write(Deadline deadline, LockWaits.Wait wait, Function<Transaction, T> work) {
+    return execute(deadline, writePool, wait, tx -> {
       hangingCommits.check(() -> tx.mapper(CommitMapper.class));
       return work.apply(tx);
     });
   }
 
   @Override
-  public <T> T inTurn(Function<Transaction, T> work) {
-    return retry(wait -> longTransactions.within(() -> write(wait, work)));
+  public <T> T inTurn(Deadline deadline, Function<Transaction, T> work) {
+    return retry(deadline, wait -> longTransactions.within(deadline, () -> write(deadline, wait, work)));
   }
 
   @Override
-  public <T> T browse(Function<Transaction, T> work) {
-    return retry(wait -> longReads.within(() -> longTransactions.within(() -> execute(readPool, wait, work))));
+  public <T> T browse(Deadline deadline, Function<Transaction, T> work) {
+    return retry(deadline,
+        wait -> longReads.within(deadline, () -> longTransactions.within(deadline, () -> execute(deadline, readPool, wait, work))));
   }
 
   @Override
@@ -88,7 +90,7 @@ final class PostgresqlDatabase extends PooledDatabase {
 
   /** Does nothing, because the server cannot see PostgreSQL's disk. */
   @Override
-  public void checkRoom() {}
+  public void checkRoom(Deadline deadline) {}
 
   /** Does nothing, because autovacuum reclaims space. */
   @Override

@@ -4,9 +4,9 @@ import static dev.agwp.server.problem.ErrorCode.UNAVAILABLE;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-import dev.agwp.server.allowance.Bulkhead;
-import dev.agwp.server.allowance.Deadline;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.request.Bulkhead;
+import dev.agwp.server.request.Deadline;
 import dev.agwp.server.storage.postgresql.LockWaits;
 import dev.agwp.server.storage.sqlite.DiskReserve;
 import dev.agwp.server.storage.sqlite.FileMapper;
@@ -43,7 +43,7 @@ final class SqliteDatabase extends PooledDatabase {
 
   private SqliteDatabase(String url, Tables tables, HikariDataSource writePool, HikariDataSource readPool) {
     super(DatabaseKind.SQLITE, url, tables, writePool, readPool);
-    reserve = new DiskReserve(file(), DiskReserve.BYTES, () -> read(tx -> tx.mapper(FileMapper.class).freeBytes()));
+    reserve = new DiskReserve(file(), DiskReserve.BYTES, deadline -> read(deadline, tx -> tx.mapper(FileMapper.class).freeBytes()));
     openFile = new OpenFile(file());
   }
 
@@ -98,32 +98,32 @@ final class SqliteDatabase extends PooledDatabase {
   }
 
   @Override
-  <T> T write(LockWaits.Wait wait, Function<Transaction, T> work) {
-    return writer.afterOthers(() -> execute(writePool, wait, tx -> {
+  <T> T write(Deadline deadline, LockWaits.Wait wait, Function<Transaction, T> work) {
+    return writer.afterOthers(deadline, () -> execute(deadline, writePool, wait, tx -> {
       writer.hasBegun();
       return work.apply(tx);
     }));
   }
 
   @Override
-  public <T> T inTurn(Function<Transaction, T> work) {
-    return retry(wait -> longWrites.within(() -> write(wait, work)));
+  public <T> T inTurn(Deadline deadline, Function<Transaction, T> work) {
+    return retry(deadline, wait -> longWrites.within(deadline, () -> write(deadline, wait, work)));
   }
 
   @Override
-  public <T> T browse(Function<Transaction, T> work) {
-    return retry(wait -> longReads.within(() -> execute(readPool, wait, work)));
+  public <T> T browse(Deadline deadline, Function<Transaction, T> work) {
+    return retry(deadline, wait -> longReads.within(deadline, () -> execute(deadline, readPool, wait, work)));
   }
 
   @Override
-  Connection awaitConnection(HikariDataSource pool) {
+  Connection awaitConnection(Deadline deadline, HikariDataSource pool) {
     openFile.check();
-    return super.awaitConnection(pool);
+    return super.awaitConnection(deadline, pool);
   }
 
   @Override
-  void prepare(Connection connection) throws SQLException {
-    connection.unwrap(SQLiteConnection.class).setBusyTimeout((int) Deadline.leftMs(BUSY_TIMEOUT_MS));
+  void prepare(Deadline deadline, Connection connection) throws SQLException {
+    connection.unwrap(SQLiteConnection.class).setBusyTimeout((int) deadline.remainingMs(BUSY_TIMEOUT_MS));
   }
 
   @Override
@@ -138,8 +138,8 @@ final class SqliteDatabase extends PooledDatabase {
   }
 
   @Override
-  public void checkRoom() {
-    if (reserve.isUsedUp()) {
+  public void checkRoom(Deadline deadline) {
+    if (reserve.isUsedUp(deadline)) {
       throw new ApiException(UNAVAILABLE, "the disk of the database is almost full, and the rest is reserved for finishing and deleting jobs; "
           + "its operator must free space");
     }
@@ -149,15 +149,15 @@ final class SqliteDatabase extends PooledDatabase {
   public boolean shrink() {
     int excess = read(tx -> tx.mapper(FileMapper.class).excessPages(DiskReserve.BYTES));
     try {
-      return excess > 0 && writer.afterOthers(() -> vacuum(Math.min(excess, MAX_PAGES_PER_VACUUM))) < excess;
+      return excess > 0 && writer.afterOthers(Deadline.NONE, () -> vacuum(Math.min(excess, MAX_PAGES_PER_VACUUM))) < excess;
     } catch (PersistenceException failed) {
-      throw translate(failed);
+      throw translate(Deadline.NONE, failed);
     }
   }
 
   /** Uses JDBC, because MyBatis runs only the first step of the statement, which frees one page. */
   private int vacuum(int pages) {
-    try (Connection connection = borrow(writePool, true); Statement statement = connection.createStatement()) {
+    try (Connection connection = borrow(Deadline.NONE, writePool, true); Statement statement = connection.createStatement()) {
       writer.hasBegun();
       statement.executeUpdate("pragma incremental_vacuum(" + pages + ")");
       return pages;

@@ -1,6 +1,6 @@
 package dev.agwp.server.waiting;
 
-import dev.agwp.server.allowance.Deadline;
+import dev.agwp.server.request.Deadline;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -35,7 +35,7 @@ public final class SingleFlight<K, V> {
     try {
       return read.get();
     } catch (InterruptedException late) {
-      throw Deadline.refusal();
+      throw Deadline.exceeded();
     } catch (ExecutionException failed) {
       throw failed.getCause() instanceof RuntimeException refusal ? refusal : new IllegalStateException(failed.getCause());
     }

@@ -1,7 +1,7 @@
 package dev.agwp.server.waiting;
 
-import dev.agwp.server.allowance.Deadline;
 import dev.agwp.server.background.Background;
+import dev.agwp.server.request.Deadline;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -95,10 +95,10 @@ public final class Waiters<W extends Waiter<?>> {
   }
 
   /** Ends its wait after so many seconds, unless it is answered before. Where that takes longer than its call may, it is refused. */
-  public void endAfter(int seconds, W waiter, Consumer<W> end) {
+  public void endAfter(Deadline deadline, int seconds, W waiter, Consumer<W> end) {
     Future<?> later = timer.schedule(() -> end.accept(waiter), seconds, TimeUnit.SECONDS);
     waiter.answer().whenComplete((answer, failure) -> later.cancel(false));
-    Deadline.afterWaiting(seconds, waiter.answer());
+    deadline.limitLongPoll(seconds, waiter.answer());
   }
 
   /** How many wait now. */

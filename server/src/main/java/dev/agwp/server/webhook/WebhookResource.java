@@ -11,12 +11,12 @@ import dev.agwp.server.caller.Caller;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.event.EventFilter;
 import dev.agwp.server.event.EventWindow;
-import dev.agwp.server.http.CurrentRequest;
 import dev.agwp.server.http.page.PageToken;
 import dev.agwp.server.message.ListWebhooksResponse;
 import dev.agwp.server.message.UpdateWebhookRequest;
 import dev.agwp.server.message.Webhook;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
 import dev.agwp.spec.audit.Event;
@@ -41,19 +41,20 @@ public final class WebhookResource implements WebhooksApi {
   }
 
   @Override
-  public ListWebhooksResponse listWebhooks(Integer pageSize, String pageToken) {
-    NamePatterns queues = Caller.of(CurrentRequest.get()).queues();
+  public ListWebhooksResponse listWebhooks(RequestContext context, Integer pageSize, String pageToken) {
+    NamePatterns queues = context.caller().queues();
     int rowsMax = pageSize == null ? PAGE_SIZE_DEFAULT : pageSize;
     String afterName = pageToken == null ? "" : PageToken.read(pageToken, LIST);
-    List<WebhookRow> rows = database.browse(tx -> WebhookMapper.of(tx).list(queues.areAll() ? null : queues.patterns(), afterName, rowsMax + 1));
+    List<WebhookRow> rows =
+        database.browse(context.deadline(), tx -> WebhookMapper.of(tx).list(queues.areAll() ? null : queues.patterns(), afterName, rowsMax + 1));
     return new ListWebhooksResponse()
         .webhooks(rows.stream().limit(rowsMax).map(WebhookRow::toMessage).toList())
         .nextPageToken(rows.size() > rowsMax ? PageToken.of(LIST + rows.get(rowsMax - 1).name()) : null);
   }
 
   @Override
-  public Webhook getWebhook(String name) {
-    return known(Caller.of(CurrentRequest.get()), name, database.read(tx -> WebhookMapper.of(tx).find(name))).toMessage();
+  public Webhook getWebhook(RequestContext context, String name) {
+    return known(context.caller(), name, database.read(context.deadline(), tx -> WebhookMapper.of(tx).find(name))).toMessage();
   }
 
   private static WebhookRow known(Caller caller, String name, WebhookRow row) {
@@ -64,10 +65,10 @@ public final class WebhookResource implements WebhooksApi {
   }
 
   @Override
-  public Webhook updateWebhook(String name, UpdateWebhookRequest request) {
-    Caller caller = Caller.of(CurrentRequest.get());
+  public Webhook updateWebhook(RequestContext context, String name, UpdateWebhookRequest request) {
+    Caller caller = context.caller();
     check(caller, request);
-    return database.inTransaction(tx -> {
+    return database.inTransaction(context.deadline(), tx -> {
       WebhookMapper webhooks = WebhookMapper.of(tx);
       long start = EventWindow.start(tx, request.getAfter());
       boolean isNew = request.getUrl() != null && request.getSecret() != null && webhooks.ensure(name, request, start) == 1;
@@ -96,9 +97,10 @@ public final class WebhookResource implements WebhooksApi {
   }
 
   @Override
-  public Webhook removeWebhook(String name) {
-    Caller caller = Caller.of(CurrentRequest.get());
-    return database.inTransaction(tx -> told(tx, caller, EventKind.WEBHOOK_REMOVED, known(caller, name, WebhookMapper.of(tx).remove(name))));
+  public Webhook removeWebhook(RequestContext context, String name) {
+    Caller caller = context.caller();
+    return database.inTransaction(context.deadline(),
+        tx -> told(tx, caller, EventKind.WEBHOOK_REMOVED, known(caller, name, WebhookMapper.of(tx).remove(name))));
   }
 
   private static Webhook told(Transaction tx, Caller caller, EventKind kind, WebhookRow row) {

@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.agwp.attestation.VerificationKey;
 import dev.agwp.server.AgwpDatabase;
+import dev.agwp.server.request.Deadline;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
@@ -196,11 +197,11 @@ final class AttestationPolicyTest {
     Signer revoked = Signer.ed25519().addedFor("ci", file);
     try (Database database = AgwpDatabase.open(file.url())) {
       SigningKeys keys = new SigningKeys(database);
-      assertThat(keys.of("ci")).hasSize(1);
+      assertThat(keys.of(Deadline.NONE, "ci")).hasSize(1);
       Signer added = Signer.ed25519().addedFor("ci", file);
       revoked.revoke(file);
 
-      List<VerificationKey> then = await().pollDelay(Duration.ofMillis(1_100)).until(() -> keys.of("ci"), first -> true);
+      List<VerificationKey> then = await().pollDelay(Duration.ofMillis(1_100)).until(() -> keys.of(Deadline.NONE, "ci"), first -> true);
 
       assertThat(then).extracting(VerificationKey::id).containsExactly(added.key().id());
     }
@@ -212,7 +213,7 @@ final class AttestationPolicyTest {
     Signer.ed25519().addedFor("other", file);
     file.change("update attestation_key set public_key = substr(public_key, 1, 9) where principal = 'other'");
     try (Database database = AgwpDatabase.open(file.url())) {
-      assertThat(new SigningKeys(database).of("ci")).extracting(VerificationKey::id).containsExactly(own.key().id());
+      assertThat(new SigningKeys(database).of(Deadline.NONE, "ci")).extracting(VerificationKey::id).containsExactly(own.key().id());
     }
   }
 

@@ -1,11 +1,9 @@
 package dev.agwp.server.audit;
 
-import static dev.agwp.server.testing.AnswerRoom.roomOfOthers;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.agwp.server.allowance.AnswerShare;
-import dev.agwp.server.testing.AnswerRoom;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.server.testing.TestRequests;
 import org.junit.jupiter.api.Test;
 
 /** ADR-0058: a page of the log holds memory, so that the answers of others are shorter. */
@@ -18,9 +16,9 @@ final class ReadAuditTest {
       log.writeTogether(EVENTS).seal();
       long said = log.database().read(tx -> AuditMapper.of(tx).events(0, EVENTS)).stream().mapToLong(row -> row.preimage().length).sum();
 
-      long besideThePage = roomOfOthers(() -> new ReadAudit(log.database(), null).page(null, EVENTS));
+      long reserved = TestRequests.reservedBy(context -> new ReadAudit(log.database(), null).page(context, null, EVENTS));
 
-      assertThat(besideThePage).isLessThan(AnswerRoom.ALL).isEqualTo(roomOfOthers(() -> AnswerShare.ofCall().hold("as much", 2 * said)));
+      assertThat(reserved).isPositive().isEqualTo(TestRequests.reservedBy(context -> context.memory().addRow("as much", 2 * said)));
     }
   }
 }

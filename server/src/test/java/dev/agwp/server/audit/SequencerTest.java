@@ -9,6 +9,7 @@ import dev.agwp.attestation.Sha256;
 import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.Scope;
+import dev.agwp.server.request.Deadline;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.AgwpCommand.Running;
@@ -215,10 +216,10 @@ final class SequencerTest {
       file.change("update audit_segment set created_at = created_at - 60000");
 
       assertThat(audit.unsealedAgeSeconds()).isBetween(60.0, 70.0);
-      assertThat(audit.head().getUnsealedAgeSeconds()).isBetween(60L, 70L);
+      assertThat(audit.head(Deadline.NONE).getUnsealedAgeSeconds()).isBetween(60L, 70L);
       log.seal();
       assertThat(audit.unsealedAgeSeconds()).isZero();
-      assertThat(audit.head().getUnsealedAgeSeconds()).isNull();
+      assertThat(audit.head(Deadline.NONE).getUnsealedAgeSeconds()).isNull();
     }
   }
 

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.caller.NamePatterns;
+import dev.agwp.server.request.Deadline;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;
@@ -33,10 +34,10 @@ final class EventWaitersTest {
       List<Long> told = new CopyOnWriteArrayList<>();
       for (long place = 2; place <= 9; place++) {
         long after = place;
-        waiters.next(reader(), after).thenRun(() -> told.add(after));
+        waiters.next(Deadline.NONE, reader(), after).thenRun(() -> told.add(after));
       }
       // As after a heartbeat: it came first, and waits anew.
-      waiters.next(stream, 1).thenRun(() -> told.add(1L));
+      waiters.next(Deadline.NONE, stream, 1).thenRun(() -> told.add(1L));
 
       mayBegin.set(true);
 

@@ -10,6 +10,7 @@ import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.audit.AuditMapper;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.Scope;
+import dev.agwp.server.request.Deadline;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.AgwpCommand.Running;
@@ -169,8 +170,8 @@ final class WatchEventsTest {
     try (TestDatabase database = TestDatabase.sqlite(); Database log = AgwpDatabase.open(database.url());
         EventWaiters waiters = new EventWaiters(log)) {
       AtomicBoolean behind = new AtomicBoolean(true);
-      var slow = waiters.next(reader(behind::get), 0).toCompletableFuture();
-      var quick = waiters.next(reader(() -> false), 0).toCompletableFuture();
+      var slow = waiters.next(Deadline.NONE, reader(behind::get), 0).toCompletableFuture();
+      var quick = waiters.next(Deadline.NONE, reader(() -> false), 0).toCompletableFuture();
 
       database.serve().aQueuedJob();
 
@@ -208,9 +209,9 @@ final class WatchEventsTest {
       AuditRows.awaitSealed(database);
       List<Long> told = new CopyOnWriteArrayList<>();
       AtomicBoolean held = new AtomicBoolean(true);
-      LongStream.rangeClosed(1, 40).forEach(after -> waiters.next(reader(held::get), after).thenRun(() -> told.add(after)));
-      waiters.next(reader(held::get), 2_999).thenRun(() -> told.add(2_999L));
-      waiters.next(reader(told::isEmpty), 2_998).thenRun(() -> told.add(2_998L));
+      LongStream.rangeClosed(1, 40).forEach(after -> waiters.next(Deadline.NONE, reader(held::get), after).thenRun(() -> told.add(after)));
+      waiters.next(Deadline.NONE, reader(held::get), 2_999).thenRun(() -> told.add(2_999L));
+      waiters.next(Deadline.NONE, reader(told::isEmpty), 2_998).thenRun(() -> told.add(2_998L));
 
       held.set(false);
 

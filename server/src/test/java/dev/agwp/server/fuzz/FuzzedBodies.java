@@ -2,7 +2,6 @@ package dev.agwp.server.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.agwp.server.http.message.BodyMemory;
 import dev.agwp.server.http.message.FieldRules;
 import dev.agwp.server.http.message.Format;
 import dev.agwp.server.http.message.Json;
@@ -31,8 +30,7 @@ final class FuzzedBodies implements Fuzzed {
   private final List<String> requests = contract.schemaNames().stream().filter(name -> name.endsWith("Request")).toList();
   private final WireSchema wire = WireSchema.of(contract);
   private final Transcoder transcoder = new Transcoder(wire);
-  private final BodyMemory memory = new BodyMemory(Long.MAX_VALUE);
-  private final MessageBodies bodies = new MessageBodies(wire, new FieldRules(contract), memory);
+  private final MessageBodies bodies = new MessageBodies(wire, new FieldRules(contract));
   private final Format format;
 
   FuzzedBodies(Format format) {
@@ -69,11 +67,7 @@ final class FuzzedBodies implements Fuzzed {
   }
 
   private Object read(Class<Object> type, MediaType mediaType, byte[] body) throws IOException {
-    try {
-      return bodies.readFrom(type, type, null, mediaType, null, new ByteArrayInputStream(body));
-    } finally {
-      memory.release();
-    }
+    return bodies.readFrom(type, type, null, mediaType, null, new ByteArrayInputStream(body));
   }
 
   @SuppressWarnings("unchecked")

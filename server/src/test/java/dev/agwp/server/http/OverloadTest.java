@@ -274,7 +274,7 @@ final class OverloadTest {
   void connections_that_say_nothing_keep_no_probe_out() throws IOException {
     List<Socket> silent = new ArrayList<>();
     try (TestDatabase database = TestDatabase.sqlite()) {
-      Api api = database.serve(new Limits(3, 3, LONG, LONG, LONG, LONG, 1024 * 1024));
+      Api api = database.serve(new Limits(3, 3, LONG, LONG, LONG, LONG, 3 * 1024 * 1024));
       while (silent.size() < 500) {
         // After an empty line it is idle, and owes nothing.
         silent.add(send(api, "\r\n"));
@@ -291,7 +291,7 @@ final class OverloadTest {
   void requests_whose_bodies_do_not_come_keep_no_probe_out() throws IOException {
     List<Socket> stalled = new ArrayList<>();
     try (TestDatabase database = TestDatabase.sqlite()) {
-      Api api = database.serve(new Limits(3, 3, LONG, LONG, LONG, LONG, 1024 * 1024));
+      Api api = database.serve(new Limits(3, 3, LONG, LONG, LONG, LONG, 3 * 1024 * 1024));
       while (stalled.size() < THREE_AND_SPARE) {
         Socket socket = send(api, "POST /v1/jobs HTTP/1.1\r\nHost: a\r\nContent-Length: 2\r\nExpect: 100-continue\r\n\r\n");
         stalled.add(socket);
@@ -310,7 +310,7 @@ final class OverloadTest {
     List<Socket> holders = new ArrayList<>();
     try (TestDatabase database = TestDatabase.postgresql(); Connection holds = database.connect(); Statement statement = holds.createStatement()) {
       String jobId = database.serve().aClaimedJob("w");
-      Api api = database.serve(new Limits(3, 3, LONG, LONG, LONG, LONG, 1024 * 1024));
+      Api api = database.serve(new Limits(3, 3, LONG, LONG, LONG, LONG, 3 * 1024 * 1024));
       statement.execute("begin; lock table job in access exclusive mode");
 
       // Each keeps its place while it waits for its answer, unless the next comes before its body is read.
@@ -346,7 +346,7 @@ final class OverloadTest {
   @Test
   void a_heartbeat_is_answered_while_a_large_body_has_all_memory_for_bodies() throws SQLException {
     try (TestDatabase database = TestDatabase.postgresql(); Connection holds = database.connect(); Statement statement = holds.createStatement()) {
-      Api api = database.serve(new Limits(100, 100, LONG, LONG, LONG, LONG, 1024 * 1024));
+      Api api = database.serve(new Limits(100, 100, LONG, LONG, LONG, LONG, 3 * 1024 * 1024));
       String jobId = api.aClaimedJob("w");
       statement.execute("begin; insert into queue (name, created_at) values ('other', 0)");
       CompletableFuture<Api.Answer> large =
@@ -364,7 +364,7 @@ final class OverloadTest {
   @Test
   void a_heartbeat_is_answered_while_unfinished_bodies_have_all_memory_for_them() throws IOException {
     try (TestDatabase database = TestDatabase.sqlite()) {
-      Api api = database.serve(new Limits(100, 100, LONG, LONG, LONG, LONG, 1_000));
+      Api api = database.serve(new Limits(100, 100, LONG, LONG, LONG, LONG, 3_000));
       String jobId = api.aClaimedJob("w");
       String head = " HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nExpect: 100-continue\r\nContent-Length: ";
       try (Socket slow = send(api, "POST /v1/jobs" + head + "2000\r\n\r\n");

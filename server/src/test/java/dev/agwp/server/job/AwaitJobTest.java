@@ -10,6 +10,7 @@ import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.server.testing.TestRequests;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -87,14 +88,15 @@ final class AwaitJobTest {
       JobWaiters waiters = new JobWaiters(database);
       AtomicBoolean isGone = new AtomicBoolean();
       try (waiters) {
-        IntStream.range(0, 10_000).forEach(i -> waiters.untilEnded("j", 60, () -> i > 0 && isGone.get()));
-        assertThatThrownBy(() -> waiters.untilEnded("j", 60, () -> false)).hasMessageContaining("10000 calls are already waiting for jobs");
+        IntStream.range(0, 10_000).forEach(i -> waiters.untilEnded(TestRequests.abandonedWhen(() -> i > 0 && isGone.get()), "j", 60));
+        assertThatThrownBy(() -> waiters.untilEnded(TestRequests.context(), "j", 60))
+            .hasMessageContaining("10000 calls are already waiting for jobs");
 
         isGone.set(true);
         await().until(() -> waiters.waiting() == 1);
       }
       assertThat(waiters.waiting()).isZero();
-      assertThat(waiters.untilEnded("j", 60, () -> false)).isCompletedWithValue(false);
+      assertThat(waiters.untilEnded(TestRequests.context(), "j", 60)).isCompletedWithValue(false);
     }
   }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.AgwpDatabase;
-import dev.agwp.server.allowance.AnswerShare;
 import dev.agwp.server.job.store.Completion;
 import dev.agwp.server.job.store.Failure;
 import dev.agwp.server.job.store.FencingToken;
@@ -19,6 +18,7 @@ import dev.agwp.server.storage.Transaction;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.server.testing.TestRequests;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
@@ -191,7 +191,7 @@ final class FencingTest {
   }
 
   private static HolderCall call(String jobId, Long token) {
-    return new HolderCall(jobId, new Holder("local", "w1"), FencingToken.of(token, false), "request", AnswerShare.NONE);
+    return new HolderCall(jobId, new Holder("local", "w1"), FencingToken.of(token, false), "request", TestRequests.memory());
   }
 
   /** A job whose lease ran out under w1 and which w1, started again, has claimed anew: its current number is 2. */

@@ -1,6 +1,5 @@
 package dev.agwp.server.job;
 
-import dev.agwp.server.allowance.AnswerShare;
 import dev.agwp.server.job.store.ClaimMapper;
 import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.Completion;
@@ -15,6 +14,7 @@ import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobMapper.UniqueKey;
 import dev.agwp.server.job.store.Release;
 import dev.agwp.server.job.store.SearchMapper;
+import dev.agwp.server.testing.TestRequests;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,13 +36,13 @@ public final class HotStatements {
 
   /** The rows for a claim of {@code local|worker}; which queues it is from, another parameter says. */
   public static List<Claiming> claimOf(String worker, int maxJobs) {
-    return List.of(new Claiming(List.of(), new Holder("local", worker), 60, maxJobs, "request", "request", AnswerShare.NONE));
+    return List.of(new Claiming(List.of(), new Holder("local", worker), 60, maxJobs, "request", "request", TestRequests.memory()));
   }
 
   /** The parameters by the name of the statement, for jobs called {@code j1}, {@code j2} and so on, on the queues q0 and q1. */
   public static Map<String, Map<String, Object>> all() {
     List<HolderCall> calls = IntStream.rangeClosed(1, CALLS)
-        .mapToObj(i -> new HolderCall("j" + i, new Holder("local", "w"), new FencingToken(1L, false), "request", AnswerShare.NONE)).toList();
+        .mapToObj(i -> new HolderCall("j" + i, new Holder("local", "w"), new FencingToken(1L, false), "request", TestRequests.memory())).toList();
     Map<String, Map<String, Object>> statements = new LinkedHashMap<>();
     statements.put("claim", Map.of("queue", "q0", "rows", claimOf("w", CALLS), "maxJobs", CALLS, "jobsMax", CALLS));
     statements.put("claimFromAny", Map.of("queues", List.of("q0", "q1"), "rows", claimOf("w", CALLS), "maxJobs", CALLS, "jobsMax", CALLS));

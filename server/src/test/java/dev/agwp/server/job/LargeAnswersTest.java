@@ -1,11 +1,9 @@
 package dev.agwp.server.job;
 
-import static dev.agwp.server.testing.AnswerRoom.ALL;
-import static dev.agwp.server.testing.AnswerRoom.roomOfOthers;
+import static dev.agwp.server.testing.TestRequests.reservedBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agwp.server.AgwpDatabase;
-import dev.agwp.server.caller.Caller;
 import dev.agwp.server.job.bookmark.Bookmarks;
 import dev.agwp.server.job.claim.ClaimWaiters;
 import dev.agwp.server.job.store.JobMapper;
@@ -20,16 +18,19 @@ import dev.agwp.server.message.HeartbeatJobRequest;
 import dev.agwp.server.message.JobOutcome;
 import dev.agwp.server.queue.LimitedQueues;
 import dev.agwp.server.queue.QueueSignals;
+import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.server.testing.TestRequests;
 import dev.agwp.testing.Thorough;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** ADR-0058: whichever call is answered with a large job holds memory for it, so that the answers of others are shorter. */
@@ -43,22 +44,22 @@ final class LargeAnswersTest {
         ClaimWaiters waiters = new ClaimWaiters(database, request -> {})) {
       JobOperations jobs = operations(database, waiters);
       EnqueueJobRequest enqueue = new EnqueueJobRequest().queue("q").uniqueKey("k").payload(Map.of("a", LARGE, "b", LARGE));
-      String jobId = jobs.enqueue().one(Caller.LOCAL, enqueue).job().getJobId();
-      Runnable claim = () -> jobs.claim().run(Caller.LOCAL, new ClaimJobRequest().queues(List.of("q")).worker("w").requestId("r"), () -> false);
-      Runnable complete = () -> jobs.complete().one(Caller.LOCAL, jobId,
+      String jobId = jobs.enqueue().one(TestRequests.context(), enqueue).job().getJobId();
+      Consumer<RequestContext> claim = context -> jobs.claim().run(context, new ClaimJobRequest().queues(List.of("q")).worker("w").requestId("r"));
+      Consumer<RequestContext> complete = context -> jobs.complete().one(context, jobId,
           new CompleteJobRequest().worker("w").fencingToken(1L).outcome(JobOutcome.PASSED).result(LARGE));
 
-      assertThat(roomOfOthers(() -> {})).isEqualTo(ALL);
-      long besideThePayload = roomOfOthers(() -> jobs.enqueue().one(Caller.LOCAL, enqueue));
-      assertThat(besideThePayload).as("the job that has the unique key").isLessThan(ALL);
-      assertThat(roomOfOthers(claim)).isEqualTo(besideThePayload);
-      assertThat(roomOfOthers(claim)).as("repeated").isEqualTo(besideThePayload);
+      assertThat(reservedBy(context -> {})).isZero();
+      long ofPayload = reservedBy(context -> jobs.enqueue().one(context, enqueue));
+      assertThat(ofPayload).as("the job that has the unique key").isPositive();
+      assertThat(reservedBy(claim)).isEqualTo(ofPayload);
+      assertThat(reservedBy(claim)).as("repeated").isEqualTo(ofPayload);
       HeartbeatJobRequest beat = new HeartbeatJobRequest().worker("w");
-      assertThat(roomOfOthers(() -> jobs.heartbeat().one(Caller.LOCAL, jobId, beat))).isEqualTo(besideThePayload);
-      assertThat(roomOfOthers(() -> jobs.heartbeat().one(Caller.LOCAL, jobId, beat.omitPayload(true)))).as("without the payload").isEqualTo(ALL);
-      long besideTheResultToo = roomOfOthers(complete);
-      assertThat(besideTheResultToo).isLessThan(besideThePayload);
-      assertThat(roomOfOthers(complete)).as("repeated").isEqualTo(besideTheResultToo);
+      assertThat(reservedBy(context -> jobs.heartbeat().one(context, jobId, beat))).isEqualTo(ofPayload);
+      assertThat(reservedBy(context -> jobs.heartbeat().one(context, jobId, beat.omitPayload(true)))).as("without the payload").isZero();
+      long withResult = reservedBy(complete);
+      assertThat(withResult).isGreaterThan(ofPayload);
+      assertThat(reservedBy(complete)).as("repeated").isEqualTo(withResult);
     }
   }
 

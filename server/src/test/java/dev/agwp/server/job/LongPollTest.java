@@ -12,6 +12,7 @@ import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.server.testing.TestRequests;
 import dev.agwp.server.testing.Timed;
 import dev.agwp.testing.Thorough;
 import dev.agwp.testing.WallClock;
@@ -303,8 +304,8 @@ final class LongPollTest {
   }
 
   private static CompletionStage<List<JobRow>> claimOrWait(ClaimWaiters waiters, int waitSeconds, Supplier<List<JobRow>> claim) {
-    return waiters.claimOrWait(Claiming.of(null, List.of("q"), null, null, null, null), waitSeconds, () -> false,
-        wanted -> Collections.nCopies(wanted.size(), claim));
+    return waiters.claimOrWait(TestRequests.context(), Claiming.of(null, List.of("q"), null, null, null, null, TestRequests.memory()), waitSeconds,
+        (deadline, wanted) -> Collections.nCopies(wanted.size(), claim));
   }
 
   private static void send(Socket socket, String claim) throws IOException {

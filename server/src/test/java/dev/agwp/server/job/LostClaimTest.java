@@ -2,7 +2,6 @@ package dev.agwp.server.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.agwp.server.allowance.AnswerShare;
 import dev.agwp.server.job.store.FencingToken;
 import dev.agwp.server.job.store.Holder;
 import dev.agwp.server.job.store.HolderCall;
@@ -11,6 +10,7 @@ import dev.agwp.server.problem.Reason;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.server.testing.TestRequests;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -77,7 +77,7 @@ final class LostClaimTest {
   /** Between the UPDATE and the look at the row, where no test can put a claim. */
   @Test
   void a_call_that_its_own_new_claim_has_overtaken_is_refused_all_the_same() {
-    HolderCall call = new HolderCall("j", new Holder("local", "w1"), FencingToken.of(null, false), "r", AnswerShare.NONE);
+    HolderCall call = new HolderCall("j", new Holder("local", "w1"), FencingToken.of(null, false), "r", TestRequests.memory());
 
     assertThat(LostClaim.justClaimedAgain(call, ErrorCode.NOT_FOUND).reason()).isEqualTo(Reason.NOT_HOLDER);
   }

@@ -10,6 +10,7 @@ import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.server.testing.TestRequests;
 import dev.agwp.server.testing.Timed;
 import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Thorough;
@@ -245,7 +246,8 @@ final class LeaseWaitTest {
       LeaseWaiters waiters = new LeaseWaiters(database);
       waiters.close();
 
-      var answer = waiters.acquireOrWait(new Acquiring("r", paths, PathRange.overlapping(paths), "local|bob", 60, null, "call"), 60, () -> false);
+      var answer = waiters.acquireOrWait(TestRequests.context(),
+          new Acquiring("r", paths, PathRange.overlapping(paths), "local|bob", 60, null, "call"), 60);
 
       assertThat(answer).failsWithin(Duration.ZERO).withThrowableThat().withMessageContaining("this server is stopping");
       assertThat(file.number("select count(*) from lease_ticket")).isZero();

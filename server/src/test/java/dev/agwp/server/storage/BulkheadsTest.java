@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.AgwpDatabase;
+import dev.agwp.server.request.Deadline;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Timed;
@@ -44,7 +45,7 @@ final class BulkheadsTest {
 
       assertThat(database.<String>read(tx -> "token")).isEqualTo("token");
       assertThat(database.<String>inTransaction(tx -> "heartbeat")).isEqualTo("heartbeat");
-      assertThat(database.<String>inTurn(tx -> "batch")).isEqualTo("batch");
+      assertThat(database.<String>inTurn(Deadline.NONE, tx -> "batch")).isEqualTo("batch");
       letAllEnd();
       assertThat(database.<String>browse(tx -> "list")).isEqualTo("list");
     }
@@ -54,14 +55,14 @@ final class BulkheadsTest {
   void on_postgresql_lists_and_batches_have_seven_connections_together() {
     try (TestDatabase stored = TestDatabase.postgresql(); Database database = AgwpDatabase.open(stored.url())) {
       begin(4, () -> database.browse(tx -> takeLong()));
-      begin(3, () -> database.inTurn(tx -> takeLong()));
+      begin(3, () -> database.inTurn(Deadline.NONE, tx -> takeLong()));
       await().until(() -> begun.get() == 7);
 
-      assertThatThrownBy(() -> database.inTurn(tx -> "batch")).hasMessageContaining("busy with other");
+      assertThatThrownBy(() -> database.inTurn(Deadline.NONE, tx -> "batch")).hasMessageContaining("busy with other");
 
       assertThat(database.<String>inTransaction(tx -> "heartbeat")).isEqualTo("heartbeat");
       letAllEnd();
-      assertThat(database.<String>inTurn(tx -> "batch")).isEqualTo("batch");
+      assertThat(database.<String>inTurn(Deadline.NONE, tx -> "batch")).isEqualTo("batch");
     }
   }
 
@@ -69,7 +70,7 @@ final class BulkheadsTest {
   void on_sqlite_a_write_waits_for_two_of_the_large_ones_that_came_before_it() {
     try (TestDatabase stored = TestDatabase.sqlite(); Database database = AgwpDatabase.open(stored.url())) {
       AtomicInteger before = new AtomicInteger();
-      begin(MANY, () -> database.inTurn(tx -> takeLong()));
+      begin(MANY, () -> database.inTurn(Deadline.NONE, tx -> takeLong()));
       begin(1, () -> before.set(database.inTransaction(tx -> begun.get())));
 
       letAllEnd();

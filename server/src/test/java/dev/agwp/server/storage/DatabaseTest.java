@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.agwp.server.AgwpDatabase;
-import dev.agwp.server.allowance.Deadline;
-import dev.agwp.server.allowance.Deadlines;
 import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.audit.AuditMapper;
 import dev.agwp.server.job.HotStatements;
@@ -14,6 +12,8 @@ import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.queue.NewQueues;
 import dev.agwp.server.queue.QueueMapper;
+import dev.agwp.server.request.Deadline;
+import dev.agwp.server.request.Deadlines;
 import dev.agwp.server.storage.postgresql.ReplicaMapper;
 import dev.agwp.server.storage.sqlite.DiskReserve;
 import dev.agwp.server.testing.Api;
@@ -65,9 +65,9 @@ final class DatabaseTest {
         Connection other = file.connect();
         Deadlines soon = new Deadlines(Duration.ofMillis(500))) {
       other.createStatement().execute("begin immediate");
-      Deadline deadline = soon.begin(System.nanoTime(), (refusal, at) -> {});
-      assertThatThrownBy(() -> database.inTransaction(tx -> tx)).isInstanceOf(ApiException.class);
-      soon.end(deadline);
+      try (Deadlines.Running deadline = soon.start(System.nanoTime(), (refusal, at) -> {})) {
+        assertThatThrownBy(() -> database.inTransaction(deadline, tx -> tx)).isInstanceOf(ApiException.class);
+      }
       other.createStatement().execute("rollback");
 
       assertThatThrownBy(() -> database.inTransaction(tx -> {
@@ -168,9 +168,10 @@ final class DatabaseTest {
   void no_new_job_takes_what_is_kept_free_of_the_disk(@TempDir Path folder) throws IOException {
     long free = Files.getFileStore(folder).getUsableSpace();
 
-    assertThat(new DiskReserve(folder, free / 2, () -> 0).isUsedUp()).isFalse();
-    assertThat(new DiskReserve(folder, free * 2, () -> free).isUsedUp()).isTrue();
-    assertThat(new DiskReserve(folder, free * 2, () -> free * 2).isUsedUp()).as("what was removed leaves room in the file").isFalse();
+    assertThat(new DiskReserve(folder, free / 2, deadline -> 0).isUsedUp(Deadline.NONE)).isFalse();
+    assertThat(new DiskReserve(folder, free * 2, deadline -> free).isUsedUp(Deadline.NONE)).isTrue();
+    assertThat(new DiskReserve(folder, free * 2, deadline -> free * 2).isUsedUp(Deadline.NONE)).as("what was removed leaves room in the file")
+        .isFalse();
   }
 
   @Test

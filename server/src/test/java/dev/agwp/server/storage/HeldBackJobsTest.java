@@ -20,6 +20,7 @@ import dev.agwp.server.queue.LimitedQueues;
 import dev.agwp.server.queue.QueueSignals;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.server.testing.TestRequests;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -141,7 +142,8 @@ final class HeldBackJobsTest {
   /** In one transaction; answers the places of the jobs that they get, in the order of the workers. */
   private static List<Long> claimTogether(TestDatabase database, int workers, IntFunction<List<String>> queues) {
     List<Claiming> requests =
-        IntStream.range(0, workers).mapToObj(i -> Claiming.of(new Holder("local", "w" + i), queues.apply(i), null, null, null, "call")).toList();
+        IntStream.range(0, workers)
+            .mapToObj(i -> Claiming.of(new Holder("local", "w" + i), queues.apply(i), null, null, null, "call", TestRequests.memory())).toList();
     QueueSignals signals = new QueueSignals(queue -> {}, queue -> {});
     try (Database opened = AgwpDatabase.open(database.url()); LimitedQueues limited = new LimitedQueues(opened, signals)) {
       limited.start();

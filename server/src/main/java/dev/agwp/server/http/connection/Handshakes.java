@@ -5,6 +5,7 @@ import dev.agwp.server.http.tls.ClientCertificate;
 import dev.agwp.server.http.tls.ClientRecords;
 import dev.agwp.server.http.tls.RecordMemory;
 import dev.agwp.server.http.tls.WaitingHandshakes;
+import dev.agwp.server.request.MemoryBudget;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLEngine;
@@ -35,11 +36,11 @@ public final class Handshakes extends SSLBaseFilter {
   private final RecordMemory memory;
   private final WaitingHandshakes waiting;
 
-  public Handshakes(SSLEngineConfigurator engines, Limits limits, WaitingHandshakes waiting) {
+  public Handshakes(SSLEngineConfigurator engines, Limits limits, MemoryBudget budget, WaitingHandshakes waiting) {
     super(engines);
     this.limits = limits;
     this.waiting = waiting;
-    memory = new RecordMemory(limits.heldBytesMax() / 2);
+    memory = new RecordMemory(budget);
   }
 
   @Override

@@ -12,11 +12,10 @@ import java.time.Duration;
  * @param body from the end of the headers to the end of the body; then the request is refused and the connection closed
  * @param answer until all of an answer is taken by a client that does not read as fast as it is told; then the connection is closed
  * @param idle between two requests, and until a handshake has its turn; then the connection is closed. Whole seconds
- * @param heldBytesMax bytes of unfinished bodies, of what bodies hold while they are worked on, of large answers, and of answers that have
- *     stalled, each of all clients together; of answers that are not yet taken twice as many
+ * @param memoryBytes the total of the {@link dev.agwp.server.request.MemoryBudget}
  */
 public record Limits(int connectionsMax, int connectionsPerAddressMax, Duration head, Duration body, Duration answer, Duration idle,
-    long heldBytesMax) {
+    long memoryBytes) {
   public static final int CONNECTIONS_MAX_DEFAULT = 10_000;
   /** For a probe or a heartbeat, when those who wait for jobs have all others. Each is to send its request soon. */
   static final int SPARE_CONNECTIONS = 256;
@@ -34,7 +33,7 @@ public record Limits(int connectionsMax, int connectionsPerAddressMax, Duration 
   public static Limits of(int connectionsMax, int connectionsPerAddressMax) {
     return new Limits(connectionsMax, connectionsPerAddressMax,
         Duration.ofSeconds(10), Duration.ofSeconds(30), Duration.ofSeconds(60), Duration.ofSeconds(75),
-        Runtime.getRuntime().maxMemory() / 4);
+        Runtime.getRuntime().maxMemory() / 4 * 3);
   }
 
   /** The least of the times that are looked after by {@link OpenConnections}. */

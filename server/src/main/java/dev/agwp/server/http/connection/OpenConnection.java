@@ -1,22 +1,30 @@
 package dev.agwp.server.http.connection;
 
 import com.fasterxml.jackson.core.util.ByteArrayBuilder;
-import dev.agwp.server.allowance.LastRead;
-import dev.agwp.server.allowance.Unread;
+import dev.agwp.server.request.Client;
+import dev.agwp.server.request.MemoryBudget;
+import dev.agwp.server.request.MemoryBudget.Reservation;
+import dev.agwp.server.request.MemoryBudget.Use;
+import dev.agwp.server.request.RequestMemory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.glassfish.grizzly.Buffer;
 import org.glassfish.grizzly.Connection;
+import org.glassfish.grizzly.EmptyCompletionHandler;
 import org.glassfish.grizzly.Grizzly;
+import org.glassfish.grizzly.WriteResult;
+import org.glassfish.grizzly.asyncqueue.WritableMessage;
 import org.glassfish.grizzly.attributes.Attribute;
+import org.glassfish.grizzly.memory.Buffers;
 import org.glassfish.grizzly.nio.NIOConnection;
+import org.glassfish.grizzly.nio.transport.TCPNIOTransport;
 import org.glassfish.grizzly.ssl.SSLUtils;
 
 /** A client's connection: what the client is to send us by when, how much of a body has come, and who it is. */
@@ -36,8 +44,9 @@ public final class OpenConnection {
   private final InetAddress address;
   // The thread that reads and the one that looks at the clock meet here: one of them gets the debt.
   private final AtomicReference<Debt> debt = new AtomicReference<>(NONE);
-  private final AtomicInteger bodyBytes = new AtomicInteger();
-  private final AtomicLong heldBytes;
+  private final Reservation bodyMemory;
+  private final Reservation unreadMemory;
+  private final AtomicInteger pendingFlushes = new AtomicInteger();
   private final Unread unread;
   private final LastRead lastRead;
   /** In blocks: an array that doubles would take twice of what is counted. */
@@ -49,18 +58,19 @@ public final class OpenConnection {
   private long requests;
   private long answersBegun;
   private boolean lostBytes;
+  private volatile RequestMemory ofWaitingRequest;
 
-  private OpenConnection(Connection<?> connection, AtomicLong heldBytes) {
+  private OpenConnection(Connection<?> connection, MemoryBudget budget) {
     this.connection = connection;
-    this.heldBytes = heldBytes;
+    bodyMemory = budget.reserve(Use.INCOMING);
+    unreadMemory = budget.reserve(Use.REQUESTS);
     address = ((InetSocketAddress) connection.getPeerAddress()).getAddress();
-    lastRead = new LastRead(heldBytes);
+    lastRead = new LastRead(budget);
     unread = new Unread(((NIOConnection) connection).getAsyncWriteQueue()::spaceInBytes, () -> SSLUtils.getSSLEngine(connection) != null);
   }
 
-  /** @param heldBytes of the bodies of all clients */
-  static OpenConnection begin(Connection<?> connection, AtomicLong heldBytes) {
-    OpenConnection client = new OpenConnection(connection, heldBytes);
+  static OpenConnection begin(Connection<?> connection, MemoryBudget budget) {
+    OpenConnection client = new OpenConnection(connection, budget);
     OF_CONNECTION.set(connection, client);
     return client;
   }
@@ -128,8 +138,7 @@ public final class OpenConnection {
     byte[] bytes = new byte[part.remaining()];
     part.get(bytes);
     body.write(bytes);
-    heldBytes.addAndGet(bytes.length);
-    bodyBytes.addAndGet(bytes.length);
+    bodyMemory.resize(body.size());
     return body.size();
   }
 
@@ -145,7 +154,7 @@ public final class OpenConnection {
 
   /** What {@link #keep} has taken counts no longer: it is being worked on, or thrown away. */
   public void letGo() {
-    heldBytes.addAndGet(-bodyBytes.getAndSet(0));
+    bodyMemory.resize(0);
   }
 
   LastRead lastRead() {
@@ -213,6 +222,47 @@ public final class OpenConnection {
   /** Its request has been answered, as far as that is in our hands. */
   public void isAnswered() {
     answering = false;
+    if (countUnread() > 0) {
+      pendingFlushes.incrementAndGet();
+      // The write queue completes an empty write after everything before it. If the write fails, the connection is closed.
+      NIOConnection socket = (NIOConnection) connection;
+      ((TCPNIOTransport) socket.getTransport()).getAsyncQueueIO().getWriter().write(socket, Buffers.EMPTY_BUFFER, new EmptyCompletionHandler<>() {
+        @Override
+        public void completed(WriteResult<WritableMessage, SocketAddress> flushed) {
+          if (pendingFlushes.decrementAndGet() == 0) {
+            unreadMemory.resize(0);
+          }
+        }
+      });
+    }
+  }
+
+  /** Updates and returns the memory that is reserved for unread responses. */
+  long countUnread() {
+    long bytes = unread.heldBytes();
+    unreadMemory.resize(bytes);
+    return bytes;
+  }
+
+  /** Grizzly never finishes a long poll whose connection was reset, so the connection must return that request's memory. */
+  public synchronized void releaseOnClose(RequestMemory memory) {
+    if (!memory.isClosed()) {
+      ofWaitingRequest = memory;
+      if (unreadMemory.isClosed()) {
+        memory.close();
+      }
+    }
+  }
+
+  /** Returns all memory of a closed connection. */
+  void releaseMemory() {
+    bodyMemory.close();
+    unreadMemory.close();
+    lastRead.close();
+    RequestMemory waiting = ofWaitingRequest;
+    if (waiting != null) {
+      waiting.close();
+    }
   }
 
   /** Whether no request of it is on its way or being answered. */
@@ -235,9 +285,30 @@ public final class OpenConnection {
     owes(What.HEAD, Limits.SPARE_HEAD);
   }
 
-  /** Whom its verified certificate names; null for none. */
-  public String principal() {
-    return principal;
+  /** The client as the request that is being served sees it. */
+  public Client forCurrentRequest() {
+    long request = requests();
+    return new Client() {
+      @Override
+      public InetAddress address() {
+        return address;
+      }
+
+      @Override
+      public String certificatePrincipal() {
+        return principal;
+      }
+
+      @Override
+      public boolean hasDisconnected() {
+        return !connection.isOpen() || hasLeftDuring(request);
+      }
+
+      @Override
+      public boolean hasUnreadData() {
+        return unread.bytes() > 0;
+      }
+    };
   }
 
   void isOf(String name) {

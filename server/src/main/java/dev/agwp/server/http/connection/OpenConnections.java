@@ -1,12 +1,13 @@
 package dev.agwp.server.http.connection;
 
-import dev.agwp.server.allowance.Unread;
 import dev.agwp.server.background.Background;
 import dev.agwp.server.http.connection.OpenConnection.What;
 import dev.agwp.server.http.message.BodyLimit;
 import dev.agwp.server.http.message.Problems;
 import dev.agwp.server.http.message.RequestId;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.request.MemoryBudget;
+import dev.agwp.server.request.MemoryBudget.Use;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -36,6 +37,7 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
   private static final long LEFT_OPEN_MS = 2_000;
 
   private final Limits limits;
+  private final MemoryBudget budget;
   private final int places;
   private final Problems problems;
   private final MeterRegistry metrics;
@@ -43,13 +45,13 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
   /** Those beyond the limit, the oldest first. */
   private final Queue<OpenConnection> spare = new ConcurrentLinkedQueue<>();
   private final Map<InetAddress, Integer> byAddress = new ConcurrentHashMap<>();
-  private final AtomicLong heldBytes = new AtomicLong();
   private final AtomicLong writtenSinceLook = new AtomicLong();
   private final ScheduledExecutorService clock = new ScheduledThreadPoolExecutor(1, Background.threads("agwp-deadlines"), new DiscardPolicy());
 
   /** @param descriptors how many connections can have one; where they are too few, there are fewer spare places */
-  public OpenConnections(Limits limits, long descriptors, Problems problems, MeterRegistry metrics) {
+  public OpenConnections(Limits limits, MemoryBudget budget, long descriptors, Problems problems, MeterRegistry metrics) {
     this.limits = limits;
+    this.budget = budget;
     long spareDescriptors = descriptors - limits.connectionsMax();
     this.places = limits.connectionsMax() + (int) Math.max(1, Math.min(Limits.SPARE_CONNECTIONS, spareDescriptors));
     this.problems = problems;
@@ -61,7 +63,7 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
 
   @Override
   public NextAction handleAccept(FilterChainContext context) {
-    OpenConnection client = OpenConnection.begin(context.getConnection(), heldBytes);
+    OpenConnection client = OpenConnection.begin(context.getConnection(), budget);
     open.add(client);
     int ofAddress = byAddress.merge(client.address(), 1, Integer::sum);
     if (isTooManyOfOneAddress(ofAddress) || open.size() > places() && !makeRoom()) {
@@ -107,10 +109,6 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
       // The rest of a body that was refused is thrown away as it comes; only its head keeps a read.
       client.lastRead().was(client.owes(What.TOO_LATE) ? 0 : bytes);
     }
-    if (!client.connection().isOpen()) {
-      // It was closed meanwhile, and handleClose may not come again.
-      client.lastRead().isLetGo();
-    }
     return context.getInvokeAction();
   }
 
@@ -118,7 +116,7 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
   public NextAction handleClose(FilterChainContext context) {
     OpenConnection client = OpenConnection.of(context.getConnection());
     if (client != null) {
-      client.lastRead().isLetGo();
+      client.releaseMemory();
       forget(client);
     }
     return context.getInvokeAction();
@@ -126,13 +124,12 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
 
   /** Whether bodies that are on their way, or wait to be worked on, take no more memory than all of them may. */
   boolean holdFew() {
-    return heldBytes.get() <= limits.heldBytesMax();
+    return budget.used(Use.INCOMING) <= budget.limit(Use.INCOMING) * 4 / 5;
   }
 
   /** Whether what was last read of this client is too much. Whole requests have more room than refused ones, and those more than bodies. */
   boolean hasReadTooMuchOf(OpenConnection client) {
-    long beyondBodies = limits.heldBytesMax() / (client.owes(What.END) ? 8 : 4);
-    return client.lastRead().isLarge() && heldBytes.get() > limits.heldBytesMax() + beyondBodies;
+    return client.lastRead().isLarge() && budget.used(Use.INCOMING) > budget.limit(Use.INCOMING) * (client.owes(What.END) ? 9 : 10) / 10;
   }
 
   public int count() {
@@ -183,14 +180,15 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
 
   /** Before so many bytes are written to a client. A second is too long to wait for the next look: answers can fill the heap in less. */
   void writes(OpenConnection client, int bytes) {
-    if (writtenSinceLook.addAndGet(client.unread().grows(bytes)) > limits.heldBytesMax() / 4) {
+    if (writtenSinceLook.addAndGet(client.unread().grows(bytes)) > budget.limit(Use.REQUESTS) / 8) {
       writtenSinceLook.set(0);
       clock.execute(this::endTheUnread);
     }
   }
 
   private void endTheUnread() {
-    long stalledBytesMax = Math.max(limits.heldBytesMax(), Limits.UNREAD_BYTES_MAX);
+    open.forEach(OpenConnection::countUnread);
+    long stalledBytesMax = Math.max(budget.limit(Use.REQUESTS) / 2, Limits.UNREAD_BYTES_MAX);
     Unread.beyond(stalledBytesMax, open, OpenConnection::unread, System.nanoTime()).forEach(client -> end(client, "unread_answers"));
   }
 

@@ -111,10 +111,6 @@ public final class WholeRequests extends BaseFilter {
     int bytes = client.keep(part.getContent());
     // A heartbeat is not to be refused for the large bodies of others.
     boolean fits = connections.holdFew() || part.isLast() && bytes <= Limits.HEAD_BYTES_MAX;
-    if (!client.connection().isOpen()) {
-      // It was closed meanwhile, and handleClose may not come again.
-      client.letGo();
-    }
     if (bytes > BodyLimit.BYTES_MAX) {
       return BodyLimit.tooLarge();
     }
@@ -142,14 +138,5 @@ public final class WholeRequests extends BaseFilter {
     }
     request.setAttribute(REFUSAL, refusal);
     return pass(context, client);
-  }
-
-  @Override
-  public NextAction handleClose(FilterChainContext context) {
-    OpenConnection client = OpenConnection.of(context.getConnection());
-    if (client != null) {
-      client.letGo();
-    }
-    return context.getInvokeAction();
   }
 }

@@ -25,8 +25,8 @@ public final class TlsEntrance extends LastingSelectors {
   private static final int AT_A_TIME_MAX = 128;
   /** Of the room only a part is taken at a time: what was accepted last is not counted yet. */
   private static final int PARTS_OF_ROOM = 8;
-  /** One may wait for each so many of {@link Limits#heldBytesMax}. It takes a third of them. */
-  private static final int BYTES_PER_WAITING = 32 * 1024;
+  /** One may wait for each so many of {@link Limits#memoryBytes}. It takes a ninth of them. */
+  private static final int BYTES_PER_WAITING = 96 * 1024;
   /** So many may wait where there is no room, that no reader is idle. */
   private static final int WAITING_MIN = 8 * Runtime.getRuntime().availableProcessors();
 
@@ -46,7 +46,7 @@ public final class TlsEntrance extends LastingSelectors {
     this.connections = connections;
     this.handshakes = handshakes;
     openMax = Math.min(Descriptors.MAX, Math.min(limits.connectionsMax(), limits.connectionsPerAddressMax())) / 2;
-    waitingMax = limits.heldBytesMax() / BYTES_PER_WAITING;
+    waitingMax = limits.memoryBytes() / BYTES_PER_WAITING;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.agwp.server.http.message;
 
+import dev.agwp.server.request.RequestContext;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
@@ -16,12 +17,12 @@ public final class Answer implements ContainerResponseFilter, WriterInterceptor 
   private static final String MEDIA_TYPE = "agwp.mediaType";
   private static final int OK = 200;
 
-  public static void status(ContainerRequestContext request, int status) {
-    request.setProperty(STATUS, status);
+  public static void status(RequestContext context, int status) {
+    context.http().setProperty(STATUS, status);
   }
 
-  public static void mediaType(ContainerRequestContext request, String mediaType) {
-    request.setProperty(MEDIA_TYPE, mediaType);
+  public static void mediaType(RequestContext context, String mediaType) {
+    context.http().setProperty(MEDIA_TYPE, mediaType);
   }
 
   /** Jersey counts only what fits its buffer, and Grizzly sends all else in chunks, also in HTTP/1.0, which has none (RFC 9112, 6.1). */

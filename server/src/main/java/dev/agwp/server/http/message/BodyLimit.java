@@ -26,8 +26,4 @@ public final class BodyLimit {
   public static ApiException tooManyUnfinished() {
     return new ApiException(UNAVAILABLE, "too many request bodies are being received concurrently; nothing was done, send it again");
   }
-
-  static ApiException tooMuchAtOnce() {
-    return new ApiException(UNAVAILABLE, "too many large requests are in progress; nothing was done, send it again");
-  }
 }

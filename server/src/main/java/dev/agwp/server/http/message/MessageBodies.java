@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import dev.agwp.server.http.message.protobuf.ProtobufWriter;
 import dev.agwp.server.message.Job;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.request.RequestContext;
 import dev.agwp.spec.MalformedMessage;
 import dev.agwp.spec.Transcoder;
 import dev.agwp.spec.WireSchema;
@@ -16,6 +17,9 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.ext.MessageBodyReader;
 import jakarta.ws.rs.ext.MessageBodyWriter;
+import jakarta.ws.rs.ext.ReaderInterceptor;
+import jakarta.ws.rs.ext.ReaderInterceptorContext;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -29,7 +33,7 @@ import java.lang.reflect.Type;
  */
 @Consumes({"application/json", "application/x-protobuf"})
 @Produces({"application/json", "application/x-protobuf"})
-public final class MessageBodies implements MessageBodyReader<Object>, MessageBodyWriter<Object> {
+public final class MessageBodies implements ReaderInterceptor, MessageBodyReader<Object>, MessageBodyWriter<Object> {
   /** Of a request in Protobuf. With all its lists full the largest has little more than half as many. */
   static final int FIELDS_MAX = 250_000;
 
@@ -38,13 +42,26 @@ public final class MessageBodies implements MessageBodyReader<Object>, MessageBo
   private final Transcoder transcoder;
   private final ProtobufWriter protobuf;
   private final FieldRules rules;
-  private final BodyMemory memory;
 
-  public MessageBodies(WireSchema wire, FieldRules rules, BodyMemory memory) {
+  public MessageBodies(WireSchema wire, FieldRules rules) {
     this.transcoder = new Transcoder(wire);
     this.protobuf = new ProtobufWriter(wire, Json.MAPPER);
     this.rules = rules;
-    this.memory = memory;
+  }
+
+  /** Reserves memory before the body is parsed. A reader cannot do this, because it has no access to the request. */
+  @Override
+  public Object aroundReadFrom(ReaderInterceptorContext body) throws IOException {
+    if (isMessage(body.getType())) {
+      byte[] bytes = body.getInputStream().readAllBytes();
+      int fields = Format.PROTOBUF.is(body.getMediaType()) ? transcoder.fields(body.getType().getSimpleName(), bytes) : 0;
+      if (fields > FIELDS_MAX) {
+        throw new ApiException(INVALID_ARGUMENT, "the body has more than " + FIELDS_MAX + " fields and items; no valid request has that many");
+      }
+      ((RequestContext) body.getProperty(RequestContext.PROPERTY)).memory().requireToParse(bytes, fields);
+      body.setInputStream(new ByteArrayInputStream(bytes));
+    }
+    return body.proceed();
   }
 
   @Override
@@ -57,11 +74,6 @@ public final class MessageBodies implements MessageBodyReader<Object>, MessageBo
       MultivaluedMap<String, String> headers, InputStream body) throws IOException {
     byte[] bytes = body.readAllBytes();
     String schema = type.getSimpleName();
-    int fields = Format.PROTOBUF.is(mediaType) ? transcoder.fields(schema, bytes) : 0;
-    if (fields > FIELDS_MAX) {
-      throw new ApiException(INVALID_ARGUMENT, "the body has more than " + FIELDS_MAX + " fields and items; no valid request has that many");
-    }
-    memory.take(bytes, fields);
     try {
       return Json.read(new CheckedParser(parser(schema, mediaType, bytes), rules.of(type)), type);
     } catch (JsonMappingException misfit) {

@@ -1,6 +1,6 @@
 package dev.agwp.server.http.page;
 
-import dev.agwp.server.allowance.AnswerShare;
+import dev.agwp.server.request.RequestMemory;
 import java.util.List;
 
 /**
@@ -23,26 +23,25 @@ public record Page(long newest, long oldest, String nextToken) {
    * @param list what the page token begins with, so that no other list takes it
    * @param found one more than {@code rowsMax}, where there are so many: it tells whether there is a next page
    */
-  public static Page of(String list, List<Row> found, int rowsMax) {
+  public static Page of(RequestMemory memory, String list, List<Row> found, int rowsMax) {
     if (found.isEmpty()) {
       return EMPTY;
     }
-    int fit = rowsThatFit(found.stream().limit(rowsMax).map(Row::bytes).toList());
+    int fit = rowsThatFit(memory, found.stream().limit(rowsMax).map(Row::bytes).toList());
     long oldest = found.get(fit - 1).seq();
     return new Page(found.get(0).seq(), oldest, fit == found.size() ? null : PageToken.of(list + oldest));
   }
 
   /** How many of the first rows of these sizes fit, fewer while other answers are large, and at least one. The call holds memory for them. */
-  public static int rowsThatFit(List<Long> sizes) {
+  public static int rowsThatFit(RequestMemory memory, List<Long> sizes) {
     long wanted = Math.min(BYTES_MAX, sizes.stream().mapToLong(Long::longValue).sum());
-    AnswerShare answer = AnswerShare.ofCall();
-    long left = answer.holdPage(wanted);
+    long left = memory.reservePage(wanted);
     int fit = 0;
     while (fit < sizes.size() && sizes.get(fit) <= left) {
       left -= sizes.get(fit++);
     }
     if (fit == 0 && !sizes.isEmpty()) {
-      answer.needToRead(sizes.get(0));
+      memory.requireRecord(sizes.get(0));
     }
     return Math.max(1, fit);
   }

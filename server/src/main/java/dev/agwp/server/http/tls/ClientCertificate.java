@@ -16,8 +16,6 @@ import org.slf4j.LoggerFactory;
 
 /** Whom a verified client certificate names: its first URI, else its first DNS name, else its common name. */
 public final class ClientCertificate {
-  /** The request's property with the principal, absent where the client has shown no certificate. */
-  public static final String PRINCIPAL = "agwp.clientPrincipal";
 
   private static final Logger LOG = LoggerFactory.getLogger(ClientCertificate.class);
   // No bar, which stands between principal and worker in claimed_by.

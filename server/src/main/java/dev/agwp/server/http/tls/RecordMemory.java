@@ -1,5 +1,8 @@
 package dev.agwp.server.http.tls;
 
+import dev.agwp.server.request.MemoryBudget;
+import dev.agwp.server.request.MemoryBudget.Reservation;
+import dev.agwp.server.request.MemoryBudget.Use;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -12,13 +15,15 @@ import org.glassfish.grizzly.Connection;
  * longest: the record of an honest client is whole in a moment.
  */
 public final class RecordMemory {
-  private final long bytesMax;
+  private final MemoryBudget budget;
+  private final Reservation reservation;
   /** In the order in which they last got on. */
   private final Map<Connection<?>, Long> held = new LinkedHashMap<>();
   private long bytes;
 
-  public RecordMemory(long bytesMax) {
-    this.bytesMax = bytesMax;
+  public RecordMemory(MemoryBudget budget) {
+    this.budget = budget;
+    reservation = budget.reserve(Use.TLS);
   }
 
   /** @param gotOn whether data of it has come since it was last told */
@@ -37,11 +42,12 @@ public final class RecordMemory {
       bytes += heldBytes;
     }
     List<Connection<?>> toClose = new ArrayList<>();
-    for (Iterator<Map.Entry<Connection<?>, Long>> all = held.entrySet().iterator(); bytes > bytesMax; all.remove()) {
+    for (Iterator<Map.Entry<Connection<?>, Long>> all = held.entrySet().iterator(); bytes > budget.limit(Use.TLS); all.remove()) {
       Map.Entry<Connection<?>, Long> first = all.next();
       bytes -= first.getValue();
       toClose.add(first.getKey());
     }
+    reservation.resize(bytes);
     return toClose;
   }
 }

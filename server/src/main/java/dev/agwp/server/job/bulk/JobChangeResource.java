@@ -11,7 +11,6 @@ import dev.agwp.server.api.JobChangesApi;
 import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.audit.AuditMapper;
 import dev.agwp.server.caller.Caller;
-import dev.agwp.server.http.CurrentRequest;
 import dev.agwp.server.http.message.Json;
 import dev.agwp.server.job.search.SearchJobs;
 import dev.agwp.server.job.store.SearchMapper;
@@ -19,6 +18,7 @@ import dev.agwp.server.message.ChangeJobsRequest;
 import dev.agwp.server.message.JobChange;
 import dev.agwp.server.message.JobChangeKind;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
 import dev.agwp.spec.audit.Event;
@@ -41,10 +41,10 @@ public final class JobChangeResource implements JobChangesApi {
   }
 
   @Override
-  public JobChange changeJobs(ChangeJobsRequest request) {
-    Caller caller = Caller.of(CurrentRequest.get());
+  public JobChange changeJobs(RequestContext context, ChangeJobsRequest request) {
+    Caller caller = context.caller();
     check(caller, request);
-    return database.inTransaction(tx -> begin(tx, caller, request)).toMessage();
+    return database.inTransaction(context.deadline(), tx -> begin(tx, caller, request)).toMessage();
   }
 
   private static void check(Caller caller, ChangeJobsRequest request) {
@@ -100,9 +100,9 @@ public final class JobChangeResource implements JobChangesApi {
   }
 
   @Override
-  public JobChange getJobChange(String jobChangeId) {
-    Caller caller = Caller.of(CurrentRequest.get());
-    return database.read(tx -> known(tx, caller, jobChangeId)).toMessage();
+  public JobChange getJobChange(RequestContext context, String jobChangeId) {
+    Caller caller = context.caller();
+    return database.read(context.deadline(), tx -> known(tx, caller, jobChangeId)).toMessage();
   }
 
   private static JobChangeRow known(Transaction tx, Caller caller, String jobChangeId) {
@@ -114,9 +114,9 @@ public final class JobChangeResource implements JobChangesApi {
   }
 
   @Override
-  public JobChange stopJobChange(String jobChangeId) {
-    Caller caller = Caller.of(CurrentRequest.get());
-    return database.inTransaction(tx -> {
+  public JobChange stopJobChange(RequestContext context, String jobChangeId) {
+    Caller caller = context.caller();
+    return database.inTransaction(context.deadline(), tx -> {
       known(tx, caller, jobChangeId);
       boolean stopped = JobChangeMapper.of(tx).stop(jobChangeId) == 1;
       JobChangeRow row = JobChangeMapper.of(tx).find(jobChangeId);

@@ -1,7 +1,5 @@
 package dev.agwp.server.job.claim;
 
-import static java.util.stream.Collectors.toList;
-
 import dev.agwp.server.caller.Caller;
 import dev.agwp.server.job.store.ClaimMapper;
 import dev.agwp.server.job.store.Claiming;
@@ -15,12 +13,13 @@ import dev.agwp.server.job.write.WriteResult.RetryAlone;
 import dev.agwp.server.message.ClaimJobRequest;
 import dev.agwp.server.message.ClaimJobResponse;
 import dev.agwp.server.message.Job;
+import dev.agwp.server.request.Deadline;
+import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.UniqueViolation;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -44,36 +43,37 @@ public final class ClaimJob {
     this.wakeups = new RateLimitWakeups(database, writes::isLimited, waiters);
   }
 
-  /** @param callerGone tells when nobody would read the answer any more, so that no job is taken for it */
-  public CompletionStage<ClaimJobResponse> run(Caller caller, ClaimJobRequest request, BooleanSupplier callerGone) {
+  public CompletionStage<ClaimJobResponse> run(RequestContext context, ClaimJobRequest request) {
+    Caller caller = context.caller();
     caller.checkQueues("queues", request.getQueues());
     Claiming wanted = Claiming.of(Holder.of(caller, request.getWorker()), request.getQueues(), request.getLeaseSeconds(),
-        request.getMaxJobs(), request.getRequestId(), caller.requestId());
+        request.getMaxJobs(), request.getRequestId(), caller.requestId(), context.memory());
     int waitSeconds = request.getWaitSeconds() == null ? WAIT_SECONDS_DEFAULT : request.getWaitSeconds();
     if (waitSeconds == 0) {
-      Supplier<List<JobRow>> claim = () -> tryTogether(List.of(wanted)).get(0).get();
+      Supplier<List<JobRow>> claim = () -> tryTogether(context.deadline(), List.of(wanted)).get(0).get();
       boolean withdraws = request.getWaitSeconds() != null && wanted.requestId() != null;
       List<JobRow> jobs = withdraws ? waiters.claimInsteadOfWaiting(wanted, writes.isLimited(wanted), claim) : claim.get();
       return CompletableFuture.completedFuture(response(caller, jobs));
     }
-    return waiters.claimOrWait(wanted, waitSeconds, callerGone, together -> wakeups.tryTogether(this::tryTogether, together))
+    return waiters.claimOrWait(context, wanted, waitSeconds, (deadline, together) -> wakeups.tryTogether(deadline, this::tryTogether, together))
         .thenApply(jobs -> response(caller, jobs));
   }
 
-  private List<Supplier<List<JobRow>>> tryTogether(List<Claiming> wanted) {
-    List<WriteResult> results = writer.submit(wanted);
+  private List<Supplier<List<JobRow>>> tryTogether(Deadline deadline, List<Claiming> wanted) {
+    List<WriteResult> results = writer.submit(deadline, wanted);
     return IntStream.range(0, wanted.size())
-        .<Supplier<List<JobRow>>>mapToObj(i -> results.get(i) instanceof RetryAlone ? () -> claimAlone(wanted.get(i)) : results.get(i)::jobs)
+        .<Supplier<List<JobRow>>>mapToObj(
+            i -> results.get(i) instanceof RetryAlone ? () -> claimAlone(deadline, wanted.get(i)) : results.get(i)::jobs)
         .toList();
   }
 
-  private List<JobRow> claimAlone(Claiming wanted) {
+  private List<JobRow> claimAlone(Deadline deadline, Claiming wanted) {
     JobWrites.Claimed claimed;
     try {
-      claimed = database.inTransaction(tx -> writes.claim(tx, List.of(wanted)));
+      claimed = database.inTransaction(deadline, tx -> writes.claim(tx, List.of(wanted)));
     } catch (UniqueViolation sameRequestWasFaster) {
       // The same request id was delivered twice and the other delivery has claimed: its jobs are the answer of both.
-      return JobWrites.inOrder(database.inTransaction(tx -> ClaimMapper.of(tx).findClaimed(List.of(wanted))));
+      return JobWrites.inOrder(database.inTransaction(deadline, tx -> ClaimMapper.of(tx).findClaimed(List.of(wanted))));
     }
     dueJobs.announce(claimed.settled());
     return claimed.jobs().get(wanted);

@@ -2,24 +2,27 @@ package dev.agwp.server.job.claim;
 
 import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.JobRow;
+import dev.agwp.server.request.Deadline;
+import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.waiting.Waiter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** One claim that waits. Its tries never overlap, so it cannot take jobs twice. */
 final class ClaimWaiter extends Waiter<List<JobRow>> {
+  private final Deadline deadline;
   private final Claiming wanted;
   private final Claims claims;
   private boolean trying;
   private boolean tryAgain;
   private boolean over;
 
-  ClaimWaiter(Claiming wanted, BooleanSupplier callerGone, Claims claims) {
-    super(wanted.queues(), callerGone);
+  ClaimWaiter(RequestContext context, Claiming wanted, Claims claims) {
+    super(wanted.queues(), context::isAbandoned);
+    deadline = context.deadline();
     this.wanted = wanted;
     this.claims = claims;
   }
@@ -66,7 +69,7 @@ final class ClaimWaiter extends Waiter<List<JobRow>> {
 
   private List<Supplier<List<JobRow>>> tryWith(List<ClaimWaiter> together) {
     try {
-      return claims.tryTogether(together.stream().map(each -> each.wanted).toList());
+      return claims.tryTogether(deadline, together.stream().map(each -> each.wanted).toList());
     } catch (RuntimeException | Error failed) {
       return Collections.nCopies(together.size(), () -> {
         throw failed;

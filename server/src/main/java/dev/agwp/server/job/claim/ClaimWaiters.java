@@ -7,6 +7,7 @@ import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.queue.QueueMapper;
+import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.ReplicaSignals.Channel;
 import dev.agwp.server.waiting.Waiters;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.ibatis.exceptions.PersistenceException;
@@ -63,12 +63,12 @@ public final class ClaimWaiters implements AutoCloseable {
   }
 
   /** Tries the claim now, and again when one of its queues is signalled, until it gets jobs or the wait is over. */
-  public CompletionStage<List<JobRow>> claimOrWait(Claiming wanted, int waitSeconds, BooleanSupplier callerGone, Claims claims) {
+  public CompletionStage<List<JobRow>> claimOrWait(RequestContext context, Claiming wanted, int waitSeconds, Claims claims) {
     // Refused before it is registered: from then on another thread may take a job for it.
     if (waiters.waiting() >= WAITERS_MAX) {
       throw new ApiException(RESOURCE_EXHAUSTED, WAITERS_MAX + " claims are already waiting; retry, or set wait_seconds to 0");
     }
-    ClaimWaiter waiter = new ClaimWaiter(wanted, callerGone, claims);
+    ClaimWaiter waiter = new ClaimWaiter(context, wanted, claims);
     // Registered before the first try, so that a job which comes in between is not missed.
     waiters.add(waiter);
     if (wanted.requestId() != null) {
@@ -79,7 +79,7 @@ public final class ClaimWaiters implements AutoCloseable {
       wanted.queues().forEach(this::wake);
     }
     if (!waiter.answer().isDone()) {
-      waiters.endAfter(waitSeconds, waiter, ClaimWaiter::waitIsOver);
+      waiters.endAfter(context.deadline(), waitSeconds, waiter, ClaimWaiter::waitIsOver);
     }
     if (waiters.isClosing()) {
       waiter.waitIsOver();

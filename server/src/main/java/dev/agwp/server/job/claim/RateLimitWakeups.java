@@ -4,6 +4,7 @@ import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.queue.QueueMapper;
+import dev.agwp.server.request.Deadline;
 import dev.agwp.server.storage.Database;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -33,22 +34,22 @@ final class RateLimitWakeups {
   }
 
   /** Tries claims that name the same queues, and schedules a wake-up if one of them gets no job. */
-  List<Supplier<List<JobRow>>> tryTogether(Claims claims, List<Claiming> wanted) {
+  List<Supplier<List<JobRow>>> tryTogether(Deadline deadline, Claims claims, List<Claiming> wanted) {
     long startedNanos = System.nanoTime();
     AtomicBoolean scheduled = new AtomicBoolean();
-    return claims.tryTogether(wanted).stream().<Supplier<List<JobRow>>>map(result -> () -> {
+    return claims.tryTogether(deadline, wanted).stream().<Supplier<List<JobRow>>>map(result -> () -> {
       List<JobRow> jobs = result.get();
       if (jobs.isEmpty() && !scheduled.getAndSet(true)) {
-        wanted.get(0).queues().stream().filter(limited).forEach(queue -> schedule(queue, startedNanos));
+        wanted.get(0).queues().stream().filter(limited).forEach(queue -> schedule(deadline, queue, startedNanos));
       }
       return jobs;
     }).toList();
   }
 
-  private void schedule(String queue, long attemptNanos) {
+  private void schedule(Deadline deadline, String queue, long attemptNanos) {
     try {
       // The window may have opened since the attempt, so the question is whether it was full then.
-      Long opensInMs = database.read(tx -> QueueMapper.of(tx)
+      Long opensInMs = database.read(deadline, tx -> QueueMapper.of(tx)
           .rateWindowOpensInMs(queue, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - attemptNanos) + LATENCY_MS));
       if (opensInMs != null && opensInMs <= MAX_DELAY_MS) {
         waiters.wakeAfter(queue, Math.max(opensInMs, 0) + 1);

@@ -17,6 +17,7 @@ import dev.agwp.server.message.JobGroup;
 import dev.agwp.server.message.ListJobsResponse;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.problem.Quoted;
+import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 import java.time.OffsetDateTime;
 import java.util.Arrays;
@@ -77,27 +78,29 @@ public final class SearchJobs {
     }
   }
 
-  public ListJobsResponse page(Caller caller, JobSearch search, Integer pageSize, String pageToken) {
+  public ListJobsResponse page(RequestContext context, JobSearch search, Integer pageSize, String pageToken) {
+    Caller caller = context.caller();
     caller.checkQueueOrAll("queue", search.queue());
     int jobsMax = pageSize == null ? PAGE_SIZE_DEFAULT : pageSize;
     long beforeSeq = pageToken == null ? Long.MAX_VALUE : PageToken.readNumber(pageToken, LIST);
-    return database.browse(tx -> {
+    return database.browse(context.deadline(), tx -> {
       SearchMapper jobs = SearchMapper.of(tx);
       JobSearch.Found found = search.isNeeded() ? search.next(jobs, beforeSeq, jobsMax + 1, caller.queues().areAll())
           : new JobSearch.Found(newest(jobs, search.queue(), search.states(), beforeSeq, jobsMax + 1), null);
-      Page fit = Page.of(LIST, found.jobs(), jobsMax);
+      Page fit = Page.of(context.memory(), LIST, found.jobs(), jobsMax);
       Page page = fit.nextToken() == null && found.lookedTo() != null ? fit.goingOnAfter(LIST, found.lookedTo()) : fit;
       Long[] seqs = Stream.of(found.seqs()).filter(seq -> seq >= page.oldest()).toArray(Long[]::new);
       return new ListJobsResponse().jobs(JobMapper.of(tx).findAll(seqs).stream().map(JobRow::toMessage).toList()).nextPageToken(page.nextToken());
     });
   }
 
-  public CountJobsResponse count(Caller caller, JobSearch search, String groupBy, String pageToken) {
+  public CountJobsResponse count(RequestContext context, JobSearch search, String groupBy, String pageToken) {
+    Caller caller = context.caller();
     checkKnown("group_by", GROUPS, groupBy);
     caller.checkQueueOrAll("queue", search.queue());
     String by = groupBy == null ? "state" : groupBy;
     long beforeSeq = pageToken == null ? Long.MAX_VALUE : PageToken.readNumber(pageToken, COUNTS);
-    return database.browse(tx -> {
+    return database.browse(context.deadline(), tx -> {
       JobSearch.Found found = search.next(SearchMapper.of(tx), beforeSeq, JobSearch.LOOKED_AT_MAX, caller.queues().areAll());
       Map<String, Long> counts = new TreeMap<>();
       Long[] seqs = found.seqs();

@@ -1,9 +1,9 @@
 package dev.agwp.server.job.store;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import dev.agwp.server.allowance.AnswerShare;
 import dev.agwp.server.caller.Caller;
 import dev.agwp.server.message.ClaimNext;
+import dev.agwp.server.request.RequestMemory;
 import java.util.Arrays;
 import java.util.List;
 
@@ -12,17 +12,17 @@ import java.util.List;
  *
  * @param requestId null when the request has none
  * @param httpRequestId the X-Request-Id of the call, for the audit log
- * @param answer has the jobs that it is given
+ * @param memory of the request, whose response will contain the jobs
  */
 public record Claiming(
     @JsonIgnore List<String> queues, Holder holder, int leaseSeconds, @JsonIgnore int maxJobs, String requestId, @JsonIgnore String httpRequestId,
-    @JsonIgnore AnswerShare answer) implements JobCall {
+    @JsonIgnore RequestMemory memory) implements JobCall {
   public static final int LEASE_SECONDS_DEFAULT = 60;
   private static final int MAX_JOBS_DEFAULT = 1;
   private static final long PAYLOAD_BYTES_MAX = 8 * 1024 * 1024;
 
   public static Claiming of(
-      Holder holder, List<String> queues, Integer leaseSeconds, Integer maxJobs, String requestId, String httpRequestId) {
+      Holder holder, List<String> queues, Integer leaseSeconds, Integer maxJobs, String requestId, String httpRequestId, RequestMemory memory) {
     return new Claiming(
         queues.stream().distinct().toList(),
         holder,
@@ -30,7 +30,7 @@ public record Claiming(
         maxJobs == null ? MAX_JOBS_DEFAULT : maxJobs,
         requestId,
         httpRequestId,
-        AnswerShare.ofCall());
+        memory);
   }
 
   /** Null for null. */
@@ -39,7 +39,8 @@ public record Claiming(
       return null;
     }
     caller.checkQueues("claim_next.queues", request.getQueues());
-    return of(call.holder(), request.getQueues(), request.getLeaseSeconds(), MAX_JOBS_DEFAULT, request.getRequestId(), call.requestId());
+    return of(call.holder(), request.getQueues(), request.getLeaseSeconds(), MAX_JOBS_DEFAULT, request.getRequestId(), call.requestId(),
+        call.memory());
   }
 
   @Override
@@ -49,7 +50,7 @@ public record Claiming(
 
   /** What the payloads that one statement claims may have together, which are all in memory at once. */
   public long payloadBytesMax() {
-    return answer.room(PAYLOAD_BYTES_MAX);
+    return memory.room(PAYLOAD_BYTES_MAX);
   }
 
   /** Whether the same request, told before, has claimed the job. */

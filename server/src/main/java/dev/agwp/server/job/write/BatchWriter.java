@@ -20,6 +20,7 @@ import dev.agwp.server.job.write.WriteResult.Applied;
 import dev.agwp.server.job.write.WriteResult.Rejected;
 import dev.agwp.server.job.write.WriteResult.RetryAlone;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.request.Deadline;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
 import dev.agwp.server.storage.UniqueViolation;
@@ -77,9 +78,9 @@ public final class BatchWriter {
   }
 
   /** Adds calls with distinct subjects to the next shared batches, and returns their results in order. */
-  public List<WriteResult> submit(List<? extends JobCall> calls) {
+  public List<WriteResult> submit(Deadline deadline, List<? extends JobCall> calls) {
     List<JobCall> small = calls.stream().filter(call -> call.bytes() <= BYTES_MAX).map(JobCall.class::cast).toList();
-    Iterator<WriteResult> results = lane().apply(small).iterator();
+    Iterator<WriteResult> results = lane().apply(deadline, small).iterator();
     return calls.stream().map(call -> call.bytes() <= BYTES_MAX ? requireNonNullElse(results.next(), RETRY_ALONE) : RETRY_ALONE).toList();
   }
 
@@ -90,11 +91,11 @@ public final class BatchWriter {
   }
 
   /** Writes exactly these calls as one batch, whatever their size, and returns their results in order. */
-  public List<WriteResult> commit(List<? extends JobCall> calls) {
+  public List<WriteResult> commit(Deadline deadline, List<? extends JobCall> calls) {
     AtomicBoolean writing = new AtomicBoolean();
     Batch batch;
     try {
-      batch = database.inSharedTransaction(tx -> {
+      batch = database.inSharedTransaction(deadline, tx -> {
         writing.set(true);
         Batch written = write(tx, calls);
         writing.set(false);
@@ -117,8 +118,8 @@ public final class BatchWriter {
    *
    * @param onMiss decides the result, in the same transaction, if the call changes no row
    */
-  public WriteResult commitAlone(OfHolder call, Function<Transaction, WriteResult> onMiss) {
-    Batch batch = database.inTransaction(tx -> {
+  public WriteResult commitAlone(Deadline deadline, OfHolder call, Function<Transaction, WriteResult> onMiss) {
+    Batch batch = database.inTransaction(deadline, tx -> {
       HolderMapper.of(tx).awaitHeld(call.jobId(), call.call().holder().name());
       Batch written = write(tx, List.of(call));
       return written.results().get(0) instanceof Applied ? written : new Batch(List.of(onMiss.apply(tx)), List.of());

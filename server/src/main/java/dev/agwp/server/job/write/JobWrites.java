@@ -59,7 +59,7 @@ public final class JobWrites {
 
   /** As {@link #changed}, of calls that changed the job they are about. @param jobs by id */
   void applied(Transaction tx, List<? extends OfHolder> calls, Map<String, JobRow> jobs) {
-    calls.stream().map(OfHolder::call).forEach(call -> call.answer().need(call.jobId(), jobs.get(call.jobId()).bytes()));
+    calls.stream().map(OfHolder::call).forEach(call -> call.memory().requireRow(call.jobId(), jobs.get(call.jobId()).bytes()));
     meterOnceStored(tx, calls, call -> meters.applied(call, jobs.get(call.call().jobId())));
     changed(tx, calls.stream().map(call -> JobEvents.applied(call, jobs.get(call.call().jobId()))).toList());
   }
@@ -142,7 +142,7 @@ public final class JobWrites {
     if (!repeatable.isEmpty()) {
       List<JobRow> before = ClaimMapper.of(tx).findClaimed(repeatable);
       repeatable.forEach(request -> claimed.put(request, inOrder(before.stream().filter(request::gave).toList())));
-      repeatable.forEach(request -> claimed.get(request).forEach(job -> request.answer().need(job.jobId(), job.bytes())));
+      repeatable.forEach(request -> claimed.get(request).forEach(job -> request.memory().requireRow(job.jobId(), job.bytes())));
     }
     Map<List<Object>, List<Claiming>> byWish = withoutJobs(requests, claimed);
     List<SettledJob> settled = byWish.isEmpty() ? List.of() : settle(tx, duePortions.ofClaim());
@@ -218,7 +218,7 @@ public final class JobWrites {
     for (Claiming request : requests) {
       List<JobRow> share = firstShare(jobs.subList(given, jobs.size()));
       claimed.put(request, share);
-      share.forEach(job -> request.answer().hold(job.jobId(), job.bytes()));
+      share.forEach(job -> request.memory().addRow(job.jobId(), job.bytes()));
       share.forEach(job -> AuditLog.add(tx, JobEvents.claimed(request, job)));
       given += share.size();
     }

@@ -24,6 +24,8 @@ import dev.agwp.server.message.IntegrateRequest;
 import dev.agwp.server.message.Integration;
 import dev.agwp.server.message.Validation;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.request.Deadline;
+import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
 import java.util.List;
@@ -44,11 +46,12 @@ final class Integrate {
 
   private record Decided(Integrated integrated, ApiException refusal) {}
 
-  Integrated run(Caller caller, IntegrateRequest request) {
+  Integrated run(RequestContext context, IntegrateRequest request) {
+    Caller caller = context.caller();
     RepoPath.checked(request.getPaths());
     String holder = Holder.of(caller, request.getHolder()).name();
     NewJob job = job(caller, request);
-    Decided decided = database.inTransaction(tx -> {
+    Decided decided = database.inTransaction(context.deadline(), tx -> {
       // Null where nobody ever leased: nothing is covered there, and no row is left of it.
       LeaseRepo repo = LeaseMapper.of(tx).lock(request.getRepo());
       IntegrationRow before = request.getRequestId() == null ? null
@@ -64,7 +67,7 @@ final class Integrate {
         // Returned and not thrown: the event must outlive the refusal.
         return new Decided(null, refusal);
       }
-      IntegrationRow stored = store(tx, repo, holder, request, paths, job);
+      IntegrationRow stored = store(tx, context.deadline(), repo, holder, request, paths, job);
       AuditLog.add(tx, IntegrationEvents.accepted(caller, request, stored, job));
       return new Decided(new Integrated(stored.toMessage(), true), null);
     });
@@ -113,7 +116,7 @@ final class Integrate {
   }
 
   private IntegrationRow store(
-      Transaction tx, LeaseRepo repo, String holder, IntegrateRequest request, List<CoveredPath> paths, NewJob job) {
+      Transaction tx, Deadline deadline, LeaseRepo repo, String holder, IntegrateRequest request, List<CoveredPath> paths, NewJob job) {
     long sequence = IntegrationMapper.of(tx).nextSequence(repo.repo());
     String id = integrationIds.generate().toString();
     IntegrationMapper.of(tx).store(new NewIntegration(
@@ -122,7 +125,7 @@ final class Integrate {
         job == null ? null : job.jobId(), repo.nowMs()));
     IntegrationMapper.of(tx).storePaths(repo.repo(), sequence, paths);
     if (job != null) {
-      database.checkRoom();
+      database.checkRoom(deadline);
       enqueue.store(tx, job);
     }
     return IntegrationMapper.of(tx).find(id);

@@ -1,13 +1,12 @@
 package dev.agwp.server.lease.integration;
 
 import dev.agwp.server.api.IntegrationsApi;
-import dev.agwp.server.caller.Caller;
-import dev.agwp.server.http.CurrentRequest;
 import dev.agwp.server.http.message.Answer;
 import dev.agwp.server.job.EnqueueJob;
 import dev.agwp.server.message.IntegrateRequest;
 import dev.agwp.server.message.Integration;
 import dev.agwp.server.message.ListIntegrationsResponse;
+import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 
 /** The operations on integrations over HTTP. */
@@ -24,21 +23,21 @@ public final class IntegrationResource implements IntegrationsApi {
   }
 
   @Override
-  public Integration integrate(IntegrateRequest message) {
-    Integrate.Integrated integrated = integrate.run(Caller.of(CurrentRequest.get()), message);
+  public Integration integrate(RequestContext context, IntegrateRequest message) {
+    Integrate.Integrated integrated = integrate.run(context, message);
     if (integrated.stored()) {
-      Answer.status(CurrentRequest.get(), CREATED);
+      Answer.status(context, CREATED);
     }
     return integrated.integration();
   }
 
   @Override
-  public ListIntegrationsResponse listIntegrations(String repo, Integer pageSize, String pageToken) {
-    return read.page(repo, pageSize, pageToken);
+  public ListIntegrationsResponse listIntegrations(RequestContext context, String repo, Integer pageSize, String pageToken) {
+    return read.page(context, repo, pageSize, pageToken);
   }
 
   @Override
-  public Integration getIntegration(String integrationId) {
-    return read.one(integrationId);
+  public Integration getIntegration(RequestContext context, String integrationId) {
+    return read.one(context, integrationId);
   }
 }

@@ -2,7 +2,6 @@ package dev.agwp.server.lease.integration;
 
 import static dev.agwp.server.problem.ErrorCode.NOT_FOUND;
 
-import dev.agwp.server.allowance.AnswerShare;
 import dev.agwp.server.archive.Removed;
 import dev.agwp.server.http.page.Page;
 import dev.agwp.server.http.page.PageToken;
@@ -10,6 +9,7 @@ import dev.agwp.server.message.Integration;
 import dev.agwp.server.message.ListIntegrationsResponse;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.problem.Reason;
+import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 import java.nio.charset.StandardCharsets;
 
@@ -24,11 +24,11 @@ final class ReadIntegrations {
     this.database = database;
   }
 
-  Integration one(String integrationId) {
-    return database.read(tx -> {
+  Integration one(RequestContext context, String integrationId) {
+    return database.read(context.deadline(), tx -> {
       IntegrationRow integration = IntegrationMapper.of(tx).find(integrationId);
       if (integration != null) {
-        AnswerShare.ofCall().needToRead(integration.paths().getBytes(StandardCharsets.UTF_8).length);
+        context.memory().requireRecord(integration.paths().getBytes(StandardCharsets.UTF_8).length);
         return integration.toMessage();
       }
       throw Removed.INTEGRATION.isAsOld(tx, integrationId)
@@ -39,11 +39,11 @@ final class ReadIntegrations {
     });
   }
 
-  ListIntegrationsResponse page(String repo, Integer pageSize, String pageToken) {
+  ListIntegrationsResponse page(RequestContext context, String repo, Integer pageSize, String pageToken) {
     int integrationsMax = pageSize == null ? PAGE_SIZE_DEFAULT : pageSize;
     long beforeSequence = pageToken == null ? Long.MAX_VALUE : PageToken.readNumber(pageToken, LIST);
-    return database.browse(tx -> {
-      Page page = Page.of(LIST, IntegrationMapper.of(tx).sizes(repo, beforeSequence, integrationsMax + 1), integrationsMax);
+    return database.browse(context.deadline(), tx -> {
+      Page page = Page.of(context.memory(), LIST, IntegrationMapper.of(tx).sizes(repo, beforeSequence, integrationsMax + 1), integrationsMax);
       return new ListIntegrationsResponse()
           .integrations(IntegrationMapper.of(tx).list(repo, page.newest(), page.oldest()).stream().map(IntegrationRow::toMessage).toList())
           .nextPageToken(page.nextToken());

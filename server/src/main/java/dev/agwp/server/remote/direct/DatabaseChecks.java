@@ -9,6 +9,7 @@ import dev.agwp.server.operations.SetUp;
 import dev.agwp.server.operations.SizeRow;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.remote.Finding;
+import dev.agwp.server.request.Deadline;
 import dev.agwp.server.storage.CannotOpenDatabase;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.DatabaseKind;
@@ -126,7 +127,7 @@ final class DatabaseChecks {
   private static JsonNode room(Database database, long mebibytes) {
     String size = "the database uses " + mebibytes + " MiB";
     try {
-      database.checkRoom();
+      database.checkRoom(Deadline.NONE);
       return Finding.ok("disk", size);
     } catch (ApiException full) {
       return Finding.fault("disk", full.getMessage() + "; " + size);

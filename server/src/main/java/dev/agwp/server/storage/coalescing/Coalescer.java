@@ -1,6 +1,6 @@
 package dev.agwp.server.storage.coalescing;
 
-import dev.agwp.server.allowance.Deadline;
+import dev.agwp.server.request.Deadline;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -27,7 +28,7 @@ public final class Coalescer<C, A> {
 
   private final int callsMax;
   private final Function<C, Object> subject;
-  private final Function<List<C>, List<A>> work;
+  private final BiFunction<Deadline, List<C>, List<A>> work;
   private final Set<Waiting<C, A>> waiting = new LinkedHashSet<>();
   private boolean busy;
   /** Whose turn it is next; null while calls are being applied. */
@@ -37,9 +38,9 @@ public final class Coalescer<C, A> {
   /**
    * @param callsMax the most calls that are applied together
    * @param subject what a call is about: two calls about the same are never applied together, and keep their order
-   * @param work applies the calls and answers each, in their order
+   * @param work applies the calls and answers each, in their order, within the deadline of the thread that runs it
    */
-  public Coalescer(int callsMax, Function<C, Object> subject, Function<List<C>, List<A>> work) {
+  public Coalescer(int callsMax, Function<C, Object> subject, BiFunction<Deadline, List<C>, List<A>> work) {
     this.callsMax = callsMax;
     this.subject = subject;
     this.work = work;
@@ -74,15 +75,15 @@ public final class Coalescer<C, A> {
    * The answers to calls of one caller, in their order; null for one that met an error which may not have been its own, and for one whose
    * {@link Deadline} has passed, which may have been applied all the same.
    */
-  public List<A> apply(List<C> calls) {
+  public List<A> apply(Deadline deadline, List<C> calls) {
     List<Waiting<C, A>> mine = calls.stream().map(call -> new Waiting<C, A>(call)).toList();
     if (isMyTurn(mine)) {
-      applyWaiting();
+      applyWaiting(deadline);
     }
     for (Waiting<C, A> each : mine) {
       // The longest waiting call is told that it is its turn, so of mine it is always the first that is left.
-      if (isTurnOf(each)) {
-        applyWaiting();
+      if (isTurnOf(deadline, each)) {
+        applyWaiting(deadline);
       }
     }
     return mine.stream().map(each -> each.answer).collect(Collectors.toList());
@@ -98,11 +99,11 @@ public final class Coalescer<C, A> {
   }
 
   /** Waits for it, unless its caller is not to wait any longer. */
-  private boolean isTurnOf(Waiting<C, A> call) {
-    while (!Deadline.hasPassed()) {
+  private boolean isTurnOf(Deadline deadline, Waiting<C, A> call) {
+    while (!deadline.hasPassed()) {
       try {
         boolean turn = call.turn.get();
-        if (!turn || !Deadline.hasPassed()) {
+        if (!turn || !deadline.hasPassed()) {
           return turn;
         }
       } catch (InterruptedException interrupted) {
@@ -126,10 +127,10 @@ public final class Coalescer<C, A> {
     }
   }
 
-  private void applyWaiting() {
+  private void applyWaiting(Deadline deadline) {
     List<Waiting<C, A>> batch = longestWaiting();
     try {
-      List<A> answers = work.apply(batch.stream().map(each -> each.call).toList());
+      List<A> answers = work.apply(deadline, batch.stream().map(each -> each.call).toList());
       for (int i = 0; i < batch.size(); i++) {
         batch.get(i).answer = answers.get(i);
       }

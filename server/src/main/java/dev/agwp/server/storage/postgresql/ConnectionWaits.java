@@ -2,7 +2,7 @@ package dev.agwp.server.storage.postgresql;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.pool.HikariPool;
-import dev.agwp.server.allowance.Deadline;
+import dev.agwp.server.request.Deadline;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
@@ -22,7 +22,7 @@ public final class ConnectionWaits {
   }
 
   /** @throws SQLException when none came; its cause, if it has one, is why no new one could be made */
-  public Connection free(HikariDataSource pool) throws SQLException {
+  public Connection free(Deadline deadline, HikariDataSource pool) throws SQLException {
     // Read before the clock: who is given a connection in between sets it to a later now, which would look like a time to come.
     long awayUntil = awayUntilNanos;
     if (mayBeAway && System.nanoTime() - awayUntil < 0 && pool.getHikariPoolMXBean().getIdleConnections() == 0) {
@@ -30,13 +30,13 @@ public final class ConnectionWaits {
     }
     try {
       // An interrupt alone would not keep the pool from trying one dead connection after the other.
-      long leftMs = Deadline.leftMs(pool.getConnectionTimeout());
+      long leftMs = deadline.remainingMs(pool.getConnectionTimeout());
       Connection free = leftMs < pool.getConnectionTimeout() ? ((HikariPool) pool.getHikariPoolMXBean()).getConnection(leftMs) : pool.getConnection();
       awayUntilNanos = System.nanoTime();
       return free;
     } catch (SQLException inVain) {
       // Who had to stop waiting has not waited long enough to know.
-      if (!Deadline.hasPassed()) {
+      if (!deadline.hasPassed()) {
         awayUntilNanos = System.nanoTime() + AWAY_NANOS;
       }
       throw inVain;

@@ -1,8 +1,9 @@
 package dev.agwp.server.storage.sqlite;
 
+import dev.agwp.server.request.Deadline;
 import java.io.File;
 import java.nio.file.Path;
-import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 
 /**
  * What is left free of the disk on which an SQLite file is: no new job takes it, so that the others can end and be removed. To remove something takes
@@ -15,17 +16,17 @@ public final class DiskReserve {
 
   private final Path file;
   private final long bytes;
-  private final LongSupplier freeInFile;
+  private final ToLongFunction<Deadline> freeInFile;
 
   /** @param freeInFile how many bytes of the file are free to be written anew; asked only where the disk has little */
-  public DiskReserve(Path file, long bytes, LongSupplier freeInFile) {
+  public DiskReserve(Path file, long bytes, ToLongFunction<Deadline> freeInFile) {
     this.file = file;
     this.bytes = bytes;
     this.freeInFile = freeInFile;
   }
 
-  public boolean isUsedUp() {
-    return hasLessThan(file.toFile(), bytes) && freeInFile.getAsLong() < bytes;
+  public boolean isUsedUp(Deadline deadline) {
+    return hasLessThan(file.toFile(), bytes) && freeInFile.applyAsLong(deadline) < bytes;
   }
 
   /** Whether a full disk explains that the file could not be opened: SQLite tells of an I/O error then, and its driver of a missing library. */

@@ -1,6 +1,6 @@
 package dev.agwp.server.storage.sqlite;
 
-import dev.agwp.server.allowance.Deadline;
+import dev.agwp.server.request.Deadline;
 import java.sql.SQLTransientConnectionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -22,8 +22,8 @@ public final class OneWriter {
   }
 
   /** @throws PersistenceException as from a pool without a free connection, when those before have not ended in time */
-  public <T> T afterOthers(Supplier<T> work) {
-    if (!getsTurn()) {
+  public <T> T afterOthers(Deadline deadline, Supplier<T> work) {
+    if (!getsTurn(deadline)) {
       throw new PersistenceException(new SQLTransientConnectionException("the writes that came before have not ended in time"));
     }
     try {
@@ -34,9 +34,9 @@ public final class OneWriter {
     }
   }
 
-  private boolean getsTurn() {
+  private boolean getsTurn(Deadline deadline) {
     try {
-      return turn.tryAcquire(Deadline.leftMs(waitMsMax), TimeUnit.MILLISECONDS);
+      return turn.tryAcquire(deadline.remainingMs(waitMsMax), TimeUnit.MILLISECONDS);
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
       return false;

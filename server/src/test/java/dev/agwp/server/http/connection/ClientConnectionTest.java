@@ -7,12 +7,12 @@ import static org.awaitility.Awaitility.await;
 import dev.agwp.server.http.AllowedOrigins;
 import dev.agwp.server.http.HttpListener;
 import dev.agwp.server.http.entrance.CallLimits;
+import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.testing.RawHttp;
 import dev.agwp.spec.Contract;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.Context;
 import java.io.IOException;
 import java.net.Socket;
@@ -40,8 +40,8 @@ final class ClientConnectionTest {
     private final BlockingQueue<Call> come = new LinkedBlockingQueue<>();
 
     @GET
-    public CompletionStage<String> waits(@Context ContainerRequestContext request) {
-      Call call = new Call(ClientConnection.gone(request), new CompletableFuture<>());
+    public CompletionStage<String> waits(@Context RequestContext context) {
+      Call call = new Call(context.client()::hasDisconnected, new CompletableFuture<>());
       come.add(call);
       return call.answer();
     }

@@ -74,7 +74,7 @@ final class HostileClientsTest {
 
   @Test
   void a_head_that_does_not_come_in_time_ends_its_connection() throws IOException {
-    Api api = database.serve(new Limits(100, 100, SHORT, LONG, LONG, LONG, MEGABYTE));
+    Api api = database.serve(new Limits(100, 100, SHORT, LONG, LONG, LONG, 3 * MEGABYTE));
     Socket silent = connect(api);
     send(silent, HEAD);
     Socket dripping = connect(api);
@@ -87,7 +87,7 @@ final class HostileClientsTest {
 
   @Test
   void a_connection_on_which_only_an_empty_line_came_is_idle_and_not_late() throws IOException {
-    Api api = database.serve(new Limits(100, 100, SHORT, LONG, LONG, LONG, MEGABYTE));
+    Api api = database.serve(new Limits(100, 100, SHORT, LONG, LONG, LONG, 3 * MEGABYTE));
     Socket empty = connect(api);
     send(empty, "\r");
     send(empty, "\n");
@@ -101,7 +101,7 @@ final class HostileClientsTest {
 
   @Test
   void a_body_that_does_not_come_in_time_is_refused_and_ends_its_connection() throws IOException {
-    Api api = database.serve(new Limits(100, 100, LONG, SHORT, LONG, LONG, MEGABYTE));
+    Api api = database.serve(new Limits(100, 100, LONG, SHORT, LONG, LONG, 3 * MEGABYTE));
     List<String> before = database.everything();
     Socket silent = connect(api);
     send(silent, HEAD + "Content-Length: 14\r\n\r\n{");
@@ -120,7 +120,7 @@ final class HostileClientsTest {
 
   @Test
   void what_is_left_of_a_refused_body_does_not_keep_its_connection() throws IOException {
-    Api api = database.serve(new Limits(100, 100, LONG, SHORT, LONG, LONG, MEGABYTE));
+    Api api = database.serve(new Limits(100, 100, LONG, SHORT, LONG, LONG, 3 * MEGABYTE));
     Socket large = connect(api);
     send(large, HEAD + "Content-Length: 1000000000\r\n\r\n{");
 
@@ -131,7 +131,7 @@ final class HostileClientsTest {
 
   @Test
   void a_connection_on_which_a_body_is_coming_is_not_idle() throws IOException {
-    Api api = database.serve(new Limits(100, 100, LONG, LONG, LONG, Duration.ofSeconds(5), MEGABYTE));
+    Api api = database.serve(new Limits(100, 100, LONG, LONG, LONG, Duration.ofSeconds(5), 3 * MEGABYTE));
     Socket sending = connect(api);
     send(sending, HEAD + "Transfer-Encoding: chunked\r\n\r\n");
     Socket idle = connect(api);
@@ -146,7 +146,7 @@ final class HostileClientsTest {
 
   @Test
   void an_idle_connection_is_ended() throws IOException {
-    Api api = database.serve(new Limits(100, 100, LONG, LONG, LONG, Duration.ofSeconds(1), MEGABYTE));
+    Api api = database.serve(new Limits(100, 100, LONG, LONG, LONG, Duration.ofSeconds(1), 3 * MEGABYTE));
     Socket never = connect(api);
     Socket once = connect(api);
     send(once, "GET /healthz HTTP/1.1\r\nHost: a\r\n\r\n");
@@ -158,7 +158,7 @@ final class HostileClientsTest {
 
   @Test
   void a_client_that_does_not_read_its_answer_is_cut_off() throws IOException {
-    Api api = database.serve(new Limits(100, 100, LONG, LONG, SHORT, LONG, 1000L * MEGABYTE));
+    Api api = database.serve(new Limits(100, 100, LONG, LONG, SHORT, LONG, 3_000L * MEGABYTE));
     largeJobs(api);
     for (int i = 0; i < 5; i++) {
       send(connectReadingLittle(api), "GET /v1/jobs HTTP/1.1\r\nHost: a\r\n\r\n");
@@ -170,7 +170,7 @@ final class HostileClientsTest {
 
   @Test
   void an_unread_answer_that_takes_too_much_memory_goes() throws IOException {
-    Api api = database.serve(new Limits(100, 100, LONG, LONG, LONG, LONG, MEGABYTE));
+    Api api = database.serve(new Limits(100, 100, LONG, LONG, LONG, LONG, 3 * MEGABYTE));
     largeJobs(api);
 
     send(connectReadingLittle(api), "GET /v1/jobs HTTP/1.1\r\nHost: a\r\n\r\n");
@@ -273,7 +273,7 @@ final class HostileClientsTest {
 
   @Test
   void unfinished_bodies_beyond_the_memory_for_them_are_refused_for_now() throws IOException {
-    Api api = database.serve(new Limits(100, 100, LONG, LONG, LONG, LONG, 1000));
+    Api api = database.serve(new Limits(100, 100, LONG, LONG, LONG, LONG, 3_000));
     Socket first = connect(api);
     Socket second = connect(api);
     send(first, HEAD + "Content-Length: 2000\r\n\r\n" + " ".repeat(900));
@@ -296,7 +296,7 @@ final class HostileClientsTest {
 
   @Test
   void a_request_that_would_take_too_much_memory_beside_others_is_refused_for_now() throws IOException, SQLException {
-    Api api = database.serve(new Limits(100, 100, LONG, LONG, LONG, LONG, MEGABYTE));
+    Api api = database.serve(new Limits(100, 100, LONG, LONG, LONG, LONG, 3 * MEGABYTE));
     String large = "{\"queue\": \"q\", \"payload\": {\"a\": [" + "{},".repeat(2_000) + "{}]}}";
     String request = HEAD + "Content-Length: " + large.length() + "\r\n\r\n" + large;
     try (Connection writer = database.connect()) {
@@ -319,7 +319,7 @@ final class HostileClientsTest {
 
   @Test
   void one_address_can_be_held_to_fewer_connections() throws IOException {
-    URI server = database.serve(new Limits(100, 3, LONG, LONG, LONG, LONG, MEGABYTE)).base();
+    URI server = database.serve(new Limits(100, 3, LONG, LONG, LONG, LONG, 3 * MEGABYTE)).base();
     List<Socket> served = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
       served.add(connect(server));

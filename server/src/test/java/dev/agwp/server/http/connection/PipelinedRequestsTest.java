@@ -29,7 +29,7 @@ final class PipelinedRequestsTest {
       "POST /v1/jobs/claim HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nContent-Length: " + CLAIM.length() + "\r\n\r\n" + CLAIM;
 
   private final TestDatabase database = TestDatabase.sqlite();
-  private final Api api = database.serve(new Limits(1_000, 1_000, LONG, LONG, LONG, LONG, MANY.length() * 3 / 2));
+  private final Api api = database.serve(new Limits(1_000, 1_000, LONG, LONG, LONG, LONG, MANY.length() * 9 / 2));
   private final List<Socket> sockets = new ArrayList<>();
 
   @AfterEach

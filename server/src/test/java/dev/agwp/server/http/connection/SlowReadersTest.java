@@ -37,7 +37,7 @@ final class SlowReadersTest {
   private static final int BYTES = 6_000_000;
   private static final Duration LONG = Duration.ofMinutes(1);
   /** One such answer may lie unread, and there is no room to read another beside it. */
-  private static final Limits TIGHT = new Limits(1_000, 1_000, LONG, LONG, LONG, LONG, 13_000_000);
+  private static final Limits TIGHT = new Limits(1_000, 1_000, LONG, LONG, LONG, LONG, 39_000_000);
   private static final String OK = "HTTP/1.1 200";
 
   private final List<Socket> sockets = new ArrayList<>();

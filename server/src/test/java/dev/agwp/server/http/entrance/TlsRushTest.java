@@ -118,7 +118,7 @@ final class TlsRushTest {
 
   @Test
   void a_rush_that_is_larger_than_the_limit_of_connections_waits_with_the_system_and_is_served() throws IOException {
-    serve(new Limits(10 * MANY, 4 * MANY / 5, LONG, LONG, LONG, LONG, 256 * MIB));
+    serve(new Limits(10 * MANY, 4 * MANY / 5, LONG, LONG, LONG, LONG, 768 * MIB));
 
     for (Socket each : rush()) {
       assertThat(each.getInputStream().read()).isEqualTo(RECORD_OF_HANDSHAKE);
@@ -128,7 +128,7 @@ final class TlsRushTest {
 
   @Test
   void a_server_with_little_memory_leaves_most_of_a_rush_with_the_system() throws IOException {
-    serve(new Limits(10 * MANY, 10 * MANY, LONG, LONG, LONG, LONG, MIB));
+    serve(new Limits(10 * MANY, 10 * MANY, LONG, LONG, LONG, LONG, 3 * MIB));
     SSLSocket open = (SSLSocket) connect(client.getSocketFactory());
     open.startHandshake();
 
@@ -261,7 +261,7 @@ final class TlsRushTest {
   }
 
   private void serve(Duration forHandshake) throws IOException {
-    serve(new Limits(10 * MANY, 10 * MANY, forHandshake, LONG, LONG, LONG, 256 * MIB));
+    serve(new Limits(10 * MANY, 10 * MANY, forHandshake, LONG, LONG, LONG, 768 * MIB));
   }
 
   private void serve(Limits limits) throws IOException {

@@ -248,8 +248,8 @@ final class HostileTlsTest {
     return client;
   }
 
-  private URI serve(long heldBytesMax) {
-    return database.serve(new Limits(100, 100, LONG, LONG, LONG, LONG, heldBytesMax),
+  private URI serve(long thirdOfMemory) {
+    return database.serve(new Limits(100, 100, LONG, LONG, LONG, LONG, 3 * thirdOfMemory),
         new TlsFiles.Options(files.resolve("cert.pem"), files.resolve("key.pem"), files.resolve("ca.pem"), LONG)).base();
   }
 }

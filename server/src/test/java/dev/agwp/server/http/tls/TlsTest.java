@@ -274,7 +274,7 @@ final class TlsTest {
   void a_handshake_that_does_not_come_in_time_ends_its_connection() throws IOException {
     write("ec");
     URI server = database.serve(
-        new Limits(10, 10, Duration.ofMillis(300), Duration.ofSeconds(60), Duration.ofSeconds(60), Duration.ofSeconds(60), 1_000_000),
+        new Limits(10, 10, Duration.ofMillis(300), Duration.ofSeconds(60), Duration.ofSeconds(60), Duration.ofSeconds(60), 3_000_000),
         options("cert.pem", "key.pem", null)).base();
 
     try (Socket socket = new Socket(server.getHost(), server.getPort())) {

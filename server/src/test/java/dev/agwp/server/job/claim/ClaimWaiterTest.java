@@ -9,6 +9,7 @@ import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.server.testing.TestRequests;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -31,14 +32,15 @@ final class ClaimWaiterTest {
 
   private final List<Integer> triedTogether = new CopyOnWriteArrayList<>();
   private final Queue<Supplier<List<JobRow>>> found = new ConcurrentLinkedQueue<>();
-  private final Claims claims = wanted -> {
+  private final Claims claims = (deadline, wanted) -> {
     triedTogether.add(wanted.size());
     return wanted.stream().map(each -> Objects.requireNonNullElse(found.poll(), () -> NONE)).toList();
   };
 
   @Test
   void those_that_want_the_same_as_the_first_try_with_it_up_to_one_that_does_not() {
-    for (ClaimWaiter other : List.of(waiter(1, "other"), waiter(2, "q"), new ClaimWaiter(wanted(1, "q"), () -> true, claims))) {
+    for (ClaimWaiter other : List.of(waiter(1, "other"), waiter(2, "q"),
+        new ClaimWaiter(TestRequests.abandonedWhen(() -> true), wanted(1, "q"), claims))) {
       List<ClaimWaiter> inOrder = List.of(waiter(1, "q"), waiter(1, "q"), other, waiter(1, "q"));
       found.add(() -> A_JOB);
 
@@ -49,10 +51,10 @@ final class ClaimWaiterTest {
 
   @Test
   void a_try_that_fails_is_the_answer_of_all_in_it() {
-    Claims failing = wanted -> {
+    Claims failing = (deadline, wanted) -> {
       throw new IllegalStateException("no database");
     };
-    List<ClaimWaiter> both = Stream.generate(() -> new ClaimWaiter(wanted(1, "q"), () -> false, failing)).limit(2).toList();
+    List<ClaimWaiter> both = Stream.generate(() -> new ClaimWaiter(TestRequests.context(), wanted(1, "q"), failing)).limit(2).toList();
 
     assertThat(ClaimWaiter.tryNow(both)).isEqualTo(both).allMatch(waiter -> waiter.answer().isCompletedExceptionally());
   }
@@ -89,7 +91,7 @@ final class ClaimWaiterTest {
 
   @Test
   void one_whose_caller_is_gone_makes_way_without_a_try() {
-    assertThat(new ClaimWaiter(wanted(1, "q"), () -> true, claims).tryNow()).isTrue();
+    assertThat(new ClaimWaiter(TestRequests.abandonedWhen(() -> true), wanted(1, "q"), claims).tryNow()).isTrue();
     assertThat(triedTogether).isEmpty();
   }
 
@@ -97,9 +99,9 @@ final class ClaimWaiterTest {
   void who_got_a_job_lets_those_try_that_wait_for_its_other_queues() {
     try (TestDatabase file = TestDatabase.sqlite(); Database database = AgwpDatabase.open(file.url());
         ClaimWaiters waiters = new ClaimWaiters(database, request -> {})) {
-      waiters.claimOrWait(wanted(1, "q", "other"), 60, () -> false, claims);
+      waiters.claimOrWait(TestRequests.context(), wanted(1, "q", "other"), 60, claims);
       Queue<List<JobRow>> ofLast = new ConcurrentLinkedQueue<>(List.of(NONE, A_JOB));
-      var last = waiters.claimOrWait(wanted(1, "other"), 60, () -> false, wanted -> List.of(ofLast::remove));
+      var last = waiters.claimOrWait(TestRequests.context(), wanted(1, "other"), 60, (deadline, wanted) -> List.of(ofLast::remove));
       found.add(() -> A_JOB);
 
       waiters.wake("q");
@@ -117,11 +119,11 @@ final class ClaimWaiterTest {
       file.serve().post("/v1/jobs/batch", Stream.concat(Stream.of(many), Stream.of("one")).map("{\"queue\": \"%s\"}"::formatted)
           .collect(Collectors.joining(",", "{\"jobs\": [", "]}"))).ok();
       AtomicInteger ofOne = new AtomicInteger();
-      waiters.claimOrWait(wanted(1, "one"), 60, () -> false, wanted -> {
+      waiters.claimOrWait(TestRequests.context(), wanted(1, "one"), 60, (deadline, wanted) -> {
         ofOne.incrementAndGet();
         return List.of(() -> NONE);
       });
-      waiters.claimOrWait(wanted(1, many), 60, () -> false, claims);
+      waiters.claimOrWait(TestRequests.context(), wanted(1, many), 60, claims);
 
       await().atMost(Duration.ofSeconds(30)).until(() -> ofOne.get() > 3);
 
@@ -134,9 +136,10 @@ final class ClaimWaiterTest {
   void ten_thousand_may_wait_and_twice_as_many_try_each_time_when_signals_may_have_been_missed() {
     try (TestDatabase file = TestDatabase.sqlite(); Database database = AgwpDatabase.open(file.url());
         ClaimWaiters waiters = new ClaimWaiters(database, request -> {})) {
-      IntStream.range(0, 10_000).forEach(i -> waiters.claimOrWait(wanted(1, "q"), 60, () -> false, claims));
+      IntStream.range(0, 10_000).forEach(i -> waiters.claimOrWait(TestRequests.context(), wanted(1, "q"), 60, claims));
 
-      assertThatThrownBy(() -> waiters.claimOrWait(wanted(1, "q"), 60, () -> false, claims)).hasMessageContaining("10000 claims are already waiting");
+      assertThatThrownBy(() -> waiters.claimOrWait(TestRequests.context(), wanted(1, "q"), 60, claims))
+          .hasMessageContaining("10000 claims are already waiting");
       assertThat(waiters.waiting()).isEqualTo(10_000);
 
       triedTogether.clear();
@@ -159,10 +162,10 @@ final class ClaimWaiterTest {
   }
 
   private ClaimWaiter waiter(int maxJobs, String queue) {
-    return new ClaimWaiter(wanted(maxJobs, queue), () -> false, claims);
+    return new ClaimWaiter(TestRequests.context(), wanted(maxJobs, queue), claims);
   }
 
   private static Claiming wanted(int maxJobs, String... queues) {
-    return Claiming.of(null, List.of(queues), null, maxJobs, null, null);
+    return Claiming.of(null, List.of(queues), null, maxJobs, null, null, TestRequests.memory());
   }
 }

@@ -13,6 +13,7 @@ import dev.agwp.server.queue.QueueSignals;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.server.testing.TestRequests;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.sql.Connection;
@@ -139,7 +140,7 @@ final class DueJobsTest {
   }
 
   private void claim(String queue) {
-    Claiming request = Claiming.of(new Holder("local", "w2"), List.of(queue), null, null, null, "call");
+    Claiming request = Claiming.of(new Holder("local", "w2"), List.of(queue), null, null, null, "call", TestRequests.memory());
     opened.inTransaction(tx -> writes.claim(tx, List.of(request)));
   }
 }

@@ -46,6 +46,6 @@ final class AlmostFullDiskTest {
     Database database = FieldSupport.extraction().fieldValue("database", Database.class, api.server());
     Field reserve = database.getClass().getDeclaredField("reserve");
     reserve.setAccessible(true);
-    reserve.set(database, new DiskReserve(Path.of("."), Long.MAX_VALUE, () -> 0));
+    reserve.set(database, new DiskReserve(Path.of("."), Long.MAX_VALUE, deadline -> 0));
   }
 }

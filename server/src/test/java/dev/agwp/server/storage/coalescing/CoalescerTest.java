@@ -3,6 +3,7 @@ package dev.agwp.server.storage.coalescing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.agwp.server.request.Deadline;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -18,7 +19,7 @@ final class CoalescerTest {
   private final List<List<String>> batches = Collections.synchronizedList(new ArrayList<>());
   private final CountDownLatch firstMayEnd = new CountDownLatch(1);
   // A call is about its first letter; what it is answered is itself in upper case.
-  private final Coalescer<String, String> coalescer = new Coalescer<>(4, call -> call.charAt(0), this::work);
+  private final Coalescer<String, String> coalescer = new Coalescer<>(4, call -> call.charAt(0), (deadline, calls) -> work(calls));
 
   @AfterEach
   void stop() {
@@ -28,14 +29,14 @@ final class CoalescerTest {
   @Test
   void a_lone_call_is_applied_at_once_by_its_own_thread() {
     Thread[] worked = new Thread[1];
-    Coalescer<String, String> lone = new Coalescer<>(4, call -> call, calls -> {
+    Coalescer<String, String> lone = new Coalescer<>(4, call -> call, (deadline, calls) -> {
       worked[0] = Thread.currentThread();
       return calls;
     });
 
-    assertThat(lone.apply(List.of("a"))).containsExactly("a");
+    assertThat(lone.apply(Deadline.NONE, List.of("a"))).containsExactly("a");
     assertThat(worked).containsExactly(Thread.currentThread());
-    assertThat(lone.apply(List.of())).isEmpty();
+    assertThat(lone.apply(Deadline.NONE, List.of())).isEmpty();
   }
 
   @Test
@@ -82,7 +83,7 @@ final class CoalescerTest {
 
     assertThat(one.join()).containsExactly((String) null);
     assertThat(failing.join()).containsExactly((String) null);
-    assertThat(coalescer.apply(List.of("b"))).containsExactly("B");
+    assertThat(coalescer.apply(Deadline.NONE, List.of("b"))).containsExactly("B");
   }
 
   private List<String> work(List<String> calls) {
@@ -102,7 +103,7 @@ final class CoalescerTest {
 
   /** One call is being applied, and is until {@link #firstMayEnd}. */
   private CompletableFuture<List<String>> firstAtWork() {
-    CompletableFuture<List<String>> first = CompletableFuture.supplyAsync(() -> coalescer.apply(List.of("first")), callers);
+    CompletableFuture<List<String>> first = CompletableFuture.supplyAsync(() -> coalescer.apply(Deadline.NONE, List.of("first")), callers);
     await().until(() -> batches.size() == 1 && coalescer.inWork() == 1);
     return first;
   }
@@ -114,7 +115,7 @@ final class CoalescerTest {
   /** Comes back when the calls wait, so that they wait in the order of the test. */
   private CompletableFuture<List<String>> callersList(List<String> calls) {
     int before = coalescer.waiting();
-    CompletableFuture<List<String>> answer = CompletableFuture.supplyAsync(() -> coalescer.apply(calls), callers);
+    CompletableFuture<List<String>> answer = CompletableFuture.supplyAsync(() -> coalescer.apply(Deadline.NONE, calls), callers);
     await().until(() -> coalescer.waiting() == before + calls.size());
     return answer;
   }

@@ -1,14 +1,15 @@
-package dev.agwp.server.allowance;
+package dev.agwp.server.http.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.atomic.AtomicLong;
+import dev.agwp.server.request.MemoryBudget;
+import dev.agwp.server.request.MemoryBudget.Use;
 import org.junit.jupiter.api.Test;
 
 final class LastReadTest {
   private static final int LARGE = 64 * 1024;
 
-  private final AtomicLong all = new AtomicLong();
+  private final MemoryBudget all = new MemoryBudget(LARGE);
   private final LastRead read = new LastRead(all);
 
   @Test
@@ -19,9 +20,9 @@ final class LastReadTest {
     read.isLookedAt(true);
     read.isLookedAt(false);
     read.isLookedAt(true);
-    assertThat(all).hasValue(LARGE);
+    assertThat(all.used(Use.INCOMING)).isEqualTo(LARGE);
 
     read.isLookedAt(true);
-    assertThat(all).hasValue(0);
+    assertThat(all.used(Use.INCOMING)).isEqualTo(0);
   }
 }

@@ -1,4 +1,4 @@
-package dev.agwp.server.allowance;
+package dev.agwp.server.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,11 +19,8 @@ final class LateAbortTest {
     CompletableFuture<Runnable> abort = new CompletableFuture<>();
     try (TestDatabase stored = TestDatabase.postgresql(); Database database = AgwpDatabase.open(stored.url());
         Deadlines deadlines = new Deadlines(TIME, abort::complete)) {
-      Deadline deadline = deadlines.begin(System.nanoTime(), (refusal, at) -> {});
-      try {
-        database.read(tx -> abort.join());
-      } finally {
-        deadlines.end(deadline);
+      try (Deadlines.Running deadline = deadlines.start(System.nanoTime(), (refusal, at) -> {})) {
+        database.read(deadline, tx -> abort.join());
       }
 
       // The pool gives a thread the connection that it had last.

@@ -1,4 +1,4 @@
-package dev.agwp.server.allowance;
+package dev.agwp.server.request;
 
 import static dev.agwp.server.problem.ErrorCode.UNAVAILABLE;
 
@@ -23,9 +23,9 @@ public final class Bulkhead {
   }
 
   /** @throws ApiException {@code unavailable} when no place has come free in time, or the {@link Deadline} has passed */
-  public <T> T within(Supplier<T> work) {
-    if (Deadline.hasPassed() || !getsPlace()) {
-      throw refusal();
+  public <T> T within(Deadline deadline, Supplier<T> work) {
+    if (deadline.hasPassed() || !getsPlace()) {
+      throw refusal(deadline);
     }
     try {
       return work.get();
@@ -34,10 +34,10 @@ public final class Bulkhead {
     }
   }
 
-  private ApiException refusal() {
-    if (Deadline.hasPassed()) {
+  private ApiException refusal(Deadline deadline) {
+    if (deadline.hasPassed()) {
       // It may have been written together with others before it came here.
-      return Deadline.refusal();
+      return Deadline.exceeded();
     }
     warning.log("calls are refused: lists, counts, batches or acquires keep the database busy, or wait for it");
     return FULL;

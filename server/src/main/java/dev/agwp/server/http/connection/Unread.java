@@ -1,4 +1,4 @@
-package dev.agwp.server.allowance;
+package dev.agwp.server.http.connection;
 
 import java.time.Duration;
 import java.util.ArrayDeque;

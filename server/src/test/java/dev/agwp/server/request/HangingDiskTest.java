@@ -1,4 +1,4 @@
-package dev.agwp.server.allowance;
+package dev.agwp.server.request;
 
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;

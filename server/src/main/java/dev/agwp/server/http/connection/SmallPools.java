@@ -1,4 +1,4 @@
-package dev.agwp.server.allowance;
+package dev.agwp.server.http.connection;
 
 import org.glassfish.grizzly.memory.HeapBuffer;
 import org.glassfish.grizzly.memory.HeapMemoryManager;

@@ -1,16 +1,12 @@
-package dev.agwp.server.allowance;
+package dev.agwp.server.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.http.connection.Limits;
-import dev.agwp.server.http.page.Page;
-import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.AgwpCommand.Running;
-import dev.agwp.server.testing.AnswerRoom;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
@@ -69,18 +65,9 @@ final class AnswerMemoryTest {
     }
   }
 
-  @Test
-  void a_page_that_is_read_again_as_for_a_held_table_counts_once() {
-    Runnable page = () -> Page.rowsThatFit(List.of(100_000L, 100_000L));
-
-    long besideThreeTries = AnswerRoom.roomOfOthers(() -> Collections.nCopies(3, page).forEach(Runnable::run));
-
-    assertThat(besideThreeTries).isEqualTo(AnswerRoom.roomOfOthers(page)).isLessThan(AnswerRoom.ALL);
-  }
-
   @EveryDatabase
   void beside_large_answers_claims_and_pages_are_shorter_and_holders_are_answered_in_full(TestDatabase database) throws IOException {
-    Api api = database.serve(new Limits(100, 100, LONG, LONG, LONG, LONG, 20 * MEGABYTE));
+    Api api = database.serve(new Limits(100, 100, LONG, LONG, LONG, LONG, 60 * MEGABYTE));
     largeJobs(database, api, 2 * LARGE_MAX);
     JsonNode held = api.post("/v1/jobs/claim", CLAIM).ok().get("jobs");
     assertThat(held).hasSize(LARGE_MAX);
@@ -122,44 +109,6 @@ final class AnswerMemoryTest {
     assertThat(first.get("schedules")).hasSize(LARGE_MAX);
     assertThat(second.get("schedules")).hasSize(1);
     assertThat(second.has("next_page_token")).isFalse();
-  }
-
-  @Test
-  void of_answers_that_cannot_be_shorter_one_at_a_time_has_more_than_is_left() {
-    AnswerMemory memory = new AnswerMemory(MEGABYTE);
-    AnswerShare first = waiting(memory);
-    AnswerShare second = waiting(memory);
-    first.need("a", MEGABYTE);
-
-    second.need("one job", MEGABYTE / 2);
-    assertThatThrownBy(() -> second.need("another", MEGABYTE / 2)).isInstanceOf(ApiException.class).hasMessageContaining("nothing was done");
-    first.isWritten();
-    second.need("another", MEGABYTE / 2);
-    assertThatThrownBy(() -> second.need("more than the heap has", Runtime.getRuntime().maxMemory() / 5)).isInstanceOf(ApiException.class);
-  }
-
-  @Test
-  void what_a_client_has_not_taken_counts_once_whatever_it_asks_for_behind_it() {
-    AnswerMemory memory = new AnswerMemory(MEGABYTE);
-    Unread unread = new Unread(() -> 3 * MEGABYTE / 2, () -> false);
-    for (int answerBytes : List.of(MEGABYTE / 10, MEGABYTE / 10, 10)) {
-      AnswerShare share = waiting(memory, unread);
-      share.needToRead(answerBytes);
-      share.isWritten();
-    }
-
-    assertThatThrownBy(() -> waiting(memory).needToRead(MEGABYTE / 5)).hasMessageContaining("large responses are in progress or stalled");
-    waiting(memory).needToRead(MEGABYTE / 10);
-  }
-
-  private static AnswerShare waiting(AnswerMemory memory) {
-    return waiting(memory, new Unread(() -> 0, () -> false));
-  }
-
-  private static AnswerShare waiting(AnswerMemory memory, Unread ofItsClient) {
-    AnswerShare share = memory.begin(() -> true, ofItsClient);
-    share.leaveThread();
-    return share;
   }
 
   private static void largeJobs(TestDatabase database, Api api, int count) {

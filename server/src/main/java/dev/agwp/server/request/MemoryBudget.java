@@ -1,0 +1,97 @@
+package dev.agwp.server.request;
+
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicLongArray;
+
+/**
+ * The heap that clients may occupy together (ADR-0058). All sizes are estimates in bytes.
+ *
+ * <p>Each {@link Use} is limited to a share of the total, so that no use can starve the others. The shares overlap, and a use gets less than its share
+ * while the other uses leave less. The budget only counts: the owner of a {@link Reservation} checks {@link #limit} and decides what to reject.
+ */
+public final class MemoryBudget {
+  private static final int SHARE_PARTS = 12;
+
+  private final long totalBytes;
+  private final AtomicLong usedBytes = new AtomicLong();
+  private final AtomicLongArray bytesByUse = new AtomicLongArray(Use.values().length);
+  private Reservation overdraft = reserve(Use.REQUESTS);
+
+  /** What memory is reserved for. */
+  public enum Use {
+    /** TLS handshakes and incomplete records. */
+    TLS(2),
+    /** Requests that are still arriving, or waiting for a thread. */
+    INCOMING(5),
+    /** Requests from the parsing of the body until the client has read the response. */
+    REQUESTS(8);
+
+    private final int twelfths;
+
+    Use(int twelfths) {
+      this.twelfths = twelfths;
+    }
+  }
+
+  public MemoryBudget(long totalBytes) {
+    this.totalBytes = totalBytes;
+  }
+
+  /** Returns a new, empty reservation. */
+  public Reservation reserve(Use use) {
+    return new Reservation(use);
+  }
+
+  /** The sum of all reservations for this use. */
+  public long used(Use use) {
+    return bytesByUse.get(use.ordinal());
+  }
+
+  /** The most that this use may have now: its share, or what the other uses leave of the total. */
+  public long limit(Use use) {
+    long usedByOthers = usedBytes.get() - used(use);
+    return Math.max(0, Math.min(totalBytes * use.twelfths / SHARE_PARTS, totalBytes - usedByOthers));
+  }
+
+  /** Whether the reservation may exceed the limit with this size. One reservation at a time may, up to the total. */
+  synchronized boolean tryOverdraw(Reservation reservation, long bytes) {
+    if (overdraft.bytes() == 0) {
+      overdraft = reservation;
+    }
+    return overdraft == reservation && bytes <= totalBytes;
+  }
+
+  /** A resizable part of the budget. Thread-safe. */
+  public final class Reservation {
+    private final Use use;
+    private volatile long bytes;
+    private volatile boolean closed;
+
+    private Reservation(Use use) {
+      this.use = use;
+    }
+
+    public long bytes() {
+      return bytes;
+    }
+
+    /** Sets the size, whether or not the budget has room. Has no effect after {@link #close}. */
+    public synchronized void resize(long newBytes) {
+      if (!closed && newBytes != bytes) {
+        bytesByUse.addAndGet(use.ordinal(), newBytes - bytes);
+        usedBytes.addAndGet(newBytes - bytes);
+        bytes = newBytes;
+      }
+    }
+
+    /** Returns the memory for good, so that a thread that is still working for a closed connection cannot leak it. */
+    public synchronized void close() {
+      resize(0);
+      closed = true;
+    }
+
+    public boolean isClosed() {
+      return closed;
+    }
+  }
+}
