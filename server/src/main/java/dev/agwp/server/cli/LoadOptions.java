@@ -1,8 +1,7 @@
 package dev.agwp.server.cli;
 
+import dev.agwp.server.http.CallLimits;
 import dev.agwp.server.http.connection.Limits;
-import dev.agwp.server.http.entrance.CallLimits;
-import dev.agwp.server.http.entrance.Shedding;
 import java.time.Duration;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -56,6 +55,6 @@ final class LoadOptions {
   }
 
   CallLimits calls() {
-    return CallLimits.ofTime(callTimeout).with(shedEarly ? Shedding.EARLY : Shedding.WHEN_IT_LASTS);
+    return shedEarly ? CallLimits.ofTime(callTimeout).withEarlyShedding() : CallLimits.ofTime(callTimeout);
   }
 }

@@ -2,8 +2,8 @@ package dev.agwp.server.cli;
 
 import dev.agwp.server.access.AccessOptions;
 import dev.agwp.server.http.AllowedOrigins;
+import dev.agwp.server.http.CallLimits;
 import dev.agwp.server.http.connection.Limits;
-import dev.agwp.server.http.entrance.CallLimits;
 import dev.agwp.server.http.tls.TlsFiles;
 import dev.agwp.server.retention.Retention;
 import dev.agwp.server.webhook.Destinations;

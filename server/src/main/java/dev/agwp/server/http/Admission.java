@@ -4,17 +4,14 @@ import static dev.agwp.server.problem.ErrorCode.NOT_FOUND;
 import static dev.agwp.server.problem.ErrorCode.UNAVAILABLE;
 
 import dev.agwp.server.background.Background;
+import dev.agwp.server.http.RequestClassifier.Kind;
 import dev.agwp.server.http.connection.OpenConnection;
 import dev.agwp.server.http.connection.WholeRequests;
-import dev.agwp.server.http.entrance.CallLimits;
-import dev.agwp.server.http.entrance.Seen;
-import dev.agwp.server.http.entrance.Turns;
-import dev.agwp.server.http.entrance.Turns.Turn;
-import dev.agwp.server.http.entrance.Workers;
 import dev.agwp.server.problem.ApiException;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import jakarta.annotation.Nullable;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -24,180 +21,144 @@ import java.util.concurrent.Semaphore;
 import org.glassfish.grizzly.Transport;
 import org.glassfish.grizzly.http.server.Request;
 import org.glassfish.grizzly.http.server.RequestExecutorProvider;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/**
- * Hands requests to workers in their {@link Turns}, and refuses those that get none (ADR-0037, ADR-0058). What holders say of their claims and
- * leases goes before all else: nobody loses one because others ask for work.
- */
-final class Admission implements RequestExecutorProvider, Workers {
-  static final ApiException TOO_MANY =
-      new ApiException(UNAVAILABLE, "this server is overloaded; nothing was done, send it again");
-  /** The name of the transport on which nothing but probes are served. */
-  static final String PROBE_PORT = "agwp-probes";
+/** Queues each request for a worker thread, or rejects it. Lease holders come first, so that nobody loses a lease because others ask for work. */
+final class Admission implements RequestExecutorProvider {
+  static final ApiException OVERLOADED = new ApiException(UNAVAILABLE, "this server is overloaded; nothing was done, send it again");
+  /** The name of the transport that serves only health checks. */
+  static final String HEALTH_TRANSPORT = "agwp-probes";
+  /** Enough requests to share a transaction. Long polls occupy no thread. */
+  static final int ORDINARY_THREADS = 32 + 8 * Runtime.getRuntime().availableProcessors();
+  /** The additional threads are reserved for priority requests, however long the ordinary ones take. */
+  static final int THREADS = ORDINARY_THREADS + 8;
 
-  private static final ApiException NO_PROBE = new ApiException(NOT_FOUND, "this port serves only /healthz and /readyz; the API is on --port");
+  private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
+  private static final ApiException NOT_A_HEALTH_CHECK =
+      new ApiException(NOT_FOUND, "this port serves only /healthz and /readyz; the API is on --port");
   private static final int HEALTH_THREADS = 2;
-  /** So many scrapes at once go with holders. More would take the threads that are left to those. */
-  private static final int SCRAPES_FIRST_MAX = 4;
-  private static final Runnable NOTHING = () -> {};
+  /** Scrapes have priority, or nobody would see an overload. More of them would occupy the holders' threads. */
+  private static final int MAX_PRIORITY_SCRAPES = 4;
 
   private final ExecutorService health = Background.started(HEALTH_THREADS, "agwp-health");
-  private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(Background.threads("agwp-admission"));
-  private final Semaphore scrapes = new Semaphore(SCRAPES_FIRST_MAX);
-  private final Counter refused;
-  private final Turns<Waiting> turns;
-  /** How often workers were asked to take the next, and have yet to. A request that is refused while it waits leaves its own to a later one. */
-  private int workersAsked;
+  private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(Background.threads("agwp-admission"));
+  private final Semaphore scrapes = new Semaphore(MAX_PRIORITY_SCRAPES);
+  private final RequestClassifier classifier;
+  private final RequestQueue<Task> queue;
+  private final Counter rejected;
+  private int activeThreads;
+  private int activeOrdinary;
 
-  /** A request that waits to be worked on. */
-  private record Waiting(Runnable work, Runnable ended, Request request) {
-    void run() {
-      try {
-        work.run();
-      } finally {
-        ended.run();
-      }
-    }
+  private record Task(Request request, Runnable work, boolean hasPriority, boolean isPriorityScrape) {}
+
+  Admission(CallLimits limits, RequestClassifier classifier, MeterRegistry metrics) {
+    this.classifier = classifier;
+    queue = new RequestQueue<>(limits, System.nanoTime());
+    rejected = Counter.builder("agwp.requests.refused").description("Requests that were rejected because of overload").register(metrics);
+    Gauge.builder("agwp.requests.waiting", this::waiting).description("Requests that are waiting for a thread").register(metrics);
+    Background.every(RequestQueue.CHECK_INTERVAL_MS, timer, this::rejectExpired);
   }
 
-  Admission(CallLimits limits, int othersAtWorkMax, MeterRegistry metrics) {
-    turns = new Turns<>(limits.waitingMax(), othersAtWorkMax, limits.time(), limits.shedding(), System.nanoTime());
-    Gauge.builder("agwp.requests.waiting", this::waiting)
-        .description("Requests that wait for a thread to work on them")
-        .register(metrics);
-    refused = Counter.builder("agwp.requests.refused")
-        .description("Requests that were refused because too many came")
-        .register(metrics);
-    Background.every(Turns.LOOKS_EVERY_MS, clock, this::refuseTheLate);
-  }
-
+  /** Returns null for a rejected request. Grizzly then responds on the I/O thread, which is cheaper than a handover. */
+  @Nullable
   @Override
   public Executor getExecutor(Request request) {
     long now = System.nanoTime();
     request.setAttribute(Call.STARTED_NANOS, now);
-    String uri = request.getRequest().getRequestURIRef().getOriginalRequestURIBC().toString();
-    Seen whose = Seen.of(uri);
-    if (whose == Seen.PROBE) {
+    Kind kind = classifier.classify(request.getRequest().getRequestURIRef().getOriginalRequestURIBC().toString());
+    if (kind == Kind.HEALTH_CHECK) {
       return health;
     }
     Transport transport = request.getContext().getConnection().getTransport();
-    if (PROBE_PORT.equals(transport.getName())) {
-      request.getRequest().setAttribute(WholeRequests.REFUSAL, NO_PROBE);
+    if (HEALTH_TRANSPORT.equals(transport.getName())) {
+      request.getRequest().setAttribute(WholeRequests.REFUSAL, NOT_A_HEALTH_CHECK);
       return null;
     }
-    boolean scrapeGoesFirst = whose == Seen.SCRAPE && scrapes.tryAcquire();
-    Runnable ended = scrapeGoesFirst ? scrapes::release : NOTHING;
-    boolean ofHolder = whose == Seen.HOLDER || scrapeGoesFirst;
-    if (!ofHolder && OpenConnection.of(request.getRequest().getConnection()).isSpare() || !hasRoom(ofHolder)) {
-      ended.run();
-      refuse(request);
-      // Answered by the thread that has read it, which takes less than to hand it over.
+    boolean isPriorityScrape = kind == Kind.METRICS && scrapes.tryAcquire();
+    boolean hasPriority = kind == Kind.HOLDER_CALL || isPriorityScrape;
+    boolean mayUseConnection = hasPriority || !OpenConnection.of(request.getRequest().getConnection()).isSpare();
+    if (!mayUseConnection || !admits(hasPriority)) {
+      scrapes.release(isPriorityScrape ? 1 : 0);
+      reject(request);
       return null;
     }
     return work -> {
-      if (needsWorker(new Turn<>(new Waiting(work, ended, request), ofHolder, now))) {
-        transport.getWorkerThreadPool().execute(this::workOnNext);
+      if (enqueue(new Task(request, work, hasPriority, isPriorityScrape), now)) {
+        transport.getWorkerThreadPool().execute(this::drain);
       }
     };
   }
 
-  private synchronized boolean hasRoom(boolean forHolder) {
-    return turns.hasRoom(forHolder, System.nanoTime());
+  private synchronized boolean admits(boolean hasPriority) {
+    return queue.admits(hasPriority, System.nanoTime());
   }
 
-  /** Lets it wait. */
-  private synchronized boolean needsWorker(Turn<Waiting> turn) {
-    turns.add(turn, System.nanoTime());
-    if (turn.ofHolder()) {
-      notify();
+  /** Returns whether another thread must start to drain the queue. */
+  private synchronized boolean enqueue(Task task, long arrivedNanos) {
+    queue.add(task, task.hasPriority(), arrivedNanos);
+    boolean needsThread = activeThreads < THREADS && (task.hasPriority() || activeOrdinary < ORDINARY_THREADS);
+    activeThreads += needsThread ? 1 : 0;
+    return needsThread;
+  }
+
+  private void drain() {
+    for (Task task = next(null); task != null; task = next(task)) {
+      run(task);
     }
-    if (workersAsked >= waiting()) {
-      return false;
+  }
+
+  /** Returns null if this thread has nothing more to do. */
+  @Nullable
+  private synchronized Task next(@Nullable Task finished) {
+    activeOrdinary -= finished == null || finished.hasPriority() ? 0 : 1;
+    Task next = queue.poll(activeOrdinary >= ORDINARY_THREADS);
+    if (next == null) {
+      activeThreads--;
+    } else if (!next.hasPriority()) {
+      activeOrdinary++;
     }
-    workersAsked++;
-    return true;
+    return next;
+  }
+
+  private void run(Task task) {
+    try {
+      task.work().run();
+    } catch (RuntimeException | Error failed) {
+      // The thread must continue, because it is counted as draining the queue.
+      LOG.error("a request failed outside its handler", failed);
+    }
+    if (task.isPriorityScrape()) {
+      scrapes.release();
+    }
   }
 
   private synchronized int waiting() {
-    return turns.waiting();
+    return queue.size();
   }
 
-  private void workOnNext() {
-    Turn<Waiting> next = next();
-    if (next == null) {
-      return;
+  /** Runs on a timer, because all worker threads may be waiting for the database. */
+  private void rejectExpired() {
+    List<Task> expired;
+    synchronized (this) {
+      expired = queue.removeExpired(System.nanoTime());
     }
-    try {
-      next.request().run();
-    } finally {
-      if (!next.ofHolder()) {
-        oneEnds();
-      }
+    for (Task task : expired) {
+      reject(task.request());
+      run(task);
     }
   }
 
-  @Override
-  public synchronized void acceptorGoesFirst(boolean does) {
-    turns.acceptorGoesFirst(does);
-    if (!does) {
-      notifyAll();
-    }
-  }
-
-  @Override
-  public synchronized void readersAreBehind(boolean are) {
-    turns.readersAreBehind(are, System.nanoTime());
-    if (!are) {
-      notifyAll();
-    }
-  }
-
-  /** A worker begins nothing meanwhile but calls of holders. */
-  private synchronized void awaitEndOfRest() {
-    try {
-      while (!turns.letsBegin(System.nanoTime())) {
-        wait(Turns.LOOKS_EVERY_MS);
-      }
-    } catch (InterruptedException stopping) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  /** Null when nobody waits. */
-  private synchronized Turn<Waiting> next() {
-    awaitEndOfRest();
-    workersAsked--;
-    return turns.next();
-  }
-
-  private synchronized void oneEnds() {
-    turns.ends(System.nanoTime());
-    notify();
-  }
-
-  /** Not left to the workers: they may all wait for the database, or be busy with holders for ever. */
-  private void refuseTheLate() {
-    for (Waiting late : late()) {
-      refuse(late.request());
-      late.run();
-    }
-  }
-
-  private synchronized List<Waiting> late() {
-    return turns.takeTheLate(System.nanoTime());
-  }
-
-  /** One that is refused already keeps its reason: what is left of it has not been read. */
-  private void refuse(Request request) {
-    refused.increment();
-    turns.oneIsRefused(System.nanoTime());
+  /** Makes {@link FrontHandler} respond with an error. A request that was rejected earlier keeps that error, because its body is unread. */
+  private void reject(Request request) {
+    rejected.increment();
     if (request.getRequest().getAttribute(WholeRequests.REFUSAL) == null) {
-      request.getRequest().setAttribute(WholeRequests.REFUSAL, TOO_MANY);
+      request.getRequest().setAttribute(WholeRequests.REFUSAL, OVERLOADED);
     }
   }
 
   void close() {
     health.shutdown();
-    clock.shutdownNow();
+    timer.shutdownNow();
   }
 }

@@ -10,7 +10,6 @@ import dev.agwp.server.http.connection.OpenConnection;
 import dev.agwp.server.http.connection.RawRefusal;
 import dev.agwp.server.http.connection.StrictHttpCodec;
 import dev.agwp.server.http.connection.WholeRequests;
-import dev.agwp.server.http.entrance.Entrance;
 import dev.agwp.server.http.message.Format;
 import dev.agwp.server.http.message.Negotiation;
 import dev.agwp.server.http.message.Problems;
@@ -100,7 +99,7 @@ final class FrontHandler extends HttpHandler {
     response.setHeader(Header.Date, FastHttpDateFormat.getCurrentDate());
     OpenConnection client = OpenConnection.of(request.getRequest().getConnection());
     // Whoever stands between may read chunks otherwise, so what comes after them is not read as another request (RFC 9112, 6.1).
-    if (request.getHeader(Header.TransferEncoding) != null || client.isSpare() || Entrance.isForOneAnswer(request.getRequest().getConnection())) {
+    if (request.getHeader(Header.TransferEncoding) != null || client.isSpare()) {
       response.setHeader(Header.Connection, "close");
     }
     request.addAfterServiceListener(answered -> client.isAnswered());
@@ -194,7 +193,7 @@ final class FrontHandler extends HttpHandler {
   /** One too many is whole. Were its preflight refused, a page would not learn that it may send the call again. */
   private static boolean isWhole(Request request) {
     Object refusal = request.getRequest().getAttribute(WholeRequests.REFUSAL);
-    return refusal == null || refusal == Admission.TOO_MANY;
+    return refusal == null || refusal == Admission.OVERLOADED;
   }
 
   private ApiException refusal(Request request) {
@@ -258,7 +257,7 @@ final class FrontHandler extends HttpHandler {
     if (refusal.code() == METHOD_NOT_ALLOWED) {
       response.setHeader(Header.Allow, paths.allowed(request.getRequestURI()));
     }
-    if (refusal == Admission.TOO_MANY) {
+    if (refusal == Admission.OVERLOADED) {
       StrictHttpCodec.keepConnectionOf(response.getResponse());
     } else {
       // What is left of the request is not read, so the connection cannot be used again.

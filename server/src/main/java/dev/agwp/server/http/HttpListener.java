@@ -7,12 +7,9 @@ import dev.agwp.server.http.connection.SmallPools;
 import dev.agwp.server.http.connection.StrictHttpCodec;
 import dev.agwp.server.http.connection.UpgradesIgnored;
 import dev.agwp.server.http.connection.WholeRequests;
-import dev.agwp.server.http.entrance.CallLimits;
+import dev.agwp.server.http.entrance.Acceptor;
 import dev.agwp.server.http.entrance.Descriptors;
-import dev.agwp.server.http.entrance.Entrance;
-import dev.agwp.server.http.entrance.FirstBytes;
 import dev.agwp.server.http.entrance.LastingSelectors;
-import dev.agwp.server.http.entrance.TlsEntrance;
 import dev.agwp.server.http.message.Answer;
 import dev.agwp.server.http.message.FieldRules;
 import dev.agwp.server.http.message.MessageBodies;
@@ -58,10 +55,6 @@ import org.glassfish.jersey.server.ServerProperties;
 
 /** Serves resources over HTTP: Jersey on Grizzly, behind {@link FrontHandler}. Knows nothing of jobs. */
 public final class HttpListener {
-  /** Enough to wait for the database together and be written in one transaction; more cost, and nothing that waits for long holds one. */
-  static final int WORKERS = 32 + 8 * Runtime.getRuntime().availableProcessors();
-  /** So many more are left to holders, however long the calls of others take (ADR-0063). */
-  private static final int SPARE_WORKERS = 8;
   /** Long enough for Grizzly's own thread to have begun on a busy machine: else it would fail on a listener that is gone. */
   private static final long STOP_LOOKS_EVERY_MS = 1_000;
   private static final Duration PROBE_SENDS_WITHIN = Duration.ofSeconds(2);
@@ -70,7 +63,7 @@ public final class HttpListener {
 
   private final HttpServer server;
   private final NetworkListener listener;
-  private final Entrance entrance;
+  private final Acceptor acceptor;
   private final OpenConnections connections;
   private final TlsFiles tls;
   private final FrontHandler front;
@@ -78,11 +71,11 @@ public final class HttpListener {
   /** Null without a port for probes. */
   private volatile OpenConnections ofProbes;
 
-  private HttpListener(HttpServer server, NetworkListener listener, Entrance entrance, OpenConnections connections, TlsFiles tls,
+  private HttpListener(HttpServer server, NetworkListener listener, Acceptor acceptor, OpenConnections connections, TlsFiles tls,
       FrontHandler front, Problems problems) {
     this.server = server;
     this.listener = listener;
-    this.entrance = entrance;
+    this.acceptor = acceptor;
     this.connections = connections;
     this.tls = tls;
     this.front = front;
@@ -108,20 +101,19 @@ public final class HttpListener {
     ServedPaths paths = new ServedPaths(resources);
     GrizzlyHttpContainer jersey = ContainerFactory.createContainer(
         GrizzlyHttpContainer.class, jersey(contract, metrics, rules, bodies, new ProblemMapper(problems, rules, paths), resources));
-    Admission admission = new Admission(calls, WORKERS, metrics);
+    Admission admission = new Admission(calls, new RequestClassifier(contract), metrics);
     FrontHandler front = new FrontHandler(jersey, problems, paths, memory, deprecated, origins,
         admission, new Deadlines(calls.time()));
 
     HttpServer server = new HttpServer();
     OpenConnections connections = new OpenConnections(limits, memory, Descriptors.ofOpenConnections(), problems, metrics);
-    NetworkListener listener = listener("agwp", host, port, WORKERS + SPARE_WORKERS, front, limits);
+    NetworkListener listener = listener("agwp", host, port, Admission.THREADS, front, limits);
     listener.registerAddOn((each, filters) -> guard(filters, each, connections, limits, problems));
-    Entrance entrance = new Entrance(connections, admission);
-    if (tls == null) {
-      entrance.standBefore(listener.getTransport());
-      listener.registerAddOn((each, filters) -> filters.add(filters.indexOfType(TransportFilter.class) + 1, new FirstBytes()));
-    } else {
-      secure(listener, tls, connections, limits, memory, metrics);
+    WaitingHandshakes handshakes = new WaitingHandshakes();
+    Acceptor acceptor = new Acceptor(connections, handshakes, limits);
+    listener.getTransport().setSelectorHandler(acceptor);
+    if (tls != null) {
+      secure(listener, tls, handshakes, limits, memory, metrics);
     }
     server.addListener(listener);
     ServerConfiguration configuration = server.getServerConfiguration();
@@ -131,7 +123,7 @@ public final class HttpListener {
     // Every method comes to FrontHandler, which refuses what the contract does not have.
     configuration.setPassTraceRequest(true);
     configuration.setJmxEnabled(false);
-    HttpListener started = new HttpListener(server, listener, entrance, connections, tls, front, problems);
+    HttpListener started = new HttpListener(server, listener, acceptor, connections, tls, front, problems);
     try {
       server.start();
     } catch (IOException cannotBind) {
@@ -161,8 +153,8 @@ public final class HttpListener {
     } catch (IOException cannotBind) {
       throw new IOException(cannot + ": " + cannotBind.getMessage() + "; is that port taken?", cannotBind);
     }
-    NetworkListener probes = listener(Admission.PROBE_PORT, listener.getHost(), port, 1, front, OF_PROBES);
-    probes.getTransport().setName(Admission.PROBE_PORT);
+    NetworkListener probes = listener(Admission.HEALTH_TRANSPORT, listener.getHost(), port, 1, front, OF_PROBES);
+    probes.getTransport().setName(Admission.HEALTH_TRANSPORT);
     probes.getTransport().setSelectorRunnersCount(1);
     // Not among the metrics, which are about callers.
     Descriptors.keepSomeBack();
@@ -175,10 +167,8 @@ public final class HttpListener {
     return probes.getPort();
   }
 
-  private static void secure(NetworkListener listener, TlsFiles tls, OpenConnections connections, Limits limits, MemoryBudget memory,
+  private static void secure(NetworkListener listener, TlsFiles tls, WaitingHandshakes waiting, Limits limits, MemoryBudget memory,
       MeterRegistry metrics) {
-    WaitingHandshakes waiting = new WaitingHandshakes();
-    listener.getTransport().setSelectorHandler(new TlsEntrance(connections, waiting, limits));
     listener.setSecure(true);
     listener.setSSLEngineConfig(tls);
     listener.registerAddOn((each, filters) -> filters.set(filters.indexOfType(SSLBaseFilter.class), new Handshakes(tls, limits, memory, waiting)));
@@ -259,7 +249,7 @@ public final class HttpListener {
       boolean over;
       do {
         over = endsSoon(shutdown);
-      } while (!over && (entrance.anyWaits() || connections.anyBusy()) && System.nanoTime() - end < 0);
+      } while (!over && (acceptor.hasUnregistered() || connections.anyBusy()) && System.nanoTime() - end < 0);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
@@ -279,7 +269,6 @@ public final class HttpListener {
   }
 
   private void endThreads() {
-    entrance.close();
     connections.close();
     if (ofProbes != null) {
       ofProbes.close();

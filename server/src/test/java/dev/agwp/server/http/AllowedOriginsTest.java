@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.agwp.server.caller.Scope;
-import dev.agwp.server.http.entrance.CallLimits;
-import dev.agwp.server.http.entrance.Shedding;
 import dev.agwp.server.testing.RawHttp;
 import dev.agwp.server.testing.TestDatabase;
 import java.nio.charset.StandardCharsets;
@@ -60,7 +58,7 @@ final class AllowedOriginsTest {
 
   @Test
   void a_page_learns_from_a_server_with_too_many_calls_when_to_come_again() {
-    RawHttp full = new RawHttp(DATABASE.serve(LISTED, new CallLimits(Duration.ofSeconds(10), 0, Shedding.WHEN_IT_LASTS)).base());
+    RawHttp full = new RawHttp(DATABASE.serve(LISTED, new CallLimits(Duration.ofSeconds(10), 0, CallLimits.DEFAULT.shedAfter())).base());
 
     assertReadable(ask(full, "OPTIONS /v1/jobs", from(APP) + ASKS), 204);
     String refused = enqueue(full, from(APP) + bearer);

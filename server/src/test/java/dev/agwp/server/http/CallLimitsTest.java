@@ -3,8 +3,6 @@ package dev.agwp.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.agwp.server.http.entrance.CallLimits;
-import dev.agwp.server.http.entrance.Shedding;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
@@ -67,7 +65,7 @@ final class CallLimitsTest {
   @Test
   void what_is_too_much_is_refused_at_once_and_the_rest_is_done() throws SQLException {
     try (TestDatabase database = TestDatabase.postgresql(); Connection holds = database.connect()) {
-      Api api = database.serve(new CallLimits(Duration.ofSeconds(30), 10, Shedding.WHEN_IT_LASTS));
+      Api api = database.serve(new CallLimits(Duration.ofSeconds(30), 10, CallLimits.DEFAULT.shedAfter()));
       String jobId = api.aQueuedJob();
       lock(holds);
 

@@ -88,7 +88,7 @@ final class LongCallsTest {
   private void heartbeatPasses(String hindrance, Supplier<CompletableFuture<Api.Answer>> call, Callable<Boolean> othersWait) throws SQLException {
     try (Connection other = database.connect(); Statement statement = other.createStatement()) {
       statement.execute("begin; " + hindrance);
-      List<CompletableFuture<Api.Answer>> calls = Stream.generate(call).limit(HttpListener.WORKERS + LEFT_WAITING).toList();
+      List<CompletableFuture<Api.Answer>> calls = Stream.generate(call).limit(Admission.ORDINARY_THREADS + LEFT_WAITING).toList();
       await().pollInterval(ofMillis(20)).until(othersWait);
 
       api.call("heartbeat", held, "w").ok();

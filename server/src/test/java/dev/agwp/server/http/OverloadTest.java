@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.http.connection.Limits;
-import dev.agwp.server.http.entrance.CallLimits;
-import dev.agwp.server.http.entrance.Shedding;
 import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.AgwpCommand.Running;
 import dev.agwp.server.testing.Api;
@@ -52,11 +50,11 @@ final class OverloadTest {
   private static final String JOB = "{\"queue\": \"other\"}";
   private static final String HOLDER = "{\"worker\": \"w\"}";
   private static final Duration LONG = ofSeconds(60);
-  private static final CallLimits NO_ROOM = new CallLimits(LONG, 0, Shedding.WHEN_IT_LASTS);
+  private static final CallLimits NO_ROOM = new CallLimits(LONG, 0, CallLimits.DEFAULT.shedAfter());
   /** What an enqueue costs the database. So it is that which limits the server, to one a second for each worker, and not this machine. */
-  private static final long MICROS_PER_JOB = 1_000_000 / HttpListener.WORKERS;
+  private static final long MICROS_PER_JOB = 1_000_000 / Admission.ORDINARY_THREADS;
   /** More than a server works on at once. */
-  private static final int MANY = 2 * HttpListener.WORKERS;
+  private static final int MANY = 2 * Admission.ORDINARY_THREADS;
   /** Connections that may be open where the limit is three. */
   private static final int THREE_AND_SPARE = 3 + 256;
   /** For the load: to hold each answer against the contract would cost more than to give it. */
@@ -79,7 +77,7 @@ final class OverloadTest {
   @Test
   void at_five_times_what_it_can_serve_no_lease_is_lost_and_the_rest_is_served_or_refused_at_once() throws InterruptedException {
     try (TestDatabase database = TestDatabase.postgresql()) {
-      Api api = database.serve(new CallLimits(ofSeconds(30), 6 * HttpListener.WORKERS, Shedding.WHEN_IT_LASTS));
+      Api api = database.serve(new CallLimits(ofSeconds(30), 6 * Admission.ORDINARY_THREADS, CallLimits.DEFAULT.shedAfter()));
       List<String> held = IntStream.range(0, 3).mapToObj(i -> api.aClaimedJob("w")).toList();
       database.change("create function slow() returns trigger language plpgsql as $$ begin perform pg_sleep(" + MICROS_PER_JOB / 1e6
           + "); return new; end $$");
@@ -125,7 +123,7 @@ final class OverloadTest {
       List<Asked> enqueues = IntStream.range(0, MANY).mapToObj(i -> Asked.of(api, "/v1/jobs", JOB)).toList();
       List<Asked> heartbeats = IntStream.range(0, 20).mapToObj(i -> Asked.of(api, "/v1/jobs/" + jobId + "/heartbeat", HOLDER)).toList();
 
-      await().atMost(ofSeconds(4)).until(() -> enqueues.stream().filter(call -> call.answer().isDone()).count() >= MANY - HttpListener.WORKERS);
+      await().atMost(ofSeconds(4)).until(() -> enqueues.stream().filter(call -> call.answer().isDone()).count() >= MANY - Admission.ORDINARY_THREADS);
 
       statement.execute("rollback");
       assertThat(heartbeats).map(Asked::status).containsOnly(200);
@@ -137,7 +135,7 @@ final class OverloadTest {
 
   /** More than may wait in a crowd that lasts. */
   private static boolean servesABurst(Api api) {
-    return IntStream.range(0, 5 * HttpListener.WORKERS).mapToObj(i -> Asked.of(api, "/v1/jobs/claim", "{\"queues\": [\"none\"], \"worker\": \"w\"}"))
+    return IntStream.range(0, 5 * Admission.ORDINARY_THREADS).mapToObj(i -> Asked.of(api, "/v1/jobs/claim", "{\"queues\": [\"none\"], \"worker\": \"w\"}"))
         .toList().stream().allMatch(call -> call.status() == 200);
   }
 

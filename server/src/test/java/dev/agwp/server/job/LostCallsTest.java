@@ -5,7 +5,7 @@ import static dev.agwp.server.job.ManyCallsTest.many;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.agwp.server.http.entrance.CallLimits;
+import dev.agwp.server.http.CallLimits;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.http.AllowedOrigins;
-import dev.agwp.server.http.entrance.CallLimits;
+import dev.agwp.server.http.CallLimits;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.sqlite.DiskReserve;
 import dev.agwp.server.testing.Api;

@@ -9,7 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.caller.Scope;
-import dev.agwp.server.http.entrance.CallLimits;
+import dev.agwp.server.http.CallLimits;
 import dev.agwp.server.storage.postgresql.CommitMapper;
 import dev.agwp.server.storage.postgresql.HangingCommits;
 import dev.agwp.server.testing.AgwpCommand;

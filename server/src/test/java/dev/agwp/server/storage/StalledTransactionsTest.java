@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.AgwpDatabase;
-import dev.agwp.server.http.entrance.CallLimits;
+import dev.agwp.server.http.CallLimits;
 import dev.agwp.server.storage.postgresql.ReplicaMapper;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;

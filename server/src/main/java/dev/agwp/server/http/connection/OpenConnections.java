@@ -66,7 +66,7 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
     OpenConnection client = OpenConnection.begin(context.getConnection(), budget);
     open.add(client);
     int ofAddress = byAddress.merge(client.address(), 1, Integer::sum);
-    if (isTooManyOfOneAddress(ofAddress) || open.size() > places() && !makeRoom()) {
+    if (isTooManyOfOneAddress(ofAddress) || open.size() > places && !makeRoom()) {
       end(client, "too_many");
       return context.getStopAction();
     }
@@ -79,14 +79,6 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
 
   private boolean isTooManyOfOneAddress(int count) {
     return count > limits.connectionsPerAddressMax() && limits.connectionsPerAddressMax() < limits.connectionsMax();
-  }
-
-  /** Whether one more is to be closed, with which so many of its address are on their way in. It is counted then. */
-  public boolean refusesOneOf(int ofAddress) {
-    if (isTooManyOfOneAddress(ofAddress)) {
-      count("too_many");
-    }
-    return isTooManyOfOneAddress(ofAddress);
   }
 
   /** Or connections that say nothing, or not all of a request, would keep a probe or a heartbeat out. */
@@ -134,11 +126,6 @@ public final class OpenConnections extends BaseFilter implements AutoCloseable {
 
   public int count() {
     return open.size();
-  }
-
-  /** How many may be open before one is closed for the next. */
-  public int places() {
-    return places;
   }
 
   /** Whether some client still waits for an answer, or has one to take. */

@@ -4,6 +4,7 @@ import com.sun.management.UnixOperatingSystemMXBean;
 import dev.agwp.server.background.RareWarning;
 import java.lang.management.ManagementFactory;
 import java.nio.channels.ClosedSelectorException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.glassfish.grizzly.nio.SelectorRunner;
 import org.slf4j.LoggerFactory;
@@ -15,6 +16,8 @@ import org.slf4j.LoggerFactory;
 public final class Descriptors {
   private static final Count AT_START = count();
   static final long MAX = AT_START.max();
+  /** How long to wait before accepting again. */
+  static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
   /** What a server needs beside those of {@code --connections-max}: for the spare connections, its database and its webhooks. */
   private static final int BESIDE_CONNECTIONS = 500;
   /** Beside those that are open at the start. The selector of each reader takes two. */
@@ -61,7 +64,7 @@ public final class Descriptors {
         byCallers, MAX);
     if (!keepsBack) {
       // Grizzly tries an accept that has failed again without a pause.
-      LockSupport.parkNanos(Entrance.FULL_FOR_NANOS);
+      LockSupport.parkNanos(PAUSE_NANOS);
     }
     return keepsBack;
   }

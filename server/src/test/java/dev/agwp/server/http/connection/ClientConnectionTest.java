@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.http.AllowedOrigins;
+import dev.agwp.server.http.CallLimits;
 import dev.agwp.server.http.HttpListener;
-import dev.agwp.server.http.entrance.CallLimits;
 import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.testing.RawHttp;
 import dev.agwp.spec.Contract;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.http.AllowedOrigins;
+import dev.agwp.server.http.CallLimits;
 import dev.agwp.server.http.ErrorLeakTest;
-import dev.agwp.server.http.entrance.CallLimits;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.RawHttp;
 import dev.agwp.server.testing.TestDatabase;

@@ -13,17 +13,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 final class LastingSelectorsTest {
-  private static final Workers NONE = new Workers() {
-    @Override
-    public void acceptorGoesFirst(boolean does) {}
-
-    @Override
-    public void readersAreBehind(boolean are) {}
-  };
-
-  /** Of the port for probes, with TLS, and without. */
+  /** Of the port for probes, and of the API. */
   static List<SelectorHandler> handlers() {
-    return List.of(new LastingSelectors(), new TlsEntrance(null, null, Limits.of(1, 1)), new Entrance(null, NONE));
+    return List.of(new LastingSelectors(), new Acceptor(null, null, Limits.of(1, 1)));
   }
 
   @ParameterizedTest

@@ -59,42 +59,6 @@ final class RushTest {
     }
   }
 
-  @ParameterizedTest(name = "their connections were open before: {0}")
-  @ValueSource(booleans = {false, true})
-  void a_probe_that_comes_last_is_answered_before_most_others_are_read_and_then_they_all_are(boolean wereOpen) throws IOException {
-    start();
-    List<Socket> earlier = wereOpen ? many(MANY, "") : List.of();
-    awaitOpen(earlier.size());
-    stop();
-    earlier = wereOpen ? earlier : many(MANY, "");
-    for (Socket each : earlier) {
-      write(each, NO_REQUEST);
-    }
-    Socket probe = send(get("/healthz"));
-
-    goOn();
-
-    assertThat(answer(probe)).startsWith("HTTP/1.1 200");
-    assertThat(answered(earlier)).isLessThan(MANY / 2);
-    for (Socket each : earlier) {
-      assertThat(answer(each)).startsWith("HTTP/1.1 400");
-    }
-  }
-
-  @Test
-  void a_heartbeat_that_connects_last_is_answered_before_the_others_are_read() throws IOException {
-    start();
-    assertThat(answer(send(HEARTBEAT))).startsWith("HTTP/1.1 404");
-    stop();
-    List<Socket> earlier = many(2 * MANY, NO_REQUEST);
-    Socket heartbeat = send(HEARTBEAT);
-
-    goOn();
-
-    assertThat(answer(heartbeat)).startsWith("HTTP/1.1 404");
-    assertThat(answered(earlier)).isLessThan(3 * MANY / 2);
-  }
-
   static int answered(List<Socket> sockets) throws IOException {
     int count = 0;
     for (Socket each : sockets) {
@@ -145,22 +109,6 @@ final class RushTest {
 
     assertThat(answer(send(ENQUEUE))).startsWith("HTTP/1.1 201");
     awaitOpen(0);
-  }
-
-  @Test
-  void of_many_connections_that_begin_with_a_probe_most_are_closed_after_it_and_say_so() throws IOException {
-    start();
-    stop();
-    List<Socket> probes = many(MANY / 5, get("/healthz"));
-
-    goOn();
-
-    List<String> answers = new ArrayList<>();
-    for (Socket probe : probes) {
-      answers.add(answer(probe));
-    }
-    assertThat(answers).allMatch(answer -> answer.startsWith("HTTP/1.1 200"))
-        .filteredOn(answer -> !answer.contains("Connection: close")).hasSizeBetween(1, 64);
   }
 
   @EnabledOnOs(OS.LINUX)

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.Scope;
-import dev.agwp.server.http.entrance.CallLimits;
+import dev.agwp.server.http.CallLimits;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
