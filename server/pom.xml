@@ -457,13 +457,12 @@
                   <artifact>dev.agwp:*</artifact>
                   <includes>
                     <include>dev/agwp/server/remote/*.class</include>
-                    <include>dev/agwp/server/remote/call/*.class</include>
                     <include>dev/agwp/server/cli/DurationOption.class</include>
                     <include>dev/agwp/server/cli/OwnServer.class</include>
                     <include>dev/agwp/server/cli/ProgressLine.class</include>
                     <include>dev/agwp/server/cli/Table.class</include>
                     <include>dev/agwp/server/cli/Version.class</include>
-                    <include>dev/agwp/server/http/tls/PemFiles.class</include>
+                    <include>dev/agwp/server/http/PemFiles.class</include>
                     <include>dev/agwp/spec/Contract*.class</include>
                     <include>dev/agwp/spec/Trees*.class</include>
                     <include>dev/agwp/spec/openapi.*</include>

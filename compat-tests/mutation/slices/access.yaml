@@ -1,7 +1,7 @@
 tests:
   - access.*
   - cli.TokenCommandTest
-  - http.tls.TlsTest
+  - http.grizzly.TlsTest
   - audit.AuditEventsTest
   - CommandServerTest
 

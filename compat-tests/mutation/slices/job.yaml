@@ -9,7 +9,7 @@ tests:
   - storage.SearchIndexesTest
   - storage.HeldBackJobsTest
   - storage.BegunAgainTest
-  - http.connection.SlowReadersTest
+  - http.grizzly.SlowReadersTest
   - schedule.SchedulesTest
   - retention.OldRecordsTest
   - CommandServerTest
@@ -69,7 +69,7 @@ survivors:
     - line: .find(keyId).revokedAt() != null
       change: with true
       why: With a good key a completion comes here only if its job was claimed again between two statements, a race that no test brings about at will.
-  job.bookmark.Bookmarks:
+  job.write.Bookmarks:
     - line: return lookout.found().dueAtMin();
       change: with 0
       why: What is due is then looked for from the head of its index, which under a held snapshot costs time and finds the same.
@@ -88,7 +88,7 @@ survivors:
     - line: Math.abs(nowMs - forgottenMs)
       change: addition
       why: It then removes old notes at each look, which costs a statement and changes no answer.
-  job.bookmark.Watch:
+  job.write.Watch:
     - line: nowMs > beganMs + LASTS_MS / 2
       change: boundary
       why: It differs in one millisecond.
@@ -183,11 +183,11 @@ survivors:
     - line: '!linked.contains(id)'
       change: with true
       why: A job is then linked again, which changes nothing.
-  job.search.SearchIndexes:
+  job.SearchIndexes:
     - line: hasSearchIndexes()
       change: 'False'
       why: They are then made anew though they are there.
-  job.search.SearchJobs:
+  job.SearchJobs:
     - line: counts.size() < GROUPS_MAX
       change: boundary
       why: A page that has just so many groups goes on for one more share of jobs. The pages add up to the same.

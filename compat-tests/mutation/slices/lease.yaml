@@ -1,7 +1,7 @@
 tests:
   - lease.*
-  - http.LongCallsTest
-  - http.connection.SlowReadersTest
+  - http.grizzly.LongCallsTest
+  - http.grizzly.SlowReadersTest
 
 survivors:
   lease.AcquireLease:

@@ -1,19 +1,19 @@
 package dev.agwp.server;
 
+import dev.agwp.server.cli.ArchiveCommand;
 import dev.agwp.server.cli.AttestationCommand;
+import dev.agwp.server.cli.AuditCommand;
 import dev.agwp.server.cli.DatabaseOption;
+import dev.agwp.server.cli.IndexCommand;
 import dev.agwp.server.cli.KeyCommand;
 import dev.agwp.server.cli.OwnServer;
+import dev.agwp.server.cli.RestoredCommand;
 import dev.agwp.server.cli.ServeCommand;
 import dev.agwp.server.cli.ServerOptions;
 import dev.agwp.server.cli.TokenCommand;
 import dev.agwp.server.cli.Version;
 import dev.agwp.server.cli.Wiring;
 import dev.agwp.server.cli.Wiring.RunningServer;
-import dev.agwp.server.cli.upkeep.ArchiveCommand;
-import dev.agwp.server.cli.upkeep.AuditCommand;
-import dev.agwp.server.cli.upkeep.IndexCommand;
-import dev.agwp.server.cli.upkeep.RestoredCommand;
 import dev.agwp.server.remote.Agwp;
 import dev.agwp.server.remote.AuditList;
 import dev.agwp.server.remote.CompletionCommand;

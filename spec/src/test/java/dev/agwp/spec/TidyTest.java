@@ -32,7 +32,7 @@ final class TidyTest {
       // Logs what Jersey has no mapper asked about, and throws on.
       "server/src/main/java/dev/agwp/server/http/FrontHandler.java",
       // What fails for many callers together is logged, and each goes on alone.
-      "server/src/main/java/dev/agwp/server/storage/coalescing/Coalescer.java",
+      "server/src/main/java/dev/agwp/server/job/write/Coalescer.java",
       // Closes a half-opened pool and throws on.
       "server/src/main/java/dev/agwp/server/storage/PooledDatabase.java",
       "server/src/main/java/dev/agwp/server/AgwpServer.java");

@@ -1,7 +1,7 @@
 package dev.agwp.server.cli;
 
 import dev.agwp.server.http.CallLimits;
-import dev.agwp.server.http.connection.Limits;
+import dev.agwp.server.http.grizzly.Limits;
 import java.time.Duration;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;

@@ -1,10 +1,10 @@
 package dev.agwp.server.cli;
 
 import dev.agwp.server.access.AccessOptions;
-import dev.agwp.server.http.AllowedOrigins;
 import dev.agwp.server.http.CallLimits;
-import dev.agwp.server.http.connection.Limits;
-import dev.agwp.server.http.tls.TlsFiles;
+import dev.agwp.server.http.TlsFiles;
+import dev.agwp.server.http.grizzly.AllowedOrigins;
+import dev.agwp.server.http.grizzly.Limits;
 import dev.agwp.server.retention.Retention;
 import dev.agwp.server.webhook.Destinations;
 import java.net.URI;

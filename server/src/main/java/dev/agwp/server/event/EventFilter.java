@@ -1,7 +1,7 @@
 package dev.agwp.server.event;
 
 import dev.agwp.server.caller.NamePatterns;
-import dev.agwp.server.job.search.SearchJobs;
+import dev.agwp.server.job.SearchJobs;
 import dev.agwp.server.message.AuditEvent;
 import dev.agwp.spec.audit.EventKind;
 import java.util.List;

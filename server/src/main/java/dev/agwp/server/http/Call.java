@@ -12,7 +12,7 @@ import org.slf4j.spi.LoggingEventBuilder;
 /** What logs, metrics and traces tell of a request. */
 public record Call(ContainerRequestContext request) {
   /** The property of a request with {@link System#nanoTime} at its begin. */
-  static final String STARTED_NANOS = "agwp.startedNanos";
+  public static final String STARTED_NANOS = "agwp.startedNanos";
   private static final String REFUSAL = "agwp.refusal";
   private static final Pattern SANE_JOB_ID = Pattern.compile("[0-9A-Za-z-]{1,64}");
 

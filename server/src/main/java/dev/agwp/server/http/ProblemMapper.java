@@ -89,7 +89,7 @@ public final class ProblemMapper implements ExceptionMapper<Throwable> {
     return internal(thrown);
   }
 
-  static ApiException noSuchPath() {
+  public static ApiException noSuchPath() {
     return new ApiException(NOT_FOUND,
         "no operation has this path; configure clients with the server URL without /v1, and see /docs for the operations");
   }

@@ -11,9 +11,9 @@ import org.glassfish.jersey.server.model.Resource;
 import org.glassfish.jersey.server.model.ResourceMethod;
 
 /** Which methods a path has, as its resources say: what `Allow` tells. Jersey would name OPTIONS, and forget HEAD. */
-final class ServedPaths {
+public final class ServedPaths {
   /** All there are, in the order in which they are told. */
-  static final List<String> METHODS = List.of("GET", "HEAD", "POST", "PATCH");
+  public static final List<String> METHODS = List.of("GET", "HEAD", "POST", "PATCH");
 
   private record Served(List<String> segments, Set<String> methods) {
     boolean is(List<String> path) {
@@ -59,7 +59,7 @@ final class ServedPaths {
   }
 
   /** The value of `Allow`: empty for a path that nothing is served at. */
-  String allowed(String path) {
+  public String allowed(String path) {
     List<String> asked = List.of(path.replaceAll(";[^/]*", "").replaceAll("(?<=.)/$", "").split("/", -1));
     Set<String> methods = resources.stream().flatMap(resource -> OF_CLASS.get(resource.getClass()).stream())
         .filter(served -> served.is(asked)).flatMap(served -> served.methods().stream())

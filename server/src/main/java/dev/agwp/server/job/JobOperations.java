@@ -3,7 +3,6 @@ package dev.agwp.server.job;
 import dev.agwp.server.attestation.SigningKeys;
 import dev.agwp.server.job.claim.ClaimJob;
 import dev.agwp.server.job.claim.ClaimWaiters;
-import dev.agwp.server.job.search.SearchJobs;
 import dev.agwp.server.job.write.BatchWriter;
 import dev.agwp.server.job.write.DueJobs;
 import dev.agwp.server.job.write.JobWrites;

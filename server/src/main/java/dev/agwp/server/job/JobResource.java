@@ -3,7 +3,6 @@ package dev.agwp.server.job;
 import dev.agwp.server.api.JobsApi;
 import dev.agwp.server.attestation.StoredAttestation;
 import dev.agwp.server.http.message.Answer;
-import dev.agwp.server.job.search.SearchJobs;
 import dev.agwp.server.job.store.JobSearch;
 import dev.agwp.server.message.ClaimJobRequest;
 import dev.agwp.server.message.ClaimJobResponse;

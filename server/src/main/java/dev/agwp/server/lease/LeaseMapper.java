@@ -1,6 +1,6 @@
 package dev.agwp.server.lease;
 
-import dev.agwp.server.http.page.Page;
+import dev.agwp.server.http.message.Page;
 import dev.agwp.server.storage.Transaction;
 import java.util.Collection;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.agwp.server.lease;
 
-import dev.agwp.server.http.page.Page;
-import dev.agwp.server.http.page.PageToken;
+import dev.agwp.server.http.message.Page;
+import dev.agwp.server.http.message.PageToken;
 import dev.agwp.server.message.ListLeasesResponse;
 import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;

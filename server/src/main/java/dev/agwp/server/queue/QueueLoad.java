@@ -1,8 +1,8 @@
 package dev.agwp.server.queue;
 
 import dev.agwp.server.message.QueueDepth;
+import dev.agwp.server.storage.Columns;
 import dev.agwp.server.storage.Transaction;
-import dev.agwp.server.storage.values.Columns;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;

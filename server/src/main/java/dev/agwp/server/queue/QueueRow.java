@@ -1,7 +1,7 @@
 package dev.agwp.server.queue;
 
 import dev.agwp.server.message.Queue;
-import dev.agwp.server.storage.values.Columns;
+import dev.agwp.server.storage.Columns;
 import java.sql.SQLException;
 
 /**

@@ -6,7 +6,7 @@ import dev.agwp.server.attestation.AttestationMapper;
 import dev.agwp.server.attestation.FaultRow;
 import dev.agwp.server.caller.Caller;
 import dev.agwp.server.caller.NamePatterns;
-import dev.agwp.server.http.page.PageToken;
+import dev.agwp.server.http.message.PageToken;
 import dev.agwp.server.message.AttestationFaults;
 import dev.agwp.server.message.ListQueuesResponse;
 import dev.agwp.server.message.Queue;

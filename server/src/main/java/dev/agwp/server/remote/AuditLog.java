@@ -1,7 +1,6 @@
 package dev.agwp.server.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.agwp.server.remote.call.Server;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;

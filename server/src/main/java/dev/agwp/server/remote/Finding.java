@@ -1,7 +1,6 @@
 package dev.agwp.server.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.agwp.server.remote.call.Server;
 
 /** What {@code doctor} found at one place: {@code ok}, a {@code warning}, or a {@code fault} where something does not work. */
 public final class Finding {

@@ -3,7 +3,6 @@ package dev.agwp.server.remote;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.server.cli.DurationOption;
-import dev.agwp.server.remote.call.Server;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -2,9 +2,6 @@ package dev.agwp.server.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.cli.Table;
-import dev.agwp.server.remote.call.RemoteCommand;
-import dev.agwp.server.remote.call.Retries;
-import dev.agwp.server.remote.call.Server;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -2,8 +2,6 @@ package dev.agwp.server.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.cli.Table;
-import dev.agwp.server.remote.call.Listing;
-import dev.agwp.server.remote.call.Server;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -2,8 +2,6 @@ package dev.agwp.server.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.cli.Table;
-import dev.agwp.server.remote.call.CallFailed;
-import dev.agwp.server.remote.call.Server;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

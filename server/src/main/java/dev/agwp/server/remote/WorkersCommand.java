@@ -3,8 +3,6 @@ package dev.agwp.server.remote;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.server.cli.Table;
-import dev.agwp.server.remote.call.Listing;
-import dev.agwp.server.remote.call.Server;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -3,8 +3,6 @@ package dev.agwp.server.storage;
 import dev.agwp.server.storage.postgresql.CommitMapper;
 import dev.agwp.server.storage.postgresql.ReplicaMapper;
 import dev.agwp.server.storage.sqlite.FileMapper;
-import dev.agwp.server.storage.values.ColumnsInOrder;
-import dev.agwp.server.storage.values.JsonRows;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

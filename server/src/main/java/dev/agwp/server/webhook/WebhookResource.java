@@ -11,7 +11,7 @@ import dev.agwp.server.caller.Caller;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.event.EventFilter;
 import dev.agwp.server.event.EventWindow;
-import dev.agwp.server.http.page.PageToken;
+import dev.agwp.server.http.message.PageToken;
 import dev.agwp.server.message.ListWebhooksResponse;
 import dev.agwp.server.message.UpdateWebhookRequest;
 import dev.agwp.server.message.Webhook;

@@ -6,12 +6,12 @@
   <insert id="store" databaseId="postgresql">
     insert into attestation (job_id, attempts, media_type, digest, body, encoding, stored_at)
     select job_id, attempts, media_type, digest, body, encoding, (select <include refid="dialect.now_ms"/>)
-      from unnest(#{jobIds,typeHandler=dev.agwp.server.storage.values.Arrays},
-                  #{attempts,typeHandler=dev.agwp.server.storage.values.Arrays},
-                  #{mediaTypes,typeHandler=dev.agwp.server.storage.values.Arrays},
-                  #{digests,typeHandler=dev.agwp.server.storage.values.Arrays},
-                  #{bodies,typeHandler=dev.agwp.server.storage.values.Arrays},
-                  #{encodings,typeHandler=dev.agwp.server.storage.values.Arrays})
+      from unnest(#{jobIds,typeHandler=dev.agwp.server.storage.Arrays},
+                  #{attempts,typeHandler=dev.agwp.server.storage.Arrays},
+                  #{mediaTypes,typeHandler=dev.agwp.server.storage.Arrays},
+                  #{digests,typeHandler=dev.agwp.server.storage.Arrays},
+                  #{bodies,typeHandler=dev.agwp.server.storage.Arrays},
+                  #{encodings,typeHandler=dev.agwp.server.storage.Arrays})
            as given (job_id, attempts, media_type, digest, body, encoding)
   </insert>
 

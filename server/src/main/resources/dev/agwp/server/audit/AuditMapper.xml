@@ -35,7 +35,7 @@
   <resultMap id="pending" type="dev.agwp.server.audit.PendingRow">
     <constructor>
       <arg column="event_id" javaType="_long"/>
-      <arg column="preimages" javaType="[[B" typeHandler="dev.agwp.server.storage.values.Arrays"/>
+      <arg column="preimages" javaType="[[B" typeHandler="dev.agwp.server.storage.Arrays"/>
     </constructor>
   </resultMap>
 

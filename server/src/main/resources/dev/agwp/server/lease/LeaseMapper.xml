@@ -317,7 +317,7 @@
      where lease_id = #{leaseId}
   </select>
 
-  <select id="sizes" resultType="dev.agwp.server.http.page.Page$Row">
+  <select id="sizes" resultType="dev.agwp.server.http.message.Page$Row">
     select fencing_token as seq, cast(octet_length(paths) as bigint) as bytes
       from lease
      where repo = #{repo}

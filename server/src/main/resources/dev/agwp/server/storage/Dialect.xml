@@ -39,33 +39,33 @@
     text of a row anew for each member that is asked for.
   -->
   <sql id="rows" databaseId="postgresql">
-    unnest(array(select jsonb_array_elements(cast(#{rows,typeHandler=dev.agwp.server.storage.values.JsonRows} as jsonb)))) as given(value)
+    unnest(array(select jsonb_array_elements(cast(#{rows,typeHandler=dev.agwp.server.storage.JsonRows} as jsonb)))) as given(value)
   </sql>
-  <sql id="rows" databaseId="sqlite">json_each(#{rows,typeHandler=dev.agwp.server.storage.values.JsonRows}) as given</sql>
+  <sql id="rows" databaseId="sqlite">json_each(#{rows,typeHandler=dev.agwp.server.storage.JsonRows}) as given</sql>
 
   <!-- The same parameter as one value, whose members are asked for by their place. -->
-  <sql id="json" databaseId="postgresql">cast(#{rows,typeHandler=dev.agwp.server.storage.values.JsonRows} as jsonb)</sql>
-  <sql id="json" databaseId="sqlite">#{rows,typeHandler=dev.agwp.server.storage.values.JsonRows}</sql>
+  <sql id="json" databaseId="postgresql">cast(#{rows,typeHandler=dev.agwp.server.storage.JsonRows} as jsonb)</sql>
+  <sql id="json" databaseId="sqlite">#{rows,typeHandler=dev.agwp.server.storage.JsonRows}</sql>
 
   <!-- The parameter list, of bytes, as one value. SQLite has no arrays: there it is JSON with hexadecimal digits. -->
-  <sql id="list" databaseId="postgresql">#{list,typeHandler=dev.agwp.server.storage.values.Arrays}</sql>
-  <sql id="list" databaseId="sqlite">#{list,typeHandler=dev.agwp.server.storage.values.BytesAsJson}</sql>
+  <sql id="list" databaseId="postgresql">#{list,typeHandler=dev.agwp.server.storage.Arrays}</sql>
+  <sql id="list" databaseId="sqlite">#{list,typeHandler=dev.agwp.server.storage.BytesAsJson}</sql>
 
   <!-- The same list as rows: given.bytes with its place, from 1 on. -->
   <sql id="list_as_rows" databaseId="postgresql">
-    unnest(#{list,typeHandler=dev.agwp.server.storage.values.Arrays}) with ordinality as given (bytes, place)
+    unnest(#{list,typeHandler=dev.agwp.server.storage.Arrays}) with ordinality as given (bytes, place)
   </sql>
   <sql id="list_as_rows" databaseId="sqlite">
-    (select unhex(value) as bytes, key + 1 as place from json_each(#{list,typeHandler=dev.agwp.server.storage.values.BytesAsJson})) as given
+    (select unhex(value) as bytes, key + 1 as place from json_each(#{list,typeHandler=dev.agwp.server.storage.BytesAsJson})) as given
   </sql>
 
   <!-- Whether a number is among the parameter ids. -->
-  <sql id="is_among_ids" databaseId="postgresql">= any (#{ids,typeHandler=dev.agwp.server.storage.values.Arrays})</sql>
-  <sql id="is_among_ids" databaseId="sqlite">in (select value from json_each(#{ids,typeHandler=dev.agwp.server.storage.values.JsonRows}))</sql>
+  <sql id="is_among_ids" databaseId="postgresql">= any (#{ids,typeHandler=dev.agwp.server.storage.Arrays})</sql>
+  <sql id="is_among_ids" databaseId="sqlite">in (select value from json_each(#{ids,typeHandler=dev.agwp.server.storage.JsonRows}))</sql>
 
   <!-- Whether a text is among the parameter names, of any number. -->
-  <sql id="is_among_names" databaseId="postgresql">= any (#{names,typeHandler=dev.agwp.server.storage.values.Arrays})</sql>
-  <sql id="is_among_names" databaseId="sqlite">in (select value from json_each(#{names,typeHandler=dev.agwp.server.storage.values.JsonRows}))</sql>
+  <sql id="is_among_names" databaseId="postgresql">= any (#{names,typeHandler=dev.agwp.server.storage.Arrays})</sql>
+  <sql id="is_among_names" databaseId="sqlite">in (select value from json_each(#{names,typeHandler=dev.agwp.server.storage.JsonRows}))</sql>
 
   <!--
     Whether a row is in the parameter state, for "order by state, seq". With = PostgreSQL orders by seq alone, and where nearly all rows are alike it

@@ -2,7 +2,7 @@ package dev.agwp.server.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.agwp.server.http.page.PageToken;
+import dev.agwp.server.http.message.PageToken;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.problem.ErrorCode;
 import dev.agwp.server.testing.Fuzzed;

@@ -4,9 +4,9 @@ import static dev.agwp.server.testing.TestRequests.reservedBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agwp.server.AgwpDatabase;
-import dev.agwp.server.job.bookmark.Bookmarks;
 import dev.agwp.server.job.claim.ClaimWaiters;
 import dev.agwp.server.job.store.JobMapper;
+import dev.agwp.server.job.write.Bookmarks;
 import dev.agwp.server.job.write.DueJobs;
 import dev.agwp.server.job.write.JobMeters;
 import dev.agwp.server.job.write.JobWrites;

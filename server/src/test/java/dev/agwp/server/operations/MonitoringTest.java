@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
-import dev.agwp.server.http.connection.Limits;
-import dev.agwp.server.http.tls.TlsFiles;
+import dev.agwp.server.http.TlsFiles;
+import dev.agwp.server.http.grizzly.Limits;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.Certificates;
 import dev.agwp.server.testing.TestDatabase;

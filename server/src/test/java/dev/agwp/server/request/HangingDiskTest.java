@@ -4,8 +4,8 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.agwp.server.http.AllowedOrigins;
 import dev.agwp.server.http.CallLimits;
+import dev.agwp.server.http.grizzly.AllowedOrigins;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.sqlite.DiskReserve;
 import dev.agwp.server.testing.Api;

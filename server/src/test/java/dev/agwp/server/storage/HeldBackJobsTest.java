@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.job.HotStatements;
-import dev.agwp.server.job.bookmark.Bookmarks;
 import dev.agwp.server.job.store.ClaimMapper;
 import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.DueJobMapper;
@@ -13,6 +12,7 @@ import dev.agwp.server.job.store.Holder;
 import dev.agwp.server.job.store.JobCall;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
+import dev.agwp.server.job.write.Bookmarks;
 import dev.agwp.server.job.write.JobMeters;
 import dev.agwp.server.job.write.JobWrites;
 import dev.agwp.server.lease.integration.ValidatedChanges;

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.Scope;
-import dev.agwp.server.job.search.SearchIndexes;
+import dev.agwp.server.job.SearchIndexes;
 import dev.agwp.server.operations.DatabaseMapper;
 import dev.agwp.server.operations.SetUp;
 import dev.agwp.server.testing.Api;

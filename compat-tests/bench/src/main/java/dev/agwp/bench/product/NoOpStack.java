@@ -1,10 +1,10 @@
 package dev.agwp.bench.product;
 
 import dev.agwp.server.api.JobsApi;
-import dev.agwp.server.http.AllowedOrigins;
 import dev.agwp.server.http.CallLimits;
-import dev.agwp.server.http.HttpListener;
-import dev.agwp.server.http.connection.Limits;
+import dev.agwp.server.http.grizzly.AllowedOrigins;
+import dev.agwp.server.http.grizzly.HttpListener;
+import dev.agwp.server.http.grizzly.Limits;
 import dev.agwp.server.message.ClaimJobResponse;
 import dev.agwp.server.message.Job;
 import dev.agwp.spec.Contract;

@@ -26,8 +26,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.type.LogicalType;
 import com.fasterxml.jackson.module.blackbird.BlackbirdModule;
-import dev.agwp.server.http.message.values.Base64Bytes;
-import dev.agwp.server.http.message.values.StrictWholeNumber;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.problem.Quoted;
 import java.io.IOException;

@@ -4,7 +4,6 @@ import static dev.agwp.server.problem.ErrorCode.INVALID_ARGUMENT;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonMappingException;
-import dev.agwp.server.http.message.protobuf.ProtobufWriter;
 import dev.agwp.server.message.Job;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.request.RequestContext;

@@ -12,7 +12,7 @@ import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.audit.AuditMapper;
 import dev.agwp.server.caller.Caller;
 import dev.agwp.server.http.message.Json;
-import dev.agwp.server.job.search.SearchJobs;
+import dev.agwp.server.job.SearchJobs;
 import dev.agwp.server.job.store.SearchMapper;
 import dev.agwp.server.message.ChangeJobsRequest;
 import dev.agwp.server.message.JobChange;

@@ -4,7 +4,7 @@ import dev.agwp.server.http.message.JsonObject;
 import dev.agwp.server.http.message.Timestamps;
 import dev.agwp.server.message.Job;
 import dev.agwp.server.message.JobError;
-import dev.agwp.server.storage.values.Columns;
+import dev.agwp.server.storage.Columns;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.Comparator;

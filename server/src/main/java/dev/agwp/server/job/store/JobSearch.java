@@ -1,6 +1,6 @@
 package dev.agwp.server.job.store;
 
-import dev.agwp.server.http.page.Page;
+import dev.agwp.server.http.message.Page;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;

@@ -1,6 +1,6 @@
 package dev.agwp.server.lease.integration;
 
-import dev.agwp.server.http.page.Page;
+import dev.agwp.server.http.message.Page;
 import dev.agwp.server.lease.Cover;
 import dev.agwp.server.lease.CoveredPath;
 import dev.agwp.server.lease.PathRow;

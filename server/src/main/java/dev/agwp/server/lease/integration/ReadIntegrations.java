@@ -3,8 +3,8 @@ package dev.agwp.server.lease.integration;
 import static dev.agwp.server.problem.ErrorCode.NOT_FOUND;
 
 import dev.agwp.server.archive.Removed;
-import dev.agwp.server.http.page.Page;
-import dev.agwp.server.http.page.PageToken;
+import dev.agwp.server.http.message.Page;
+import dev.agwp.server.http.message.PageToken;
 import dev.agwp.server.message.Integration;
 import dev.agwp.server.message.ListIntegrationsResponse;
 import dev.agwp.server.problem.ApiException;

@@ -3,7 +3,7 @@ package dev.agwp.server.remote.direct;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.cli.DatabaseOption;
 import dev.agwp.server.remote.DoctorCommand;
-import dev.agwp.server.remote.call.Server;
+import dev.agwp.server.remote.Server;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;

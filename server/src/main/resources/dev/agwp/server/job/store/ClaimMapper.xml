@@ -101,7 +101,7 @@
     such a job sees its note, since one transaction wrote both. With more notes than are worth reading, it begins at its head.
   -->
   <sql id="stretches">
-    rows from (json_to_recordset(cast(#{stretches,typeHandler=dev.agwp.server.storage.values.JsonRows} as json))
+    rows from (json_to_recordset(cast(#{stretches,typeHandler=dev.agwp.server.storage.JsonRows} as json))
                  as (queue text, highest integer, lowest integer, from_run_at bigint, from_seq bigint, noted_since bigint, noted_until bigint))
       with ordinality as stretch (queue, highest, lowest, from_run_at, from_seq, noted_since, noted_until, place)
     cross join lateral (

@@ -36,7 +36,7 @@
     The newest jobs below a place, of a queue, a state, both or neither. Those of a queue come from job_by_state, which is in their order for each
     state. Those of a state are among the latest of all, or else among the newest that job_by_state has in each queue.
   -->
-  <select id="newest" resultType="dev.agwp.server.http.page.Page$Row">
+  <select id="newest" resultType="dev.agwp.server.http.message.Page$Row">
     with found as materialized (
     <choose>
       <when test="queue != null">
@@ -132,7 +132,7 @@
   </select>
 
   <!-- Each job is looked up by itself: as a join the database may read all jobs for it. -->
-  <select id="search" resultType="dev.agwp.server.http.page.Page$Row">
+  <select id="search" resultType="dev.agwp.server.http.message.Page$Row">
     with <include refid="looked_at"/>
     select seq, bytes
       from (

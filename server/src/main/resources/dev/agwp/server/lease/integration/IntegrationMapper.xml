@@ -172,7 +172,7 @@
      where integration.job_id <include refid="dialect.is_among_names"/>
   </select>
 
-  <select id="sizes" resultType="dev.agwp.server.http.page.Page$Row">
+  <select id="sizes" resultType="dev.agwp.server.http.message.Page$Row">
     select sequence as seq, cast(octet_length(paths) + octet_length(fencing_tokens) as bigint) as bytes
       from integration
      where repo = #{repo}

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.agwp.server.AgwpDatabase;
-import dev.agwp.server.job.bookmark.Bookmarks;
 import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.Holder;
 import dev.agwp.server.lease.integration.ValidatedChanges;

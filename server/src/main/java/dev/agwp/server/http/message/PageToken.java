@@ -1,0 +1,61 @@
+package dev.agwp.server.http.message;
+
+import static dev.agwp.server.problem.ErrorCode.INVALID_ARGUMENT;
+
+import dev.agwp.server.problem.ApiException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.regex.Pattern;
+
+/** Where a page of a list ended, wrapped so that callers do not build on what it holds. */
+public final class PageToken {
+  private static final Pattern OURS = Pattern.compile("[A-Za-z0-9._:-]+");
+
+  /** As many digits as are no number too large. */
+  private static final Pattern NUMBERED = Pattern.compile("[1-9][0-9]{0,17}");
+
+  private PageToken() {}
+
+  public static String of(String last) {
+    return Base64.getUrlEncoder().withoutPadding().encodeToString(last.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** @throws ApiException {@code invalid_argument} when this is no token of ours */
+  public static String read(String token) {
+    String last;
+    try {
+      last = new String(Base64.getUrlDecoder().decode(token), StandardCharsets.US_ASCII);
+    } catch (IllegalArgumentException notBase64) {
+      throw refused();
+    }
+    if (!OURS.matcher(last).matches()) {
+      throw refused();
+    }
+    return last;
+  }
+
+  /**
+   * @param list that was paged, as {@link Page#of} was told
+   * @throws ApiException {@code invalid_argument} when this is no token of ours, or one of another list
+   */
+  public static String read(String token, String list) {
+    String last = read(token);
+    if (!last.startsWith(list)) {
+      throw refused();
+    }
+    return last.substring(list.length());
+  }
+
+  /** As {@link #read(String, String)}, of a list that goes by numbers. */
+  public static long readNumber(String token, String list) {
+    String last = read(token, list);
+    if (!NUMBERED.matcher(last).matches()) {
+      throw refused();
+    }
+    return Long.parseLong(last);
+  }
+
+  private static ApiException refused() {
+    return new ApiException(INVALID_ARGUMENT, "page_token must be the next_page_token of the previous page").at("page_token");
+  }
+}

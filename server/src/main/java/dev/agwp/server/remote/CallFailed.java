@@ -1,0 +1,48 @@
+package dev.agwp.server.remote;
+
+/** A call that was refused, or not answered. Its message says why, and what to do about it. */
+public final class CallFailed extends RuntimeException {
+  private static final long serialVersionUID = 1;
+
+  private final int status;
+  private final boolean mayHaveArrived;
+
+  /** @param status the HTTP status; 0 when nobody answered who speaks the contract */
+  CallFailed(int status, String message) {
+    this(status, message, false);
+  }
+
+  private CallFailed(int status, String message, boolean mayHaveArrived) {
+    super(message);
+    this.status = status;
+    this.mayHaveArrived = mayHaveArrived;
+  }
+
+  /** Of a call that was sent, and of which nothing was heard. */
+  static CallFailed unheard(String message) {
+    return new CallFailed(0, message, true);
+  }
+
+  boolean mayHaveArrived() {
+    return mayHaveArrived;
+  }
+
+  /** Of a call that nobody is there to answer. */
+  public static CallFailed withoutAnswer(String message) {
+    return new CallFailed(0, message);
+  }
+
+  public boolean isWithoutAnswer() {
+    return status == 0;
+  }
+
+  /** Whether the same call may be answered in a while. */
+  public boolean mayPass() {
+    return status == 0 || status == 503;
+  }
+
+  /** Whether the next call would be refused for the same reason. */
+  public boolean isForAll() {
+    return status == 0 || status == 401 || status == 403;
+  }
+}
