@@ -98,7 +98,8 @@ public final class FaultRun {
         List<Trouble> made = scene.play(workers, operator);
         List<String> faults = new ArrayList<>(new LastLook(operator, history, cluster.archive()).faults());
         faults.addAll(new HistoryCheck(history).faults());
-        faults.addAll(audit.faults(history, lastJob(operator)));
+        long endNanos = History.nowNanos();
+        faults.addAll(audit.faults(history, endNanos, lastJob(operator)));
         return new Result(history, made, faults);
       }
     }

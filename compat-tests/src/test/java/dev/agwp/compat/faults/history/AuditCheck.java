@@ -56,8 +56,11 @@ public final class AuditCheck {
     return HexFormat.of().parseHex(digest.substring(digest.indexOf(':') + 1));
   }
 
-  /** @param lastJobId whose event closes the run: all others are sealed before it */
-  public List<String> faults(History history, String lastJobId) throws IOException {
+  /**
+   * @param endNanos when the run ended. Workers may still claim afterwards, and the events of those claims may follow the last job's
+   * @param lastJobId enqueued after the end, so that the events of all earlier calls are sealed before its event
+   */
+  public List<String> faults(History history, long endNanos, String lastJobId) throws IOException {
     List<String> faults = new ArrayList<>();
     Map<String, Long> events = new HashMap<>();
     Map<String, String> lastClaims = new HashMap<>();
@@ -91,7 +94,7 @@ public final class AuditCheck {
         last |= jobId.equals(lastJobId);
       }
     }
-    check(history, events, faults);
+    check(history, endNanos, events, faults);
     return faults;
   }
 
@@ -111,12 +114,12 @@ public final class AuditCheck {
     return repo.find() ? repo.group(1) : event.path("job_id").asText();
   }
 
-  private void check(History history, Map<String, Long> events, List<String> faults) {
+  private void check(History history, long endNanos, Map<String, Long> events, List<String> faults) {
     history.calls().stream().filter(call -> call.subject() != null && KINDS.containsKey(call.action()) && !call.saysNothingWasDone())
         .filter(call -> call.action() != Action.HEARTBEAT || !workers.contains(call.by()))
         .collect(groupingBy(call -> call.subject() + " " + KINDS.get(call.action()))).forEach((key, calls) -> {
           long there = events.getOrDefault(key, 0L);
-          if (there < fewest(calls) || there > most(calls)) {
+          if (there < fewest(calls.stream().filter(call -> call.endedNanos() <= endNanos).toList()) || there > most(calls)) {
             faults.add(there + " events " + key + " for " + count(calls, Answer.OK) + " answered and " + count(calls, Answer.UNKNOWN)
                 + " unanswered calls");
           }
@@ -125,7 +128,7 @@ public final class AuditCheck {
 
   /** The events that calls of one kind about one subject must have left. */
   private static long fewest(List<Call> calls) {
-    return REPEATABLE.contains(calls.get(0).action()) ? calls.stream().filter(Call::isOk).map(Call::token).distinct().count()
+    return calls.stream().allMatch(call -> REPEATABLE.contains(call.action())) ? calls.stream().filter(Call::isOk).map(Call::token).distinct().count()
         : count(calls, Answer.OK);
   }
 
