@@ -49,7 +49,7 @@ survivors:
       change: removed call
       why: The signature is then checked at each call, which costs time and changes no answer.
   access.OneCaller:
-    - line: caller.makes(request, () -> false);
+    - line: () -> false);
       change: return with true
       why: Only a call that waits asks it, and then ends early with what there is, as it may at any time.
   access.Tokens:

@@ -30,7 +30,7 @@ final class TidyTest {
       // The boundary of what a server does by itself: logged, and tried again.
       "server/src/main/java/dev/agwp/server/background/Background.java",
       // Logs what Jersey has no mapper asked about, and throws on.
-      "server/src/main/java/dev/agwp/server/http/FrontHandler.java",
+      "server/src/main/java/dev/agwp/server/http/grizzly/FrontHandler.java",
       // What fails for many callers together is logged, and each goes on alone.
       "server/src/main/java/dev/agwp/server/job/write/Coalescer.java",
       // Closes a half-opened pool and throws on.

@@ -1,20 +1,19 @@
 package dev.agwp.server.request;
 
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
  * The heap that clients may occupy together (ADR-0058). All sizes are estimates in bytes.
  *
- * <p>Each {@link Use} is limited to a share of the total, so that no use can starve the others. The shares overlap, and a use gets less than its share
+ * <p>Each {@link Use} is limited to a share of the total. The shares overlap, and a use gets less than its share
  * while the other uses leave less. The budget only counts: the owner of a {@link Reservation} checks {@link #limit} and decides what to reject.
  */
 public final class MemoryBudget {
   private static final int SHARE_PARTS = 12;
+  private static final Use[] USES = Use.values();
 
   private final long totalBytes;
-  private final AtomicLong usedBytes = new AtomicLong();
-  private final AtomicLongArray bytesByUse = new AtomicLongArray(Use.values().length);
+  private final AtomicLongArray bytesByUse = new AtomicLongArray(USES.length);
   private Reservation overdraft = reserve(Use.REQUESTS);
 
   /** What memory is reserved for. */
@@ -49,8 +48,16 @@ public final class MemoryBudget {
 
   /** The most that this use may have now: its share, or what the other uses leave of the total. */
   public long limit(Use use) {
-    long usedByOthers = usedBytes.get() - used(use);
-    return Math.max(0, Math.min(totalBytes * use.twelfths / SHARE_PARTS, totalBytes - usedByOthers));
+    long left = totalBytes;
+    for (Use other : USES) {
+      // One oversized request may exceed its share, but must not take the memory of the other uses with it.
+      left -= other == use ? 0 : Math.min(used(other), share(other));
+    }
+    return Math.max(0, Math.min(share(use), left));
+  }
+
+  private long share(Use use) {
+    return totalBytes * use.twelfths / SHARE_PARTS;
   }
 
   /** Whether the reservation may exceed the limit with this size. One reservation at a time may, up to the total. */
@@ -79,7 +86,6 @@ public final class MemoryBudget {
     public synchronized void resize(long newBytes) {
       if (!closed && newBytes != bytes) {
         bytesByUse.addAndGet(use.ordinal(), newBytes - bytes);
-        usedBytes.addAndGet(newBytes - bytes);
         bytes = newBytes;
       }
     }

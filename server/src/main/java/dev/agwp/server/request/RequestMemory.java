@@ -11,9 +11,9 @@ import java.util.Set;
 /**
  * One request's reservation in the {@link MemoryBudget}, for its parsed body and its response. Arguments are sizes as sent or stored, in bytes.
  *
- * <p>As the limit of all requests fills up, claims and pages shrink from a quarter, public files are rejected from half, and other large requests are
- * rejected when it is full. Small requests are never rejected, which keeps a reserve for lease holders. The {@code require} methods throw
- * {@link ApiException} {@code unavailable}.
+ * <p>As the limit of all requests fills up, claims and pages shrink from a quarter, public files are rejected from half, and large bodies and records
+ * from three quarters. The last quarter is a reserve for the batch responses of lease holders, and small requests are never rejected. The
+ * {@code require} methods throw {@link ApiException} {@code unavailable}.
  */
 public final class RequestMemory {
   /** Stored data is in memory as bytes, as a string, and three times on its way out. A body likewise on its way in. */
@@ -59,7 +59,7 @@ public final class RequestMemory {
     }
     synchronized (budget) {
       // A rejected request returns its body's memory immediately, so that one of several competing requests succeeds.
-      bodyMemory = fits(memory, budget.limit(REQUESTS)) ? bodyMemory + memory : 0;
+      bodyMemory = fits(memory, budget.limit(REQUESTS) * 3 / 4) ? bodyMemory + memory : 0;
       update();
       if (bodyMemory == 0) {
         throw new ApiException(UNAVAILABLE, "too many large requests are in progress; nothing was done, send it again");
@@ -116,7 +116,7 @@ public final class RequestMemory {
     synchronized (budget) {
       boolean isFree = rowBytes + bytes <= ONE_JOB_BYTES || rowIds.contains(rowId);
       long memory = reservation.bytes() + bytes * COPIES;
-      if (!isFree && usedByOthers() + memory > budget.limit(REQUESTS) / 2 && !budget.tryOverdraw(reservation, memory)) {
+      if (!isFree && usedByOthers() + memory > budget.limit(REQUESTS) && !budget.tryOverdraw(reservation, memory)) {
         throw new ApiException(UNAVAILABLE, "the memory limit for large responses is reached; nothing was done, retry or request less data");
       }
       addRow(rowId, bytes);
@@ -125,7 +125,7 @@ public final class RequestMemory {
 
   /** Reserves memory for a response that is one stored record, such as an attestation. */
   public void requireRecord(long bytes) {
-    requireDownload(bytes, budget.limit(REQUESTS), "too many large responses are in progress or stalled; try again");
+    requireDownload(bytes, budget.limit(REQUESTS) * 3 / 4, "too many large responses are in progress or stalled; try again");
   }
 
   /** Reserves memory for a file that is served without a credential. */

@@ -71,7 +71,7 @@ final class RequestQueueTest {
   void shedding_spares_priority_requests() {
     overload();
     queue.add(-1L, true, now());
-    nowMs += 1_000;
+    nowMs += 600;
 
     assertThat(queue.admits(true, now())).isTrue();
     assertThat(queue.removeExpired(now())).isNotEmpty().doesNotContain(-1L);

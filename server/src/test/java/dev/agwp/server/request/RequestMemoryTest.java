@@ -23,7 +23,7 @@ final class RequestMemoryTest {
     budget.reserve(INCOMING).resize(50 * MB);
     assertThat(budget.limit(REQUESTS)).isEqualTo(50 * MB);
 
-    others.resize(45 * MB);
+    others.resize(35 * MB);
     assertThatThrownBy(() -> request().requireRecord(2 * MB)).hasMessageContaining("too many large responses");
     assertThat(budget.limit(INCOMING)).isEqualTo(50 * MB);
   }
@@ -38,8 +38,28 @@ final class RequestMemoryTest {
     others.resize(38 * MB);
     assertThat(request().room(8 * MB)).isEqualTo(64 * 1024);
     assertThatThrownBy(() -> request().requirePublicFile(MB)).hasMessageContaining("too many large downloads");
-    request().requireRecord(14 * MB);
+    request().requireRecord(7 * MB);
     assertThatThrownBy(() -> request().requireRecord(MB)).hasMessageContaining("too many large responses");
+  }
+
+  @Test
+  void batch_responses_of_holders_have_a_reserve_that_downloads_cannot_use() {
+    others.resize(60 * MB);
+    assertThatThrownBy(() -> request().requireRecord(MB)).hasMessageContaining("too many large responses");
+
+    for (int batch = 0; batch < 4; batch++) {
+      request().requireRow("jobs", MB);
+    }
+
+    assertThat(budget.used(REQUESTS)).isEqualTo(80 * MB);
+  }
+
+  @Test
+  void oversized_request_leaves_memory_for_incoming_requests() {
+    others.resize(500 * MB);
+
+    assertThat(budget.limit(TLS)).isEqualTo(20 * MB);
+    assertThat(budget.limit(INCOMING)).isEqualTo(40 * MB);
   }
 
   @Test
