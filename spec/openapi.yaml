@@ -35,7 +35,7 @@ info:
     set them to null. In a request, null is the same as omitting the field.
 
     **Parameters.** Repeating one of an operation's query parameters returns `invalid_argument` (since 1.6.0). Unknown parameters are
-    ignored.
+    ignored. Since 1.9.0, the response header `Agwp-Ignored-Fields` names the ignored parameters and JSON fields of a request.
 
     **Deprecation.** Since 1.6.0. An operation is marked `deprecated` before it is removed. Its responses then carry `Deprecation` (RFC
     9745), `Sunset` (RFC 8594) once a removal date is set, at least 12 months later, and `Link` if a page explains the change. No operation
@@ -77,6 +77,10 @@ tags:
     description: Enqueue, claim, finish and search jobs.
   - name: Queues
     description: Inspect and configure queues.
+  - name: Logs
+    description: The output of each attempt of a job.
+  - name: Workers
+    description: The workers that have recently contacted any replica.
   - name: JobChanges
     description: Bulk operations on jobs.
   - name: Schedules
@@ -218,7 +222,7 @@ paths:
             type: string
             minLength: 1
             maxLength: 2063
-            pattern: '^[A-Za-z0-9._:/@=+-]+(,[A-Za-z0-9._:/@=+-]+){0,15}$'
+            pattern: '^[^,\x22\x5c\x00-\x1f\x7f-\x9f]+(,[^,\x22\x5c\x00-\x1f\x7f-\x9f]+){0,15}$'
           example: commit=9f86d08,nightly
         - name: worker
           in: query
@@ -530,7 +534,8 @@ paths:
       description: |
         Restarts the claim's lease from the moment the call is applied, and stores the job's progress. The holder can still extend an
         expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease
-        expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`.
+        expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`. If the job has a `timeout_seconds`, the
+        lease never extends past the attempt's deadline, and the claim ends there (since 1.9.0).
       x-error-codes:
         unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
         permission_denied: The credential lacks the `work` scope (since 1.4.0).
@@ -639,8 +644,8 @@ paths:
       x-of-holder: true
       summary: Release a claim without using an attempt
       description: |
-        Requeues the job immediately, for example when a worker shuts down. The attempt does not count against `max_attempts`. `attempts`
-        keeps its value, because it never decreases.
+        Requeues the job, for example when a worker shuts down. With `delay_seconds` (since 1.9.0), the call postpones the job. The attempt
+        does not count against `max_attempts`. `attempts` keeps its value, because it never decreases.
       x-error-codes:
         unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
         permission_denied: The credential lacks the `work` scope (since 1.4.0).
@@ -713,6 +718,165 @@ paths:
       responses:
         '200':
           $ref: '#/components/responses/Job'
+        default:
+          $ref: '#/components/responses/Problem'
+
+  /v1/jobs/{job_id}/rerun:
+    post:
+      operationId: rerunJob
+      tags: [Jobs]
+      x-scopes: [operate]
+      x-since: 1.9.0
+      x-repeat: {never: true}
+      summary: Rerun a finished job
+      description: |
+        Enqueues a copy of a finished job and returns the copy, whose `rerun_of` names the original. The original and its attestation never
+        change.
+
+        Jobs that were blocked or cancelled because the original did not pass, directly or indirectly, keep their IDs and are queued again
+        behind the copy. Jobs that a user cancelled stay cancelled.
+      x-error-codes:
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `operate` scope.
+        invalid_argument: The `job_id` in the path is malformed.
+        not_found: No job has this ID.
+        failed_precondition: |
+          The job has not finished. Also returned with `stale_base` if the job validates an integration whose paths have a conflicting
+          change; see retryJob.
+        already_exists: Another unfinished job in this queue has the same `unique_key`.
+      parameters:
+        - $ref: '#/components/parameters/JobId'
+      responses:
+        '201':
+          description: The copy was stored.
+          headers:
+            X-Request-Id:
+              $ref: '#/components/headers/X-Request-Id'
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Job'
+            application/x-protobuf:
+              schema:
+                $ref: '#/components/schemas/Job'
+        default:
+          $ref: '#/components/responses/Problem'
+
+  /v1/jobs/{job_id}/log:
+    post:
+      operationId: appendJobLog
+      tags: [Logs]
+      x-scopes: [work]
+      x-since: 1.9.0
+      x-repeat: {always: true}
+      x-of-holder: true
+      summary: Append to the log of the current attempt
+      description: |
+        Stores bytes in the log of the caller's attempt. The call is fenced like a heartbeat, so a stale worker cannot write into its
+        successor's log. It does not extend the lease.
+
+        `offset` makes the call idempotent: bytes before the current end of the log are ignored. An offset beyond the end leaves a gap, so a
+        worker can skip output that it cannot upload in time. The server keeps 10 MiB per attempt by default. Beyond that it keeps the start
+        and the end, with a gap between them.
+      x-error-codes:
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `work` scope.
+        invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
+        not_found: The job does not exist, or the caller does not currently hold it.
+        failed_precondition: The server or the queue requires a `fencing_token`, and the call has none.
+        payload_too_large: The data exceeds 1 MiB, or the body exceeds 4 MiB.
+      parameters:
+        - $ref: '#/components/parameters/JobId'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/AppendJobLogRequest'
+          application/x-protobuf:
+            schema:
+              $ref: '#/components/schemas/AppendJobLogRequest'
+      responses:
+        '200':
+          description: The bytes are stored.
+          headers:
+            X-Request-Id:
+              $ref: '#/components/headers/X-Request-Id'
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/AppendJobLogResponse'
+            application/x-protobuf:
+              schema:
+                $ref: '#/components/schemas/AppendJobLogResponse'
+        default:
+          $ref: '#/components/responses/Problem'
+    get:
+      operationId: getJobLog
+      tags: [Logs]
+      x-scopes: [read]
+      x-since: 1.9.0
+      x-long-poll: wait_seconds
+      summary: Get the log of an attempt
+      description: |
+        Returns up to 1 MiB of an attempt's log from `offset`, without crossing a gap. To read on, pass the response's `attempt` and
+        `next_offset` until `complete` is true. With `wait_seconds`, the call long-polls until there are more bytes or the attempt has
+        ended. An attempt without output has an empty log.
+
+        With `Accept: text/plain`, the response is the stored bytes from `offset` to the current end, with a line that marks each gap.
+      x-error-codes:
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `read` scope.
+        invalid_argument: The `job_id` in the path or a parameter is malformed or out of range.
+        not_found: No job has this ID, or the job has no such attempt.
+        resource_exhausted: 10,000 calls are already waiting for logs.
+      parameters:
+        - $ref: '#/components/parameters/JobId'
+        - name: attempt
+          in: query
+          description: The attempt's fencing token, 1 to 4294967295. If omitted, the latest attempt is returned.
+          schema:
+            type: integer
+            format: int64
+            minimum: 1
+            maximum: 4294967295
+          example: 1
+        - name: offset
+          in: query
+          description: How many bytes of output to skip, 0 to 9007199254740991. Defaults to 0.
+          x-server-default: 0
+          schema:
+            type: integer
+            format: int64
+            minimum: 0
+            maximum: 9007199254740991
+          example: 4096
+        - name: wait_seconds
+          in: query
+          description: Seconds to wait for more output, 0 to 60. Defaults to 0, which does not wait.
+          x-server-default: 0
+          schema:
+            type: integer
+            format: int32
+            minimum: 0
+            maximum: 60
+          example: 20
+      responses:
+        '200':
+          description: A part of the log.
+          headers:
+            X-Request-Id:
+              $ref: '#/components/headers/X-Request-Id'
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/JobLog'
+            application/x-protobuf:
+              schema:
+                $ref: '#/components/schemas/JobLog'
+            text/plain:
+              schema:
+                type: string
         default:
           $ref: '#/components/responses/Problem'
 
@@ -850,6 +1014,65 @@ paths:
         default:
           $ref: '#/components/responses/Problem'
 
+  /v1/workers:
+    get:
+      operationId: listWorkers
+      tags: [Workers]
+      x-scopes: [read]
+      x-since: 1.9.0
+      summary: List recently seen workers
+      description: |
+        Returns one page of the workers that have contacted any replica in the last 10 minutes or that hold a claim, sorted by holder name.
+        Idle workers are included. A credential restricted to specific queues sees only the workers of those queues.
+      x-error-codes:
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `read` scope or access to the queue.
+        invalid_argument: A parameter is malformed or out of range, or the page token was not issued by this operation.
+      parameters:
+        - name: queue
+          in: query
+          description: |
+            Only workers that claim from this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+          schema:
+            type: string
+            minLength: 1
+            maxLength: 128
+            pattern: '^[A-Za-z0-9._:-]+$'
+          example: validate
+        - name: page_size
+          in: query
+          description: The maximum number of workers per page, 1 to 1000. Defaults to 100.
+          x-server-default: 100
+          schema:
+            type: integer
+            format: int32
+            minimum: 1
+            maximum: 1000
+          example: 50
+        - name: page_token
+          in: query
+          description: The `next_page_token` from the previous page, 1 to 1024 characters. Omit it to get the first page.
+          schema:
+            type: string
+            minLength: 1
+            maxLength: 1024
+          example: d29ya2Vyczpsb2NhbHx3MQ
+      responses:
+        '200':
+          description: A page of workers.
+          headers:
+            X-Request-Id:
+              $ref: '#/components/headers/X-Request-Id'
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ListWorkersResponse'
+            application/x-protobuf:
+              schema:
+                $ref: '#/components/schemas/ListWorkersResponse'
+        default:
+          $ref: '#/components/responses/Problem'
+
   /v1/job-counts:
     get:
       operationId: countJobs
@@ -909,7 +1132,7 @@ paths:
             type: string
             minLength: 1
             maxLength: 2063
-            pattern: '^[A-Za-z0-9._:/@=+-]+(,[A-Za-z0-9._:/@=+-]+){0,15}$'
+            pattern: '^[^,\x22\x5c\x00-\x1f\x7f-\x9f]+(,[^,\x22\x5c\x00-\x1f\x7f-\x9f]+){0,15}$'
           example: commit=9f86d08,nightly
         - name: worker
           in: query
@@ -1156,6 +1379,50 @@ paths:
       responses:
         '200':
           $ref: '#/components/responses/Schedule'
+        default:
+          $ref: '#/components/responses/Problem'
+
+  /v1/schedules/{schedule}/run:
+    post:
+      operationId: runSchedule
+      tags: [Schedules]
+      x-scopes: [enqueue]
+      x-since: 1.9.0
+      x-repeat: {never: true}
+      summary: Run a schedule now
+      description: Enqueues the schedule's job immediately, even if the schedule is paused. The next scheduled time does not change.
+      x-error-codes:
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `enqueue` scope.
+        invalid_argument: The `schedule` in the path is malformed.
+        not_found: The schedule does not exist, or the credential has no access to its queue.
+      parameters:
+        - $ref: '#/components/parameters/ScheduleName'
+      responses:
+        '200':
+          description: The existing unfinished job with the template's `unique_key`.
+          headers:
+            X-Request-Id:
+              $ref: '#/components/headers/X-Request-Id'
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Job'
+            application/x-protobuf:
+              schema:
+                $ref: '#/components/schemas/Job'
+        '201':
+          description: The job was stored.
+          headers:
+            X-Request-Id:
+              $ref: '#/components/headers/X-Request-Id'
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Job'
+            application/x-protobuf:
+              schema:
+                $ref: '#/components/schemas/Job'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -2296,6 +2563,29 @@ components:
           description: The maximum percentage by which the retry delay after a failure is randomly shortened. Absent if the queue's setting applies.
           x-protobuf-index: 38
           x-since: 1.7.0
+        timeout_seconds:
+          type: integer
+          format: int32
+          description: |
+            How many seconds each attempt may run. After a claim this is the value for that attempt, which may be the queue's default. The
+            lease never extends past `claimed_at` plus this duration. Absent if the job has no timeout.
+          x-protobuf-data-type: uint32
+          x-protobuf-index: 39
+          x-since: 1.9.0
+        rerun_of:
+          type: string
+          description: The `job_id` of the job that rerunJob copied. Present only on such copies.
+          x-protobuf-index: 40
+          x-since: 1.9.0
+        attempts_used:
+          type: integer
+          format: int64
+          description: |
+            How many attempts count against `max_attempts`. Unlike `attempts`, this excludes released claims and does not advance after a
+            restore.
+          x-protobuf-data-type: uint32
+          x-protobuf-index: 41
+          x-since: 1.9.0
       example:
         job_id: 019aeb3c-5a40-7c3e-9f0b-2f6b8f1d3c55
         queue: validate
@@ -2322,7 +2612,8 @@ components:
           description: |
             A machine-readable reason: the value that the worker sent to failJob (`failed` by default), or `lease_expired` if the lease of
             the last allowed attempt expired. Since 1.7.0 it can also be `no_claims_left` if the job reached the highest possible fencing
-            token, or `dependency_failed` if a dependency in `after` did not pass.
+            token, or `dependency_failed` if a dependency in `after` did not pass. Since 1.9.0 it is `timeout` if the attempt exceeded
+            `timeout_seconds`.
           x-protobuf-index: 1
         message:
           type: string
@@ -2423,13 +2714,13 @@ components:
           type: array
           maxItems: 16
           description: |
-            Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters of
-            `A-Z a-z 0-9 . _ : / @ = + -`.
+            Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters, without commas,
+            double quotes, backslashes and control characters. Before 1.9.0, only `A-Z a-z 0-9 . _ : / @ = + -` were accepted.
           items:
             type: string
             minLength: 1
             maxLength: 128
-            pattern: '^[A-Za-z0-9._:/@=+-]+$'
+            pattern: '^[^,\x22\x5c\x00-\x1f\x7f-\x9f]+$'
           x-protobuf-index: 10
           x-since: 1.7.0
         retry_delay_seconds:
@@ -2475,16 +2766,16 @@ components:
           x-since: 1.7.0
         after:
           type: array
-          maxItems: 100
+          maxItems: 10000
           items:
             type: string
             minLength: 1
             maxLength: 128
             pattern: '^[A-Za-z0-9._:-]+$'
           description: |
-            Up to 100 dependencies. The job stays `queued` and cannot be claimed until all of them have succeeded with the outcome `passed`.
-            Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters of
-            `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.
+            Up to 10000 dependencies (100 before 1.9.0). The job stays `queued` and cannot be claimed until all of them have succeeded with
+            the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters
+            of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.
 
             A server before 1.7.0 ignores this field, makes the job claimable immediately and returns it without `after`.
           x-protobuf-index: 15
@@ -2510,6 +2801,18 @@ components:
             of jobs that failed together; 0 disables it. If omitted, the queue's setting applies.
           x-protobuf-index: 17
           x-since: 1.7.0
+        timeout_seconds:
+          type: integer
+          format: int32
+          minimum: 1
+          maximum: 2592000
+          description: |
+            How many seconds each attempt may run, 1 to 2592000, counted from its claim. The lease never extends past that deadline. The
+            attempt then ends with the reason `timeout`, and the job is retried as after a failure. If omitted, the queue's setting applies,
+            and without that setting there is no timeout.
+          x-protobuf-data-type: uint32
+          x-protobuf-index: 18
+          x-since: 1.9.0
       example:
         queue: validate
         payload: {path: spec/openapi.yaml}
@@ -2953,9 +3256,217 @@ components:
           x-protobuf-data-type: uint64
           x-protobuf-index: 2
           x-since: 1.1.0
+        delay_seconds:
+          type: integer
+          format: int32
+          minimum: 0
+          maximum: 2592000
+          x-server-default: 0
+          description: Seconds until the job can be claimed again, 0 to 2592000. Defaults to 0, which keeps the job's place in the queue.
+          x-protobuf-data-type: uint32
+          x-protobuf-index: 3
+          x-since: 1.9.0
       example:
         worker: w1
         fencing_token: 1
+
+    AppendJobLogRequest:
+      type: object
+      description: Output from the job's holder.
+      required: [worker, offset, data]
+      properties:
+        worker:
+          type: string
+          minLength: 1
+          maxLength: 128
+          pattern: '^[A-Za-z0-9._:/@-]+$'
+          description: |
+            The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+          x-protobuf-index: 1
+          x-since: 1.9.0
+        fencing_token:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 4294967295
+          description: |
+            The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current,
+            the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call
+            returns `failed_precondition` if tokens are required. A decimal string is also accepted.
+          x-protobuf-data-type: uint64
+          x-protobuf-index: 2
+          x-since: 1.9.0
+        offset:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 1125899906842624
+          description: How many bytes of this attempt's output precede `data`, 0 to 1125899906842624.
+          x-protobuf-data-type: uint64
+          x-protobuf-index: 3
+          x-since: 1.9.0
+        data:
+          type: string
+          format: byte
+          description: The output, 1 byte to 1 MiB. Base64-encoded in JSON.
+          x-protobuf-index: 4
+          x-since: 1.9.0
+      example:
+        worker: w1
+        fencing_token: 1
+        offset: 0
+        data: bWFrZSB0ZXN0Cg==
+
+    AppendJobLogResponse:
+      type: object
+      additionalProperties: true
+      description: The log after an append.
+      required: [size]
+      properties:
+        size:
+          type: integer
+          format: int64
+          description: How many bytes the log has, including gaps. This is the next `offset`.
+          x-protobuf-data-type: uint64
+          x-protobuf-index: 1
+          x-since: 1.9.0
+      example:
+        size: 10
+
+    JobLog:
+      type: object
+      additionalProperties: true
+      description: A part of one attempt's log.
+      required: [job_id, attempt, offset, next_offset, size, complete]
+      properties:
+        job_id:
+          type: string
+          description: The ID of the job.
+          x-protobuf-index: 1
+          x-since: 1.9.0
+        attempt:
+          type: integer
+          format: int64
+          description: The attempt's fencing token, 0 to 4294967295. The value is 0 if the job has not been claimed yet.
+          x-protobuf-data-type: uint32
+          x-protobuf-index: 2
+          x-since: 1.9.0
+        offset:
+          type: integer
+          format: int64
+          description: How many bytes of output precede `data`. If this exceeds the requested offset, the bytes in between were not kept.
+          x-protobuf-data-type: uint64
+          x-protobuf-index: 3
+          x-since: 1.9.0
+        data:
+          type: string
+          format: byte
+          description: The output, which need not be valid UTF-8. Base64-encoded in JSON. Absent if there is none at this offset.
+          x-protobuf-index: 4
+          x-since: 1.9.0
+        next_offset:
+          type: integer
+          format: int64
+          description: How many bytes of output end with `data`. Pass this value as `offset` to read on.
+          x-protobuf-data-type: uint64
+          x-protobuf-index: 5
+          x-since: 1.9.0
+        size:
+          type: integer
+          format: int64
+          description: How many bytes the log has so far, including gaps.
+          x-protobuf-data-type: uint64
+          x-protobuf-index: 6
+          x-since: 1.9.0
+        complete:
+          type: boolean
+          description: True if the attempt has ended and no bytes follow `data`. Also true for a job that finished without being claimed.
+          x-protobuf-index: 7
+          x-since: 1.9.0
+        error:
+          allOf:
+            - $ref: '#/components/schemas/JobError'
+          description: The error that ended this attempt. Absent if the attempt is running, completed the job, or was released or cancelled.
+          x-protobuf-index: 8
+          x-since: 1.9.0
+      example:
+        job_id: 019aeb3c-5a40-7c3e-9f0b-2f6b8f1d3c55
+        attempt: 1
+        offset: 0
+        data: bWFrZSB0ZXN0Cg==
+        next_offset: 10
+        size: 10
+        complete: false
+
+    WorkerInfo:
+      type: object
+      additionalProperties: true
+      description: A worker that has recently contacted the server or that holds a claim.
+      required: [principal, worker, queues, last_seen_at, claims]
+      properties:
+        principal:
+          type: string
+          description: The principal of the worker's credential.
+          x-protobuf-index: 1
+          x-since: 1.9.0
+        worker:
+          type: string
+          description: The worker label.
+          x-protobuf-index: 2
+          x-since: 1.9.0
+        queues:
+          type: array
+          items:
+            type: string
+          description: The queues that the worker claims from, sorted by name.
+          x-protobuf-index: 3
+          x-since: 1.9.0
+        last_seen_at:
+          type: string
+          format: date-time
+          description: When the worker last contacted a replica. A waiting claim counts as contact. The value can be about 10 seconds old.
+          x-protobuf-index: 4
+          x-since: 1.9.0
+        claims:
+          type: integer
+          format: int64
+          description: How many jobs the worker currently holds.
+          x-protobuf-data-type: uint64
+          x-protobuf-index: 5
+          x-since: 1.9.0
+      example:
+        principal: local
+        worker: w1
+        queues: [validate]
+        last_seen_at: '2026-12-01T10:00:30.000Z'
+        claims: 1
+
+    ListWorkersResponse:
+      type: object
+      additionalProperties: true
+      x-page: {items: workers, of: WorkerInfo, next: next_page_token, parameter: page_token}
+      description: A page of workers.
+      required: [workers]
+      properties:
+        workers:
+          type: array
+          items:
+            $ref: '#/components/schemas/WorkerInfo'
+          description: The workers on this page, sorted by holder name.
+          x-protobuf-index: 1
+          x-since: 1.9.0
+        next_page_token:
+          type: string
+          description: Pass this value as `page_token` to get the next page. Absent on the last page.
+          x-protobuf-index: 2
+          x-since: 1.9.0
+      example:
+        workers:
+          - principal: local
+            worker: w1
+            queues: [validate]
+            last_seen_at: '2026-12-01T10:00:30.000Z'
+            claims: 1
 
     ClaimNext:
       type: object
@@ -3335,6 +3846,20 @@ components:
           description: The maximum percentage by which the retry delay after a failure is randomly shortened. If absent, the value is 50.
           x-protobuf-index: 22
           x-since: 1.7.0
+        timeout_seconds:
+          type: integer
+          format: int32
+          description: How many seconds each attempt may run, for jobs without their own timeout. Absent if not set.
+          x-protobuf-data-type: uint32
+          x-protobuf-index: 23
+          x-since: 1.9.0
+        keep_key_after_cancel:
+          type: boolean
+          description: |
+            True if a job that is cancelled while claimed keeps its `concurrency_key` until its worker stops; see UpdateQueueRequest. Absent
+            if false.
+          x-protobuf-index: 24
+          x-since: 1.9.0
       example:
         queue: validate
         paused: false
@@ -3492,6 +4017,20 @@ components:
           description: How many jobs were cancelled.
           x-protobuf-data-type: uint64
           x-protobuf-index: 5
+        passed:
+          type: integer
+          format: int64
+          description: How many of the `succeeded` jobs have the outcome `passed`.
+          x-protobuf-data-type: uint64
+          x-protobuf-index: 6
+          x-since: 1.9.0
+        failed:
+          type: integer
+          format: int64
+          description: How many of the `succeeded` jobs have the outcome `failed`.
+          x-protobuf-data-type: uint64
+          x-protobuf-index: 7
+          x-since: 1.9.0
       example: {queued: 12, claimed: 3, succeeded: 420, dead: 1, cancelled: 0}
 
     ListQueuesResponse:
@@ -3693,6 +4232,25 @@ components:
             of jobs that failed together; 0 disables it. Initially 50. Unchanged if omitted.
           x-protobuf-index: 17
           x-since: 1.7.0
+        timeout_seconds:
+          type: integer
+          format: int32
+          minimum: 0
+          maximum: 2592000
+          description: |
+            How many seconds each attempt may run, 1 to 2592000, for jobs without their own timeout. The value applies to attempts that are
+            claimed from now on. 0 removes the timeout. Unchanged if omitted.
+          x-protobuf-data-type: uint32
+          x-protobuf-index: 18
+          x-since: 1.9.0
+        keep_key_after_cancel:
+          type: boolean
+          description: |
+            If true, a job that is cancelled while claimed keeps its `concurrency_key` until its lease expires or its worker stops, so that
+            the next job with that key does not overlap it. A worker reports that it has stopped with completeJob, failJob or releaseJob,
+            although the call is rejected. False for a new queue. Unchanged if omitted.
+          x-protobuf-index: 19
+          x-since: 1.9.0
       example:
         paused: true
 
@@ -3798,12 +4356,12 @@ components:
         labels:
           type: array
           maxItems: 16
-          description: 'Only jobs with all of these labels, 16 at most, each 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ = + -`.'
+          description: Only jobs with all of these labels, 16 at most, each 1 to 128 characters. See EnqueueJobRequest for the label format.
           items:
             type: string
             minLength: 1
             maxLength: 128
-            pattern: '^[A-Za-z0-9._:/@=+-]+$'
+            pattern: '^[^,\x22\x5c\x00-\x1f\x7f-\x9f]+$'
           x-protobuf-index: 3
           x-since: 1.7.0
         worker:
@@ -4265,6 +4823,13 @@ components:
           description: The maximum percentage by which the retry delay after a failure is randomly shortened. Absent if the queue's setting applies.
           x-protobuf-index: 12
           x-since: 1.7.0
+        timeout_seconds:
+          type: integer
+          format: int32
+          description: How many seconds each attempt may run. Absent if the queue's setting applies.
+          x-protobuf-data-type: uint32
+          x-protobuf-index: 13
+          x-since: 1.9.0
       example:
         queue: validate
         payload: {path: spec/openapi.yaml}

@@ -10,7 +10,7 @@ type ChangeJobsRequest struct {
 	Change JobChangeKind `json:"change"`
 	// Only jobs in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
 	Queue *string `json:"queue,omitempty"`
-	// Only jobs with all of these labels, 16 at most, each 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ = + -`.
+	// Only jobs with all of these labels, 16 at most, each 1 to 128 characters. See EnqueueJobRequest for the label format.
 	Labels []string `json:"labels,omitempty"`
 	// Only jobs whose `claimed_by` has this worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Jobs that have since been requeued or cancelled do not match.
 	Worker *string `json:"worker,omitempty"`

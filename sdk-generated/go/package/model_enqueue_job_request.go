@@ -24,7 +24,7 @@ type EnqueueJobRequest struct {
 	ConcurrencyKey *string `json:"concurrency_key,omitempty"`
 	// The job's trace, in W3C Trace Context `traceparent` format. If omitted, the request header of that name is used. If the header is also missing, a server that exports traces uses its own trace of the request.
 	Traceparent *string `json:"traceparent,omitempty"`
-	// Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ = + -`.
+	// Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters, without commas, double quotes, backslashes and control characters. Before 1.9.0, only `A-Z a-z 0-9 . _ : / @ = + -` were accepted.
 	Labels []string `json:"labels,omitempty"`
 	// The delay in seconds before the second attempt, 1 to 86400. The delay doubles with each further attempt. If omitted, the queue's setting applies (see UpdateQueueRequest).
 	RetryDelaySeconds *int32 `json:"retry_delay_seconds,omitempty"`
@@ -34,12 +34,14 @@ type EnqueueJobRequest struct {
 	NonRetryableReasons *string `json:"non_retryable_reasons,omitempty"`
 	// The name by which other jobs in the same enqueueJobs call refer to this job in `after`, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Must be unique within the call.
 	Name *string `json:"name,omitempty"`
-	// Up to 100 dependencies. The job stays `queued` and cannot be claimed until all of them have succeeded with the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.  A server before 1.7.0 ignores this field, makes the job claimable immediately and returns it without `after`.
+	// Up to 10000 dependencies (100 before 1.9.0). The job stays `queued` and cannot be claimed until all of them have succeeded with the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.  A server before 1.7.0 ignores this field, makes the job claimable immediately and returns it without `after`.
 	After []string `json:"after,omitempty"`
 	// The action when a dependency in `after` finishes without passing. `cancel` marks this job `cancelled`, with the reason `dependency_failed` in `last_error`. `keep` leaves it waiting, so that the dependency can be retried. `run` makes it claimable once all dependencies have finished. Defaults to cancel.
 	OnDependencyFailure *DependencyFailure `json:"on_dependency_failure,omitempty"`
 	// The maximum percentage by which the retry delay after a failure is randomly shortened, 0 to 100. Jitter spreads out the retries of jobs that failed together; 0 disables it. If omitted, the queue's setting applies.
 	RetryJitterPercent *int32 `json:"retry_jitter_percent,omitempty"`
+	// How many seconds each attempt may run, 1 to 2592000, counted from its claim. The lease never extends past that deadline. The attempt then ends with the reason `timeout`, and the job is retried as after a failure. If omitted, the queue's setting applies, and without that setting there is no timeout.
+	TimeoutSeconds *int32 `json:"timeout_seconds,omitempty"`
 }
 
 // MarshalJSON omits unset fields, but keeps an explicitly empty object.
@@ -65,6 +67,7 @@ func (m EnqueueJobRequest) plain() any {
 		After                []any              `json:"after,omitempty"`
 		OnDependencyFailure  *DependencyFailure `json:"on_dependency_failure,omitempty"`
 		RetryJitterPercent   *int32             `json:"retry_jitter_percent,omitempty"`
+		TimeoutSeconds       *int32             `json:"timeout_seconds,omitempty"`
 		Payload              *Object            `json:"payload,omitempty"`
 	}{
 		Queue:                m.Queue,
@@ -84,6 +87,7 @@ func (m EnqueueJobRequest) plain() any {
 		After:                eachPlain(m.After),
 		OnDependencyFailure:  m.OnDependencyFailure,
 		RetryJitterPercent:   m.RetryJitterPercent,
+		TimeoutSeconds:       m.TimeoutSeconds,
 	}
 }
 

@@ -82,6 +82,12 @@ type Job struct {
 	OnDependencyFailure *string `json:"on_dependency_failure,omitempty"`
 	// The maximum percentage by which the retry delay after a failure is randomly shortened. Absent if the queue's setting applies.
 	RetryJitterPercent *int32 `json:"retry_jitter_percent,omitempty"`
+	// How many seconds each attempt may run. After a claim this is the value for that attempt, which may be the queue's default. The lease never extends past `claimed_at` plus this duration. Absent if the job has no timeout.
+	TimeoutSeconds *int32 `json:"timeout_seconds,omitempty"`
+	// The `job_id` of the job that rerunJob copied. Present only on such copies.
+	RerunOf *string `json:"rerun_of,omitempty"`
+	// How many attempts count against `max_attempts`. Unlike `attempts`, this excludes released claims and does not advance after a restore.
+	AttemptsUsed *uint64 `json:"attempts_used,omitempty"`
 }
 
 // MarshalJSON omits unset fields, but keeps an explicitly empty object.
@@ -127,6 +133,9 @@ func (m Job) plain() any {
 		After                []any      `json:"after,omitempty"`
 		OnDependencyFailure  *string    `json:"on_dependency_failure,omitempty"`
 		RetryJitterPercent   *int32     `json:"retry_jitter_percent,omitempty"`
+		TimeoutSeconds       *int32     `json:"timeout_seconds,omitempty"`
+		RerunOf              *string    `json:"rerun_of,omitempty"`
+		AttemptsUsed         *uint64    `json:"attempts_used,omitempty"`
 		Payload              *Object    `json:"payload,omitempty"`
 		Result               *Object    `json:"result,omitempty"`
 	}{
@@ -168,6 +177,9 @@ func (m Job) plain() any {
 		After:                eachPlain(m.After),
 		OnDependencyFailure:  m.OnDependencyFailure,
 		RetryJitterPercent:   m.RetryJitterPercent,
+		TimeoutSeconds:       m.TimeoutSeconds,
+		RerunOf:              m.RerunOf,
+		AttemptsUsed:         m.AttemptsUsed,
 	}
 }
 

@@ -48,6 +48,10 @@ type Queue struct {
 	DeadLetterQueue *string `json:"dead_letter_queue,omitempty"`
 	// The maximum percentage by which the retry delay after a failure is randomly shortened. If absent, the value is 50.
 	RetryJitterPercent *int32 `json:"retry_jitter_percent,omitempty"`
+	// How many seconds each attempt may run, for jobs without their own timeout. Absent if not set.
+	TimeoutSeconds *int32 `json:"timeout_seconds,omitempty"`
+	// True if a job that is cancelled while claimed keeps its `concurrency_key` until its worker stops; see UpdateQueueRequest. Absent if false.
+	KeepKeyAfterCancel *bool `json:"keep_key_after_cancel,omitempty"`
 }
 
 // MarshalJSON omits unset fields, but keeps an explicitly empty object.
@@ -79,6 +83,8 @@ func (m Queue) plain() any {
 		MaxAttempts               *uint64    `json:"max_attempts,omitempty"`
 		DeadLetterQueue           *string    `json:"dead_letter_queue,omitempty"`
 		RetryJitterPercent        *int32     `json:"retry_jitter_percent,omitempty"`
+		TimeoutSeconds            *int32     `json:"timeout_seconds,omitempty"`
+		KeepKeyAfterCancel        *bool      `json:"keep_key_after_cancel,omitempty"`
 	}{
 		Queue:                     m.Queue,
 		Paused:                    m.Paused,
@@ -102,6 +108,8 @@ func (m Queue) plain() any {
 		MaxAttempts:               m.MaxAttempts,
 		DeadLetterQueue:           m.DeadLetterQueue,
 		RetryJitterPercent:        m.RetryJitterPercent,
+		TimeoutSeconds:            m.TimeoutSeconds,
+		KeepKeyAfterCancel:        m.KeepKeyAfterCancel,
 	}
 }
 

@@ -14,6 +14,10 @@ type QueueDepth struct {
 	Dead uint64 `json:"dead"`
 	// How many jobs were cancelled.
 	Cancelled uint64 `json:"cancelled"`
+	// How many of the `succeeded` jobs have the outcome `passed`.
+	Passed *uint64 `json:"passed,omitempty"`
+	// How many of the `succeeded` jobs have the outcome `failed`.
+	Failed *uint64 `json:"failed,omitempty"`
 }
 
 // MarshalJSON omits unset fields, but keeps an explicitly empty object.
@@ -23,17 +27,21 @@ func (m QueueDepth) MarshalJSON() ([]byte, error) {
 
 func (m QueueDepth) plain() any {
 	return struct {
-		Queued    uint64 `json:"queued"`
-		Claimed   uint64 `json:"claimed"`
-		Succeeded uint64 `json:"succeeded"`
-		Dead      uint64 `json:"dead"`
-		Cancelled uint64 `json:"cancelled"`
+		Queued    uint64  `json:"queued"`
+		Claimed   uint64  `json:"claimed"`
+		Succeeded uint64  `json:"succeeded"`
+		Dead      uint64  `json:"dead"`
+		Cancelled uint64  `json:"cancelled"`
+		Passed    *uint64 `json:"passed,omitempty"`
+		Failed    *uint64 `json:"failed,omitempty"`
 	}{
 		Queued:    m.Queued,
 		Claimed:   m.Claimed,
 		Succeeded: m.Succeeded,
 		Dead:      m.Dead,
 		Cancelled: m.Cancelled,
+		Passed:    m.Passed,
+		Failed:    m.Failed,
 	}
 }
 

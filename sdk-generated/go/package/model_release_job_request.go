@@ -8,6 +8,8 @@ type ReleaseJobRequest struct {
 	Worker string `json:"worker"`
 	// The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
 	FencingToken *uint64 `json:"fencing_token,omitempty"`
+	// Seconds until the job can be claimed again, 0 to 2592000. Defaults to 0, which keeps the job's place in the queue.
+	DelaySeconds *int32 `json:"delay_seconds,omitempty"`
 }
 
 // MarshalJSON omits unset fields, but keeps an explicitly empty object.
@@ -19,9 +21,11 @@ func (m ReleaseJobRequest) plain() any {
 	return struct {
 		Worker       string  `json:"worker"`
 		FencingToken *uint64 `json:"fencing_token,omitempty"`
+		DelaySeconds *int32  `json:"delay_seconds,omitempty"`
 	}{
 		Worker:       m.Worker,
 		FencingToken: m.FencingToken,
+		DelaySeconds: m.DelaySeconds,
 	}
 }
 

@@ -28,6 +28,8 @@ type ScheduledJob struct {
 	NonRetryableReasons *string `json:"non_retryable_reasons,omitempty"`
 	// The maximum percentage by which the retry delay after a failure is randomly shortened. Absent if the queue's setting applies.
 	RetryJitterPercent *int32 `json:"retry_jitter_percent,omitempty"`
+	// How many seconds each attempt may run. Absent if the queue's setting applies.
+	TimeoutSeconds *int32 `json:"timeout_seconds,omitempty"`
 }
 
 // MarshalJSON omits unset fields, but keeps an explicitly empty object.
@@ -48,6 +50,7 @@ func (m ScheduledJob) plain() any {
 		RetryDelayMaxSeconds *int32  `json:"retry_delay_max_seconds,omitempty"`
 		NonRetryableReasons  *string `json:"non_retryable_reasons,omitempty"`
 		RetryJitterPercent   *int32  `json:"retry_jitter_percent,omitempty"`
+		TimeoutSeconds       *int32  `json:"timeout_seconds,omitempty"`
 		Payload              *Object `json:"payload,omitempty"`
 	}{
 		Queue:                m.Queue,
@@ -62,6 +65,7 @@ func (m ScheduledJob) plain() any {
 		RetryDelayMaxSeconds: m.RetryDelayMaxSeconds,
 		NonRetryableReasons:  m.NonRetryableReasons,
 		RetryJitterPercent:   m.RetryJitterPercent,
+		TimeoutSeconds:       m.TimeoutSeconds,
 	}
 }
 

@@ -667,7 +667,8 @@ HeartbeatJob: Extend the lease of a claim.
 
 Restarts the claim's lease from the moment the call is applied, and stores the job's progress. The holder can still extend an
 expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease
-expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`.
+expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`. If the job has a `timeout_seconds`, the
+lease never extends past the attempt's deadline, and the claim ends there (since 1.9.0).
 
 jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
@@ -782,8 +783,8 @@ func (c *Client) ListJobsAll(ctx context.Context, query ListJobsQuery) iter.Seq2
 /*
 ReleaseJob: Release a claim without using an attempt.
 
-Requeues the job immediately, for example when a worker shuts down. The attempt does not count against `max_attempts`. `attempts`
-keeps its value, because it never decreases.
+Requeues the job, for example when a worker shuts down. With `delay_seconds` (since 1.9.0), the call postpones the job. The attempt
+does not count against `max_attempts`. `attempts` keeps its value, because it never decreases.
 
 jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
@@ -803,6 +804,42 @@ func (c *Client) ReleaseJob(ctx context.Context, jobId string, request ReleaseJo
 		path:     pathOf("/v1/jobs/{job_id}/release", jobId),
 		body:     request.toSend(),
 		ofHolder: true,
+	})
+}
+
+/*
+RerunJob: Rerun a finished job.
+
+Enqueues a copy of a finished job and returns the copy, whose `rerun_of` names the original. The original and its attestation never
+change.
+
+Jobs that were blocked or cancelled because the original did not pass, directly or indirectly, keep their IDs and are queued again
+behind the copy. Jobs that a user cancelled stay cancelled.
+
+jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+
+If the response is lost, the request is not retried; read the current state to see whether it took effect.
+Requires server 1.9.0 or later.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+
+  - permission_denied: The credential lacks the `operate` scope.
+
+  - invalid_argument: The `job_id` in the path is malformed.
+
+  - not_found: No job has this ID.
+
+  - failed_precondition: The job has not finished. Also returned with `stale_base` if the job validates an integration whose paths have a conflicting
+    change; see retryJob.
+
+  - already_exists: Another unfinished job in this queue has the same `unique_key`.
+*/
+func (c *Client) RerunJob(ctx context.Context, jobId string) (*Job, error) {
+	return call[Job](ctx, c.transport, operation{
+		method: http.MethodPost,
+		path:   pathOf("/v1/jobs/{job_id}/rerun", jobId),
 	})
 }
 
@@ -976,6 +1013,84 @@ func (c *Client) RenewLease(ctx context.Context, leaseId string, request RenewLe
 		path:         pathOf("/v1/leases/{lease_id}/renew", leaseId),
 		body:         request.toSend(),
 		repeatAlways: true,
+	})
+}
+
+/*
+AppendJobLog: Append to the log of the current attempt.
+
+Stores bytes in the log of the caller's attempt. The call is fenced like a heartbeat, so a stale worker cannot write into its
+successor's log. It does not extend the lease.
+
+`offset` makes the call idempotent: bytes before the current end of the log are ignored. An offset beyond the end leaves a gap, so a
+worker can skip output that it cannot upload in time. The server keeps 10 MiB per attempt by default. Beyond that it keeps the start
+and the end, with a gap between them.
+
+jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+
+If the response is lost, the request is retried automatically.
+Requires server 1.9.0 or later.
+A [LostClaimError] means that the caller does not hold the job.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `work` scope.
+  - invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
+  - not_found: The job does not exist, or the caller does not currently hold it.
+  - failed_precondition: The server or the queue requires a `fencing_token`, and the call has none.
+  - payload_too_large: The data exceeds 1 MiB, or the body exceeds 4 MiB.
+*/
+func (c *Client) AppendJobLog(ctx context.Context, jobId string, request AppendJobLogRequest) (*AppendJobLogResponse, error) {
+	return call[AppendJobLogResponse](ctx, c.transport, operation{
+		method:       http.MethodPost,
+		path:         pathOf("/v1/jobs/{job_id}/log", jobId),
+		body:         request.toSend(),
+		repeatAlways: true,
+		ofHolder:     true,
+	})
+}
+
+// GetJobLogQuery holds the parameters of GetJobLog; nil fields are not sent.
+type GetJobLogQuery struct {
+	// The attempt's fencing token, 1 to 4294967295. If omitted, the latest attempt is returned.
+	Attempt *uint64 `json:"attempt,omitempty"`
+	// How many bytes of output to skip, 0 to 9007199254740991. Defaults to 0.
+	Offset *uint64 `json:"offset,omitempty"`
+	// Seconds to wait for more output, 0 to 60. Defaults to 0, which does not wait.
+	WaitSeconds *int32 `json:"wait_seconds,omitempty"`
+}
+
+/*
+GetJobLog: Get the log of an attempt.
+
+Returns up to 1 MiB of an attempt's log from `offset`, without crossing a gap. To read on, pass the response's `attempt` and
+`next_offset` until `complete` is true. With `wait_seconds`, the call long-polls until there are more bytes or the attempt has
+ended. An attempt without output has an empty log.
+
+With `Accept: text/plain`, the response is the stored bytes from `offset` to the current end, with a line that marks each gap.
+
+jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+
+Requires server 1.9.0 or later.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `read` scope.
+  - invalid_argument: The `job_id` in the path or a parameter is malformed or out of range.
+  - not_found: No job has this ID, or the job has no such attempt.
+  - resource_exhausted: 10,000 calls are already waiting for logs.
+*/
+func (c *Client) GetJobLog(ctx context.Context, jobId string) (*JobLog, error) {
+	return c.GetJobLogWith(ctx, jobId, GetJobLogQuery{})
+}
+
+// GetJobLogWith is [Client.GetJobLog] with query parameters.
+func (c *Client) GetJobLogWith(ctx context.Context, jobId string, query GetJobLogQuery) (*JobLog, error) {
+	return call[JobLog](ctx, c.transport, operation{
+		method:      http.MethodGet,
+		path:        pathOf("/v1/jobs/{job_id}/log", jobId),
+		query:       query,
+		waitSeconds: query.WaitSeconds,
 	})
 }
 
@@ -1156,6 +1271,29 @@ func (c *Client) RemoveSchedule(ctx context.Context, schedule string) (*Schedule
 }
 
 /*
+RunSchedule: Run a schedule now.
+
+Enqueues the schedule's job immediately, even if the schedule is paused. The next scheduled time does not change.
+
+schedule: The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+
+If the response is lost, the request is not retried; read the current state to see whether it took effect.
+Requires server 1.9.0 or later.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `enqueue` scope.
+  - invalid_argument: The `schedule` in the path is malformed.
+  - not_found: The schedule does not exist, or the credential has no access to its queue.
+*/
+func (c *Client) RunSchedule(ctx context.Context, schedule string) (*Job, error) {
+	return call[Job](ctx, c.transport, operation{
+		method: http.MethodPost,
+		path:   pathOf("/v1/schedules/{schedule}/run", schedule),
+	})
+}
+
+/*
 UpdateSchedule: Create or update a cron schedule.
 
 Creates a schedule, or updates the specified fields of an existing one. At each time that matches `cron`, one job is enqueued from
@@ -1297,4 +1435,47 @@ func (c *Client) UpdateWebhook(ctx context.Context, webhook string, request Upda
 		body:         request.toSend(),
 		repeatAlways: true,
 	})
+}
+
+// ListWorkersQuery holds the parameters of ListWorkers; nil fields are not sent.
+type ListWorkersQuery struct {
+	// Only workers that claim from this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+	Queue *string `json:"queue,omitempty"`
+	// The maximum number of workers per page, 1 to 1000. Defaults to 100.
+	PageSize *int32 `json:"page_size,omitempty"`
+	// The `next_page_token` from the previous page, 1 to 1024 characters. Omit it to get the first page.
+	PageToken *string `json:"page_token,omitempty"`
+}
+
+/*
+ListWorkers: List recently seen workers.
+
+Returns one page of the workers that have contacted any replica in the last 10 minutes or that hold a claim, sorted by holder name.
+Idle workers are included. A credential restricted to specific queues sees only the workers of those queues.
+
+Requires server 1.9.0 or later.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `read` scope or access to the queue.
+  - invalid_argument: A parameter is malformed or out of range, or the page token was not issued by this operation.
+*/
+func (c *Client) ListWorkers(ctx context.Context, query ListWorkersQuery) (*ListWorkersResponse, error) {
+	return call[ListWorkersResponse](ctx, c.transport, operation{
+		method: http.MethodGet,
+		path:   pathOf("/v1/workers"),
+		query:  query,
+	})
+}
+
+// ListWorkersAll iterates over all items of [Client.ListWorkers], fetching pages on demand.
+// Iteration stops after an error.
+func (c *Client) ListWorkersAll(ctx context.Context, query ListWorkersQuery) iter.Seq2[WorkerInfo, error] {
+	page := paging{next: "next_page_token", parameter: "page_token"}
+	items := func(answer *ListWorkersResponse) []WorkerInfo { return answer.Workers }
+	return all(ctx, c.transport, operation{
+		method: http.MethodGet,
+		path:   pathOf("/v1/workers"),
+		query:  query,
+	}, page, items)
 }

@@ -134,6 +134,10 @@ pub(crate) async fn call(client: &Client, order: &Order) -> Told {
             let call = client.release_job(order.in_path(1), order.request()?);
             json(&call.await?)
         }
+        "rerunJob" => {
+            let call = client.rerun_job(order.in_path(1));
+            json(&call.await?)
+        }
         "retryJob" => {
             let call = client.retry_job(order.in_path(1));
             json(&call.await?)
@@ -154,6 +158,17 @@ pub(crate) async fn call(client: &Client, order: &Order) -> Told {
         }
         "renewLease" => {
             let call = client.renew_lease(order.in_path(1), order.request()?);
+            json(&call.await?)
+        }
+        "appendJobLog" => {
+            let call = client.append_job_log(order.in_path(1), order.request()?);
+            json(&call.await?)
+        }
+        "getJobLog" => {
+            let call = client.get_job_log(order.in_path(1));
+            let call = order.with::<_, u64>(call, "attempt", |call, value| call.attempt(value))?;
+            let call = order.with::<_, u64>(call, "offset", |call, value| call.offset(value))?;
+            let call = order.with::<_, i32>(call, "wait_seconds", |call, value| call.wait_seconds(value))?;
             json(&call.await?)
         }
         "getQueue" => {
@@ -184,6 +199,10 @@ pub(crate) async fn call(client: &Client, order: &Order) -> Told {
             let call = client.remove_schedule(order.in_path(1));
             json(&call.await?)
         }
+        "runSchedule" => {
+            let call = client.run_schedule(order.in_path(1));
+            json(&call.await?)
+        }
         "updateSchedule" => {
             let call = client.update_schedule(order.in_path(1), order.request()?);
             json(&call.await?)
@@ -204,6 +223,13 @@ pub(crate) async fn call(client: &Client, order: &Order) -> Told {
         }
         "updateWebhook" => {
             let call = client.update_webhook(order.in_path(1), order.request()?);
+            json(&call.await?)
+        }
+        "listWorkers" => {
+            let call = client.list_workers();
+            let call = order.with::<_, String>(call, "queue", |call, value| call.queue(value))?;
+            let call = order.with::<_, i32>(call, "page_size", |call, value| call.page_size(value))?;
+            let call = order.with::<_, String>(call, "page_token", |call, value| call.page_token(value))?;
             json(&call.await?)
         }
         other => Err(format!("unknown operation {other}").into()),

@@ -532,7 +532,8 @@ case. Set the client timeout higher than `wait_seconds`.
     ///
     #[doc = r##"Restarts the claim's lease from the moment the call is applied, and stores the job's progress. The holder can still extend an
 expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease
-expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`.
+expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`. If the job has a `timeout_seconds`, the
+lease never extends past the attempt's deadline, and the claim ends there (since 1.9.0).
 "##]
     ///
     /// `job_id`: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
@@ -606,8 +607,8 @@ from the most selective index and applies the other filters to them, so a page c
 
     /// Release a claim without using an attempt.
     ///
-    #[doc = r##"Requeues the job immediately, for example when a worker shuts down. The attempt does not count against `max_attempts`. `attempts`
-keeps its value, because it never decreases.
+    #[doc = r##"Requeues the job, for example when a worker shuts down. With `delay_seconds` (since 1.9.0), the call postpones the job. The attempt
+does not count against `max_attempts`. `attempts` keeps its value, because it never decreases.
 "##]
     ///
     /// `job_id`: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
@@ -627,6 +628,37 @@ keeps its value, because it never decreases.
     #[doc = r##"- `failed_precondition`: The server or the queue requires a `fencing_token`, and the call has none."##]
     pub fn release_job(&self, job_id: impl AsRef<str>, request: ReleaseJobRequest) -> ReleaseJob {
         ReleaseJob(Call::new(self, Method::POST, "/v1/jobs/{job_id}/release", &[job_id.as_ref()]).repeat(Repeat::Never).of_holder().body(request))
+    }
+
+    /// Rerun a finished job.
+    ///
+    #[doc = r##"Enqueues a copy of a finished job and returns the copy, whose `rerun_of` names the original. The original and its attestation never
+change.
+
+Jobs that were blocked or cancelled because the original did not pass, directly or indirectly, keep their IDs and are queued again
+behind the copy. Jobs that a user cancelled stay cancelled.
+"##]
+    ///
+    /// `job_id`: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+    ///
+    /// If the response is lost, the request is not retried; read the current state to see whether it took effect.
+    /// Requires server 1.9.0 or later.
+    ///
+    /// # Errors
+    ///
+    /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
+    /// or one of these:
+    ///
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `operate` scope."##]
+    #[doc = r##"- `invalid_argument`: The `job_id` in the path is malformed."##]
+    #[doc = r##"- `not_found`: No job has this ID."##]
+    #[doc = r##"- `failed_precondition`: The job has not finished. Also returned with `stale_base` if the job validates an integration whose paths have a conflicting
+    change; see retryJob.
+    "##]
+    #[doc = r##"- `already_exists`: Another unfinished job in this queue has the same `unique_key`."##]
+    pub fn rerun_job(&self, job_id: impl AsRef<str>) -> RerunJob {
+        RerunJob(Call::new(self, Method::POST, "/v1/jobs/{job_id}/rerun", &[job_id.as_ref()]).repeat(Repeat::Never))
     }
 
     /// Retry a dead or cancelled job.
@@ -765,6 +797,64 @@ acquire call.
         RenewLease(Call::new(self, Method::POST, "/v1/leases/{lease_id}/renew", &[lease_id.as_ref()]).repeat(Repeat::Always).body(request))
     }
 
+    /// Append to the log of the current attempt.
+    ///
+    #[doc = r##"Stores bytes in the log of the caller's attempt. The call is fenced like a heartbeat, so a stale worker cannot write into its
+successor's log. It does not extend the lease.
+
+`offset` makes the call idempotent: bytes before the current end of the log are ignored. An offset beyond the end leaves a gap, so a
+worker can skip output that it cannot upload in time. The server keeps 10 MiB per attempt by default. Beyond that it keeps the start
+and the end, with a gap between them.
+"##]
+    ///
+    /// `job_id`: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+    ///
+    /// If the response is lost, the request is retried automatically.
+    /// Requires server 1.9.0 or later.
+    ///
+    /// # Errors
+    ///
+    /// [`Error::LostClaim`] means that the caller does not hold the job.
+    /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
+    /// or one of these:
+    ///
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `work` scope."##]
+    #[doc = r##"- `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field."##]
+    #[doc = r##"- `not_found`: The job does not exist, or the caller does not currently hold it."##]
+    #[doc = r##"- `failed_precondition`: The server or the queue requires a `fencing_token`, and the call has none."##]
+    #[doc = r##"- `payload_too_large`: The data exceeds 1 MiB, or the body exceeds 4 MiB."##]
+    pub fn append_job_log(&self, job_id: impl AsRef<str>, request: AppendJobLogRequest) -> AppendJobLog {
+        AppendJobLog(Call::new(self, Method::POST, "/v1/jobs/{job_id}/log", &[job_id.as_ref()]).repeat(Repeat::Always).of_holder().body(request))
+    }
+
+    /// Get the log of an attempt.
+    ///
+    #[doc = r##"Returns up to 1 MiB of an attempt's log from `offset`, without crossing a gap. To read on, pass the response's `attempt` and
+`next_offset` until `complete` is true. With `wait_seconds`, the call long-polls until there are more bytes or the attempt has
+ended. An attempt without output has an empty log.
+
+With `Accept: text/plain`, the response is the stored bytes from `offset` to the current end, with a line that marks each gap.
+"##]
+    ///
+    /// `job_id`: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+    ///
+    /// Requires server 1.9.0 or later.
+    ///
+    /// # Errors
+    ///
+    /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
+    /// or one of these:
+    ///
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `read` scope."##]
+    #[doc = r##"- `invalid_argument`: The `job_id` in the path or a parameter is malformed or out of range."##]
+    #[doc = r##"- `not_found`: No job has this ID, or the job has no such attempt."##]
+    #[doc = r##"- `resource_exhausted`: 10,000 calls are already waiting for logs."##]
+    pub fn get_job_log(&self, job_id: impl AsRef<str>) -> GetJobLog {
+        GetJobLog(Call::new(self, Method::GET, "/v1/jobs/{job_id}/log", &[job_id.as_ref()]).long_poll("wait_seconds"))
+    }
+
     /// Get a queue.
     ///
     #[doc = r##"Returns the queue, its job counts by state and the age of its oldest claimable job. Since 1.2.0 the response also lists the workers
@@ -894,6 +984,28 @@ most 3 seconds, and a claim request that takes longer may still receive jobs (si
         RemoveSchedule(Call::new(self, Method::POST, "/v1/schedules/{schedule}/remove", &[schedule.as_ref()]).repeat(Repeat::Never))
     }
 
+    /// Run a schedule now.
+    ///
+    #[doc = r##"Enqueues the schedule's job immediately, even if the schedule is paused. The next scheduled time does not change."##]
+    ///
+    /// `schedule`: The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+    ///
+    /// If the response is lost, the request is not retried; read the current state to see whether it took effect.
+    /// Requires server 1.9.0 or later.
+    ///
+    /// # Errors
+    ///
+    /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
+    /// or one of these:
+    ///
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `enqueue` scope."##]
+    #[doc = r##"- `invalid_argument`: The `schedule` in the path is malformed."##]
+    #[doc = r##"- `not_found`: The schedule does not exist, or the credential has no access to its queue."##]
+    pub fn run_schedule(&self, schedule: impl AsRef<str>) -> RunSchedule {
+        RunSchedule(Call::new(self, Method::POST, "/v1/schedules/{schedule}/run", &[schedule.as_ref()]).repeat(Repeat::Never))
+    }
+
     /// Create or update a cron schedule.
     ///
     #[doc = r##"Creates a schedule, or updates the specified fields of an existing one. At each time that matches `cron`, one job is enqueued from
@@ -1009,6 +1121,26 @@ followed. Any call to this operation cancels the current delay.
     #[doc = r##"- `invalid_argument`: A field is malformed, or `url` or `secret` is missing for a new webhook; `errors` identifies the field."##]
     pub fn update_webhook(&self, webhook: impl AsRef<str>, request: UpdateWebhookRequest) -> UpdateWebhook {
         UpdateWebhook(Call::new(self, Method::PATCH, "/v1/webhooks/{webhook}", &[webhook.as_ref()]).repeat(Repeat::Always).body(request))
+    }
+
+    /// List recently seen workers.
+    ///
+    #[doc = r##"Returns one page of the workers that have contacted any replica in the last 10 minutes or that hold a claim, sorted by holder name.
+Idle workers are included. A credential restricted to specific queues sees only the workers of those queues.
+"##]
+    ///
+    /// Requires server 1.9.0 or later.
+    ///
+    /// # Errors
+    ///
+    /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
+    /// or one of these:
+    ///
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `read` scope or access to the queue."##]
+    #[doc = r##"- `invalid_argument`: A parameter is malformed or out of range, or the page token was not issued by this operation."##]
+    pub fn list_workers(&self) -> ListWorkers {
+        ListWorkers(Call::new(self, Method::GET, "/v1/workers", &[]))
     }
 }
 
@@ -1836,6 +1968,32 @@ impl IntoFuture for ReleaseJob {
     }
 }
 
+/// The call that [`Client::rerun_job`] returns. It resolves to [`Job`].
+#[derive(Clone, Debug)]
+#[must_use = "a call is sent only when it is awaited"]
+pub struct RerunJob(Call);
+
+impl RerunJob {
+    /// Overrides [`ClientBuilder::timeout`](crate::ClientBuilder::timeout) for this call.
+    pub fn timeout(self, timeout: Duration) -> Self {
+        Self(self.0.timeout(timeout))
+    }
+
+    /// Overrides [`ClientBuilder::tries_max`](crate::ClientBuilder::tries_max) for this call.
+    pub fn tries_max(self, tries: u32) -> Self {
+        Self(self.0.tries_max(tries))
+    }
+}
+
+impl IntoFuture for RerunJob {
+    type Output = Result<Job, Error>;
+    type IntoFuture = Answer<Job>;
+
+    fn into_future(self) -> Self::IntoFuture {
+        self.0.json()
+    }
+}
+
 /// The call that [`Client::retry_job`] returns. It resolves to [`Job`].
 #[derive(Clone, Debug)]
 #[must_use = "a call is sent only when it is awaited"]
@@ -1980,6 +2138,73 @@ impl RenewLease {
 impl IntoFuture for RenewLease {
     type Output = Result<Lease, Error>;
     type IntoFuture = Answer<Lease>;
+
+    fn into_future(self) -> Self::IntoFuture {
+        self.0.json()
+    }
+}
+
+/// The call that [`Client::append_job_log`] returns. It resolves to [`AppendJobLogResponse`].
+#[derive(Clone, Debug)]
+#[must_use = "a call is sent only when it is awaited"]
+pub struct AppendJobLog(Call);
+
+impl AppendJobLog {
+    /// Overrides [`ClientBuilder::timeout`](crate::ClientBuilder::timeout) for this call.
+    pub fn timeout(self, timeout: Duration) -> Self {
+        Self(self.0.timeout(timeout))
+    }
+
+    /// Overrides [`ClientBuilder::tries_max`](crate::ClientBuilder::tries_max) for this call.
+    pub fn tries_max(self, tries: u32) -> Self {
+        Self(self.0.tries_max(tries))
+    }
+}
+
+impl IntoFuture for AppendJobLog {
+    type Output = Result<AppendJobLogResponse, Error>;
+    type IntoFuture = Answer<AppendJobLogResponse>;
+
+    fn into_future(self) -> Self::IntoFuture {
+        self.0.json()
+    }
+}
+
+/// The call that [`Client::get_job_log`] returns. It resolves to [`JobLog`].
+#[derive(Clone, Debug)]
+#[must_use = "a call is sent only when it is awaited"]
+pub struct GetJobLog(Call);
+
+impl GetJobLog {
+    /// The attempt's fencing token, 1 to 4294967295. If omitted, the latest attempt is returned.
+    pub fn attempt(self, attempt: u64) -> Self {
+        Self(self.0.parameter("attempt", [attempt.to_string()]))
+    }
+
+    /// How many bytes of output to skip, 0 to 9007199254740991. Defaults to 0.
+    pub fn offset(self, offset: u64) -> Self {
+        Self(self.0.parameter("offset", [offset.to_string()]))
+    }
+
+    /// Seconds to wait for more output, 0 to 60. Defaults to 0, which does not wait.
+    pub fn wait_seconds(self, wait_seconds: i32) -> Self {
+        Self(self.0.parameter("wait_seconds", [wait_seconds.to_string()]))
+    }
+
+    /// Overrides [`ClientBuilder::timeout`](crate::ClientBuilder::timeout) for this call.
+    pub fn timeout(self, timeout: Duration) -> Self {
+        Self(self.0.timeout(timeout))
+    }
+
+    /// Overrides [`ClientBuilder::tries_max`](crate::ClientBuilder::tries_max) for this call.
+    pub fn tries_max(self, tries: u32) -> Self {
+        Self(self.0.tries_max(tries))
+    }
+}
+
+impl IntoFuture for GetJobLog {
+    type Output = Result<JobLog, Error>;
+    type IntoFuture = Answer<JobLog>;
 
     fn into_future(self) -> Self::IntoFuture {
         self.0.json()
@@ -2182,6 +2407,32 @@ impl IntoFuture for RemoveSchedule {
     }
 }
 
+/// The call that [`Client::run_schedule`] returns. It resolves to [`Job`].
+#[derive(Clone, Debug)]
+#[must_use = "a call is sent only when it is awaited"]
+pub struct RunSchedule(Call);
+
+impl RunSchedule {
+    /// Overrides [`ClientBuilder::timeout`](crate::ClientBuilder::timeout) for this call.
+    pub fn timeout(self, timeout: Duration) -> Self {
+        Self(self.0.timeout(timeout))
+    }
+
+    /// Overrides [`ClientBuilder::tries_max`](crate::ClientBuilder::tries_max) for this call.
+    pub fn tries_max(self, tries: u32) -> Self {
+        Self(self.0.tries_max(tries))
+    }
+}
+
+impl IntoFuture for RunSchedule {
+    type Output = Result<Job, Error>;
+    type IntoFuture = Answer<Job>;
+
+    fn into_future(self) -> Self::IntoFuture {
+        self.0.json()
+    }
+}
+
 /// The call that [`Client::update_schedule`] returns. It resolves to [`Schedule`].
 #[derive(Clone, Debug)]
 #[must_use = "a call is sent only when it is awaited"]
@@ -2326,6 +2577,57 @@ impl UpdateWebhook {
 impl IntoFuture for UpdateWebhook {
     type Output = Result<Webhook, Error>;
     type IntoFuture = Answer<Webhook>;
+
+    fn into_future(self) -> Self::IntoFuture {
+        self.0.json()
+    }
+}
+
+/// The call that [`Client::list_workers`] returns. It resolves to [`ListWorkersResponse`].
+#[derive(Clone, Debug)]
+#[must_use = "a call is sent only when it is awaited"]
+pub struct ListWorkers(Call);
+
+impl ListWorkers {
+    /// Only workers that claim from this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+    pub fn queue(self, queue: impl Into<String>) -> Self {
+        Self(self.0.parameter("queue", [queue.into()]))
+    }
+
+    /// The maximum number of workers per page, 1 to 1000. Defaults to 100.
+    pub fn page_size(self, page_size: i32) -> Self {
+        Self(self.0.parameter("page_size", [page_size.to_string()]))
+    }
+
+    /// The `next_page_token` from the previous page, 1 to 1024 characters. Omit it to get the first page.
+    pub fn page_token(self, page_token: impl Into<String>) -> Self {
+        Self(self.0.parameter("page_token", [page_token.into()]))
+    }
+
+    /// Streams all items, fetching pages on demand.
+    pub fn items(self) -> Paged<WorkerInfo> {
+        self.pages().items(|page| page.workers)
+    }
+
+    /// Streams all pages, fetching each on demand.
+    pub fn pages(self) -> Paged<ListWorkersResponse> {
+        self.0.pages(Paging { next: "next_page_token", parameter: "page_token" })
+    }
+
+    /// Overrides [`ClientBuilder::timeout`](crate::ClientBuilder::timeout) for this call.
+    pub fn timeout(self, timeout: Duration) -> Self {
+        Self(self.0.timeout(timeout))
+    }
+
+    /// Overrides [`ClientBuilder::tries_max`](crate::ClientBuilder::tries_max) for this call.
+    pub fn tries_max(self, tries: u32) -> Self {
+        Self(self.0.tries_max(tries))
+    }
+}
+
+impl IntoFuture for ListWorkers {
+    type Output = Result<ListWorkersResponse, Error>;
+    type IntoFuture = Answer<ListWorkersResponse>;
 
     fn into_future(self) -> Self::IntoFuture {
         self.0.json()

@@ -80,6 +80,60 @@ impl Message for AcquireLeaseRequest {
     }
 }
 
+/// Output from the job's holder.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct AppendJobLogRequest {
+    /// The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+    #[serde(rename = "worker")]
+    pub worker: String,
+    /// The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
+    #[serde(rename = "fencing_token", default, skip_serializing_if = "Option::is_none")]
+    pub fencing_token: Option<u64>,
+    /// How many bytes of this attempt's output precede `data`, 0 to 1125899906842624.
+    #[serde(rename = "offset")]
+    pub offset: u64,
+    /// The output, 1 byte to 1 MiB. Base64-encoded in JSON.
+    #[serde(rename = "data", with = "crate::message::base64")]
+    pub data: Vec<u8>,
+}
+
+impl AppendJobLogRequest {
+    /// Creates a value from its required fields: [`worker`](field@Self::worker), [`offset`](field@Self::offset), [`data`](field@Self::data).
+    #[must_use]
+    pub fn new(worker: impl Into<String>, offset: u64, data: impl Into<Vec<u8>>) -> Self {
+        Self { worker: worker.into(), fencing_token: None, offset: offset, data: data.into() }
+    }
+
+    /// The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
+    #[must_use]
+    pub fn fencing_token(mut self, fencing_token: u64) -> Self {
+        self.fencing_token = Some(fencing_token);
+        self
+    }
+}
+
+impl Message for AppendJobLogRequest {
+    fn name_calls(&mut self) {}
+}
+
+/// The log after an append.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct AppendJobLogResponse {
+    /// How many bytes the log has, including gaps. This is the next `offset`.
+    #[serde(rename = "size")]
+    pub size: u64,
+    /// Fields from a newer server that this SDK does not know.
+    #[serde(flatten)]
+    pub unknown_fields: serde_json::Map<String, serde_json::Value>,
+}
+
+impl Message for AppendJobLogResponse {
+    fn name_calls(&mut self) {}
+}
+
 /// A signed or unsigned statement of what was validated. If the queue requires attestations, it must be an in-toto Statement v1, bare or in a DSSE envelope. It must then be strict UTF-8 JSON without duplicate keys, nested at most 32 levels deep, with 1 to 64 subjects that each have a digest. An envelope needs 1 to 8 signatures, with a `keyid` of at most 256 characters. Other queues accept any bytes (1.4.0 and 1.5.0 rejected invalid content with these media types on every queue). A Statement v0.1 is parsed like v1, but is rejected if attestations are required.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -245,7 +299,7 @@ pub struct ChangeJobsRequest {
     /// Only jobs in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
     #[serde(rename = "queue", default, skip_serializing_if = "Option::is_none")]
     pub queue: Option<String>,
-    /// Only jobs with all of these labels, 16 at most, each 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ = + -`.
+    /// Only jobs with all of these labels, 16 at most, each 1 to 128 characters. See EnqueueJobRequest for the label format.
     #[serde(rename = "labels", default, skip_serializing_if = "Option::is_none")]
     pub labels: Option<Vec<String>>,
     /// Only jobs whose `claimed_by` has this worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Jobs that have since been requeued or cancelled do not match.
@@ -308,7 +362,7 @@ impl ChangeJobsRequest {
         self
     }
 
-    /// Only jobs with all of these labels, 16 at most, each 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ = + -`.
+    /// Only jobs with all of these labels, 16 at most, each 1 to 128 characters. See EnqueueJobRequest for the label format.
     #[must_use]
     pub fn labels(mut self, labels: impl IntoIterator<Item = impl Into<String>>) -> Self {
         self.labels = Some(labels.into_iter().map(Into::into).collect::<Vec<_>>());
@@ -701,7 +755,7 @@ pub struct EnqueueJobRequest {
     /// The job's trace, in W3C Trace Context `traceparent` format. If omitted, the request header of that name is used. If the header is also missing, a server that exports traces uses its own trace of the request.
     #[serde(rename = "traceparent", default, skip_serializing_if = "Option::is_none")]
     pub traceparent: Option<String>,
-    /// Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ = + -`.
+    /// Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters, without commas, double quotes, backslashes and control characters. Before 1.9.0, only `A-Z a-z 0-9 . _ : / @ = + -` were accepted.
     #[serde(rename = "labels", default, skip_serializing_if = "Option::is_none")]
     pub labels: Option<Vec<String>>,
     /// The delay in seconds before the second attempt, 1 to 86400. The delay doubles with each further attempt. If omitted, the queue's setting applies (see UpdateQueueRequest).
@@ -716,7 +770,7 @@ pub struct EnqueueJobRequest {
     /// The name by which other jobs in the same enqueueJobs call refer to this job in `after`, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Must be unique within the call.
     #[serde(rename = "name", default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// Up to 100 dependencies. The job stays `queued` and cannot be claimed until all of them have succeeded with the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.  A server before 1.7.0 ignores this field, makes the job claimable immediately and returns it without `after`.
+    /// Up to 10000 dependencies (100 before 1.9.0). The job stays `queued` and cannot be claimed until all of them have succeeded with the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.  A server before 1.7.0 ignores this field, makes the job claimable immediately and returns it without `after`.
     #[serde(rename = "after", default, skip_serializing_if = "Option::is_none")]
     pub after: Option<Vec<String>>,
     /// The action when a dependency in `after` finishes without passing. `cancel` marks this job `cancelled`, with the reason `dependency_failed` in `last_error`. `keep` leaves it waiting, so that the dependency can be retried. `run` makes it claimable once all dependencies have finished. Defaults to cancel.
@@ -725,6 +779,9 @@ pub struct EnqueueJobRequest {
     /// The maximum percentage by which the retry delay after a failure is randomly shortened, 0 to 100. Jitter spreads out the retries of jobs that failed together; 0 disables it. If omitted, the queue's setting applies.
     #[serde(rename = "retry_jitter_percent", default, skip_serializing_if = "Option::is_none")]
     pub retry_jitter_percent: Option<i32>,
+    /// How many seconds each attempt may run, 1 to 2592000, counted from its claim. The lease never extends past that deadline. The attempt then ends with the reason `timeout`, and the job is retried as after a failure. If omitted, the queue's setting applies, and without that setting there is no timeout.
+    #[serde(rename = "timeout_seconds", default, skip_serializing_if = "Option::is_none")]
+    pub timeout_seconds: Option<i32>,
 }
 
 impl EnqueueJobRequest {
@@ -749,6 +806,7 @@ impl EnqueueJobRequest {
             after: None,
             on_dependency_failure: None,
             retry_jitter_percent: None,
+            timeout_seconds: None,
         }
     }
 
@@ -808,7 +866,7 @@ impl EnqueueJobRequest {
         self
     }
 
-    /// Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ = + -`.
+    /// Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters, without commas, double quotes, backslashes and control characters. Before 1.9.0, only `A-Z a-z 0-9 . _ : / @ = + -` were accepted.
     #[must_use]
     pub fn labels(mut self, labels: impl IntoIterator<Item = impl Into<String>>) -> Self {
         self.labels = Some(labels.into_iter().map(Into::into).collect::<Vec<_>>());
@@ -843,7 +901,7 @@ impl EnqueueJobRequest {
         self
     }
 
-    /// Up to 100 dependencies. The job stays `queued` and cannot be claimed until all of them have succeeded with the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.  A server before 1.7.0 ignores this field, makes the job claimable immediately and returns it without `after`.
+    /// Up to 10000 dependencies (100 before 1.9.0). The job stays `queued` and cannot be claimed until all of them have succeeded with the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.  A server before 1.7.0 ignores this field, makes the job claimable immediately and returns it without `after`.
     #[must_use]
     pub fn after(mut self, after: impl IntoIterator<Item = impl Into<String>>) -> Self {
         self.after = Some(after.into_iter().map(Into::into).collect::<Vec<_>>());
@@ -861,6 +919,13 @@ impl EnqueueJobRequest {
     #[must_use]
     pub fn retry_jitter_percent(mut self, retry_jitter_percent: i32) -> Self {
         self.retry_jitter_percent = Some(retry_jitter_percent);
+        self
+    }
+
+    /// How many seconds each attempt may run, 1 to 2592000, counted from its claim. The lease never extends past that deadline. The attempt then ends with the reason `timeout`, and the job is retried as after a failure. If omitted, the queue's setting applies, and without that setting there is no timeout.
+    #[must_use]
+    pub fn timeout_seconds(mut self, timeout_seconds: i32) -> Self {
+        self.timeout_seconds = Some(timeout_seconds);
         self
     }
 }
@@ -1375,6 +1440,15 @@ pub struct Job {
     /// The maximum percentage by which the retry delay after a failure is randomly shortened. Absent if the queue's setting applies.
     #[serde(rename = "retry_jitter_percent", default, skip_serializing_if = "Option::is_none")]
     pub retry_jitter_percent: Option<i32>,
+    /// How many seconds each attempt may run. After a claim this is the value for that attempt, which may be the queue's default. The lease never extends past `claimed_at` plus this duration. Absent if the job has no timeout.
+    #[serde(rename = "timeout_seconds", default, skip_serializing_if = "Option::is_none")]
+    pub timeout_seconds: Option<i32>,
+    /// The `job_id` of the job that rerunJob copied. Present only on such copies.
+    #[serde(rename = "rerun_of", default, skip_serializing_if = "Option::is_none")]
+    pub rerun_of: Option<String>,
+    /// How many attempts count against `max_attempts`. Unlike `attempts`, this excludes released claims and does not advance after a restore.
+    #[serde(rename = "attempts_used", default, skip_serializing_if = "Option::is_none")]
+    pub attempts_used: Option<u64>,
     /// Fields from a newer server that this SDK does not know.
     #[serde(flatten)]
     pub unknown_fields: serde_json::Map<String, serde_json::Value>,
@@ -1455,7 +1529,7 @@ impl Message for JobCompletion {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct JobError {
-    /// A machine-readable reason: the value that the worker sent to failJob (`failed` by default), or `lease_expired` if the lease of the last allowed attempt expired. Since 1.7.0 it can also be `no_claims_left` if the job reached the highest possible fencing token, or `dependency_failed` if a dependency in `after` did not pass.
+    /// A machine-readable reason: the value that the worker sent to failJob (`failed` by default), or `lease_expired` if the lease of the last allowed attempt expired. Since 1.7.0 it can also be `no_claims_left` if the job reached the highest possible fencing token, or `dependency_failed` if a dependency in `after` did not pass. Since 1.9.0 it is `timeout` if the attempt exceeded `timeout_seconds`.
     #[serde(rename = "reason")]
     pub reason: String,
     /// A human-readable error message.
@@ -1544,6 +1618,43 @@ impl Message for JobHeartbeat {
     fn name_calls(&mut self) {
         self.heartbeat.name_calls();
     }
+}
+
+/// A part of one attempt's log.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct JobLog {
+    /// The ID of the job.
+    #[serde(rename = "job_id")]
+    pub job_id: String,
+    /// The attempt's fencing token, 0 to 4294967295. The value is 0 if the job has not been claimed yet.
+    #[serde(rename = "attempt")]
+    pub attempt: u64,
+    /// How many bytes of output precede `data`. If this exceeds the requested offset, the bytes in between were not kept.
+    #[serde(rename = "offset")]
+    pub offset: u64,
+    /// The output, which need not be valid UTF-8. Base64-encoded in JSON. Absent if there is none at this offset.
+    #[serde(rename = "data", default, skip_serializing_if = "Option::is_none", with = "crate::message::base64")]
+    pub data: Option<Vec<u8>>,
+    /// How many bytes of output end with `data`. Pass this value as `offset` to read on.
+    #[serde(rename = "next_offset")]
+    pub next_offset: u64,
+    /// How many bytes the log has so far, including gaps.
+    #[serde(rename = "size")]
+    pub size: u64,
+    /// True if the attempt has ended and no bytes follow `data`. Also true for a job that finished without being claimed.
+    #[serde(rename = "complete")]
+    pub complete: bool,
+    /// The error that ended this attempt. Absent if the attempt is running, completed the job, or was released or cancelled.
+    #[serde(rename = "error", default, skip_serializing_if = "Option::is_none")]
+    pub error: Option<Box<JobError>>,
+    /// Fields from a newer server that this SDK does not know.
+    #[serde(flatten)]
+    pub unknown_fields: serde_json::Map<String, serde_json::Value>,
+}
+
+impl Message for JobLog {
+    fn name_calls(&mut self) {}
 }
 
 /// The result of one batch entry, either a `job` or an `error`.
@@ -1748,6 +1859,25 @@ impl Message for ListWebhooksResponse {
     fn name_calls(&mut self) {}
 }
 
+/// A page of workers.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ListWorkersResponse {
+    /// The workers on this page, sorted by holder name.
+    #[serde(rename = "workers")]
+    pub workers: Vec<WorkerInfo>,
+    /// Pass this value as `page_token` to get the next page. Absent on the last page.
+    #[serde(rename = "next_page_token", default, skip_serializing_if = "Option::is_none")]
+    pub next_page_token: Option<String>,
+    /// Fields from a newer server that this SDK does not know.
+    #[serde(flatten)]
+    pub unknown_fields: serde_json::Map<String, serde_json::Value>,
+}
+
+impl Message for ListWorkersResponse {
+    fn name_calls(&mut self) {}
+}
+
 /// An error in RFC 9457 problem details format.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
@@ -1852,6 +1982,12 @@ pub struct Queue {
     /// The maximum percentage by which the retry delay after a failure is randomly shortened. If absent, the value is 50.
     #[serde(rename = "retry_jitter_percent", default, skip_serializing_if = "Option::is_none")]
     pub retry_jitter_percent: Option<i32>,
+    /// How many seconds each attempt may run, for jobs without their own timeout. Absent if not set.
+    #[serde(rename = "timeout_seconds", default, skip_serializing_if = "Option::is_none")]
+    pub timeout_seconds: Option<i32>,
+    /// True if a job that is cancelled while claimed keeps its `concurrency_key` until its worker stops; see UpdateQueueRequest. Absent if false.
+    #[serde(rename = "keep_key_after_cancel", default, skip_serializing_if = "Option::is_none")]
+    pub keep_key_after_cancel: Option<bool>,
     /// Fields from a newer server that this SDK does not know.
     #[serde(flatten)]
     pub unknown_fields: serde_json::Map<String, serde_json::Value>,
@@ -1880,6 +2016,12 @@ pub struct QueueDepth {
     /// How many jobs were cancelled.
     #[serde(rename = "cancelled")]
     pub cancelled: u64,
+    /// How many of the `succeeded` jobs have the outcome `passed`.
+    #[serde(rename = "passed", default, skip_serializing_if = "Option::is_none")]
+    pub passed: Option<u64>,
+    /// How many of the `succeeded` jobs have the outcome `failed`.
+    #[serde(rename = "failed", default, skip_serializing_if = "Option::is_none")]
+    pub failed: Option<u64>,
     /// Fields from a newer server that this SDK does not know.
     #[serde(flatten)]
     pub unknown_fields: serde_json::Map<String, serde_json::Value>,
@@ -1900,19 +2042,29 @@ pub struct ReleaseJobRequest {
     /// The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
     #[serde(rename = "fencing_token", default, skip_serializing_if = "Option::is_none")]
     pub fencing_token: Option<u64>,
+    /// Seconds until the job can be claimed again, 0 to 2592000. Defaults to 0, which keeps the job's place in the queue.
+    #[serde(rename = "delay_seconds", default, skip_serializing_if = "Option::is_none")]
+    pub delay_seconds: Option<i32>,
 }
 
 impl ReleaseJobRequest {
     /// Creates a value from its required fields: [`worker`](field@Self::worker).
     #[must_use]
     pub fn new(worker: impl Into<String>) -> Self {
-        Self { worker: worker.into(), fencing_token: None }
+        Self { worker: worker.into(), fencing_token: None, delay_seconds: None }
     }
 
     /// The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
     #[must_use]
     pub fn fencing_token(mut self, fencing_token: u64) -> Self {
         self.fencing_token = Some(fencing_token);
+        self
+    }
+
+    /// Seconds until the job can be claimed again, 0 to 2592000. Defaults to 0, which keeps the job's place in the queue.
+    #[must_use]
+    pub fn delay_seconds(mut self, delay_seconds: i32) -> Self {
+        self.delay_seconds = Some(delay_seconds);
         self
     }
 }
@@ -2061,6 +2213,9 @@ pub struct ScheduledJob {
     /// The maximum percentage by which the retry delay after a failure is randomly shortened. Absent if the queue's setting applies.
     #[serde(rename = "retry_jitter_percent", default, skip_serializing_if = "Option::is_none")]
     pub retry_jitter_percent: Option<i32>,
+    /// How many seconds each attempt may run. Absent if the queue's setting applies.
+    #[serde(rename = "timeout_seconds", default, skip_serializing_if = "Option::is_none")]
+    pub timeout_seconds: Option<i32>,
     /// Fields from a newer server that this SDK does not know.
     #[serde(flatten)]
     pub unknown_fields: serde_json::Map<String, serde_json::Value>,
@@ -2151,6 +2306,12 @@ pub struct UpdateQueueRequest {
     /// The maximum percentage by which the retry delay after a failure is randomly shortened, 0 to 100. Jitter spreads out the retries of jobs that failed together; 0 disables it. Initially 50. Unchanged if omitted.
     #[serde(rename = "retry_jitter_percent", default, skip_serializing_if = "Option::is_none")]
     pub retry_jitter_percent: Option<i32>,
+    /// How many seconds each attempt may run, 1 to 2592000, for jobs without their own timeout. The value applies to attempts that are claimed from now on. 0 removes the timeout. Unchanged if omitted.
+    #[serde(rename = "timeout_seconds", default, skip_serializing_if = "Option::is_none")]
+    pub timeout_seconds: Option<i32>,
+    /// If true, a job that is cancelled while claimed keeps its `concurrency_key` until its lease expires or its worker stops, so that the next job with that key does not overlap it. A worker reports that it has stopped with completeJob, failJob or releaseJob, although the call is rejected. False for a new queue. Unchanged if omitted.
+    #[serde(rename = "keep_key_after_cancel", default, skip_serializing_if = "Option::is_none")]
+    pub keep_key_after_cancel: Option<bool>,
 }
 
 impl UpdateQueueRequest {
@@ -2175,6 +2336,8 @@ impl UpdateQueueRequest {
             max_attempts: None,
             dead_letter_queue: None,
             retry_jitter_percent: None,
+            timeout_seconds: None,
+            keep_key_after_cancel: None,
         }
     }
 
@@ -2294,6 +2457,20 @@ impl UpdateQueueRequest {
     #[must_use]
     pub fn retry_jitter_percent(mut self, retry_jitter_percent: i32) -> Self {
         self.retry_jitter_percent = Some(retry_jitter_percent);
+        self
+    }
+
+    /// How many seconds each attempt may run, 1 to 2592000, for jobs without their own timeout. The value applies to attempts that are claimed from now on. 0 removes the timeout. Unchanged if omitted.
+    #[must_use]
+    pub fn timeout_seconds(mut self, timeout_seconds: i32) -> Self {
+        self.timeout_seconds = Some(timeout_seconds);
+        self
+    }
+
+    /// If true, a job that is cancelled while claimed keeps its `concurrency_key` until its lease expires or its worker stops, so that the next job with that key does not overlap it. A worker reports that it has stopped with completeJob, failJob or releaseJob, although the call is rejected. False for a new queue. Unchanged if omitted.
+    #[must_use]
+    pub fn keep_key_after_cancel(mut self, keep_key_after_cancel: bool) -> Self {
+        self.keep_key_after_cancel = Some(keep_key_after_cancel);
         self
     }
 }
@@ -2550,5 +2727,33 @@ pub struct Webhook {
 }
 
 impl Message for Webhook {
+    fn name_calls(&mut self) {}
+}
+
+/// A worker that has recently contacted the server or that holds a claim.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct WorkerInfo {
+    /// The principal of the worker's credential.
+    #[serde(rename = "principal")]
+    pub principal: String,
+    /// The worker label.
+    #[serde(rename = "worker")]
+    pub worker: String,
+    /// The queues that the worker claims from, sorted by name.
+    #[serde(rename = "queues")]
+    pub queues: Vec<String>,
+    /// When the worker last contacted a replica. A waiting claim counts as contact. The value can be about 10 seconds old.
+    #[serde(rename = "last_seen_at")]
+    pub last_seen_at: Timestamp,
+    /// How many jobs the worker currently holds.
+    #[serde(rename = "claims")]
+    pub claims: u64,
+    /// Fields from a newer server that this SDK does not know.
+    #[serde(flatten)]
+    pub unknown_fields: serde_json::Map<String, serde_json::Value>,
+}
+
+impl Message for WorkerInfo {
     fn name_calls(&mut self) {}
 }

@@ -631,7 +631,8 @@ export class Operations {
      *
      * Restarts the claim's lease from the moment the call is applied, and stores the job's progress. The holder can still extend an
      * expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease
-     * expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`.
+     * expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`. If the job has a `timeout_seconds`, the
+     * lease never extends past the attempt's deadline, and the claim ends there (since 1.9.0).
      *
      *
      * If the response is lost, the request is retried automatically.
@@ -723,8 +724,8 @@ export class Operations {
     /**
      * Release a claim without using an attempt.
      *
-     * Requeues the job immediately, for example when a worker shuts down. The attempt does not count against `max_attempts`. `attempts`
-     * keeps its value, because it never decreases.
+     * Requeues the job, for example when a worker shuts down. With `delay_seconds` (since 1.9.0), the call postpones the job. The attempt
+     * does not count against `max_attempts`. `attempts` keeps its value, because it never decreases.
      *
      *
      * If the response is lost, the request is not retried; read the current state to see whether it took effect.
@@ -748,6 +749,42 @@ export class Operations {
             body: { parameter: 'releaseJobRequest', of: 'ReleaseJobRequest', given: request },
             repeat: false,
             ofHolder: true,
+            options,
+        }, messages.JobFromJSON);
+    }
+    /**
+     * Rerun a finished job.
+     *
+     * Enqueues a copy of a finished job and returns the copy, whose `rerun_of` names the original. The original and its attestation never
+     * change.
+     *
+     * Jobs that were blocked or cancelled because the original did not pass, directly or indirectly, keep their IDs and are queued again
+     * behind the copy. Jobs that a user cancelled stay cancelled.
+     *
+     *
+     * If the response is lost, the request is not retried; read the current state to see whether it took effect.
+     *
+     * Requires server 1.9.0 or later.
+     *
+     * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `operate` scope.
+     * - `invalid_argument`: The `job_id` in the path is malformed.
+     * - `not_found`: No job has this ID.
+     * - `failed_precondition`: The job has not finished. Also returned with `stale_base` if the job validates an integration whose paths have a conflicting
+     * change; see retryJob.
+     *
+     * - `already_exists`: Another unfinished job in this queue has the same `unique_key`.
+     */
+    rerunJob(jobId, options = {}) {
+        return this.#caller.json({
+            name: 'rerunJob',
+            request: (parameters) => new apis.JobsApi().rerunJobRequestOpts(parameters),
+            path: { jobId, },
+            parameters: {},
+            repeat: false,
             options,
         }, messages.JobFromJSON);
     }
@@ -918,6 +955,75 @@ export class Operations {
         }, messages.LeaseFromJSON);
     }
     /**
+     * Append to the log of the current attempt.
+     *
+     * Stores bytes in the log of the caller's attempt. The call is fenced like a heartbeat, so a stale worker cannot write into its
+     * successor's log. It does not extend the lease.
+     *
+     * `offset` makes the call idempotent: bytes before the current end of the log are ignored. An offset beyond the end leaves a gap, so a
+     * worker can skip output that it cannot upload in time. The server keeps 10 MiB per attempt by default. Beyond that it keeps the start
+     * and the end, with a gap between them.
+     *
+     *
+     * If the response is lost, the request is retried automatically.
+     *
+     * Requires server 1.9.0 or later.
+     *
+     * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * @throws LostClaim when the caller does not hold the job
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `work` scope.
+     * - `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field.
+     * - `not_found`: The job does not exist, or the caller does not currently hold it.
+     * - `failed_precondition`: The server or the queue requires a `fencing_token`, and the call has none.
+     * - `payload_too_large`: The data exceeds 1 MiB, or the body exceeds 4 MiB.
+     */
+    appendJobLog(jobId, request, options = {}) {
+        return this.#caller.json({
+            name: 'appendJobLog',
+            request: (parameters) => new apis.LogsApi().appendJobLogRequestOpts(parameters),
+            path: { jobId, },
+            parameters: {},
+            body: { parameter: 'appendJobLogRequest', of: 'AppendJobLogRequest', given: request },
+            repeat: true,
+            ofHolder: true,
+            options,
+        }, messages.AppendJobLogResponseFromJSON);
+    }
+    /**
+     * Get the log of an attempt.
+     *
+     * Returns up to 1 MiB of an attempt's log from `offset`, without crossing a gap. To read on, pass the response's `attempt` and
+     * `next_offset` until `complete` is true. With `wait_seconds`, the call long-polls until there are more bytes or the attempt has
+     * ended. An attempt without output has an empty log.
+     *
+     * With `Accept: text/plain`, the response is the stored bytes from `offset` to the current end, with a line that marks each gap.
+     *
+     *
+     * Requires server 1.9.0 or later.
+     *
+     * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `read` scope.
+     * - `invalid_argument`: The `job_id` in the path or a parameter is malformed or out of range.
+     * - `not_found`: No job has this ID, or the job has no such attempt.
+     * - `resource_exhausted`: 10,000 calls are already waiting for logs.
+     */
+    getJobLog(jobId, options = {}) {
+        return this.#caller.json({
+            name: 'getJobLog',
+            request: (parameters) => new apis.LogsApi().getJobLogRequestOpts(parameters),
+            path: { jobId, },
+            parameters: { attempt: {}, offset: {}, waitSeconds: {}, },
+            waits: 'wait_seconds',
+            options,
+        }, messages.JobLogFromJSON);
+    }
+    /**
      * Get a queue.
      *
      * Returns the queue, its job counts by state and the age of its oldest claimable job. Since 1.2.0 the response also lists the workers
@@ -1077,6 +1183,33 @@ export class Operations {
         }, messages.ScheduleFromJSON);
     }
     /**
+     * Run a schedule now.
+     *
+     * Enqueues the schedule's job immediately, even if the schedule is paused. The next scheduled time does not change.
+     *
+     * If the response is lost, the request is not retried; read the current state to see whether it took effect.
+     *
+     * Requires server 1.9.0 or later.
+     *
+     * @param schedule The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `enqueue` scope.
+     * - `invalid_argument`: The `schedule` in the path is malformed.
+     * - `not_found`: The schedule does not exist, or the credential has no access to its queue.
+     */
+    runSchedule(schedule, options = {}) {
+        return this.#caller.json({
+            name: 'runSchedule',
+            request: (parameters) => new apis.SchedulesApi().runScheduleRequestOpts(parameters),
+            path: { schedule, },
+            parameters: {},
+            repeat: false,
+            options,
+        }, messages.JobFromJSON);
+    }
+    /**
      * Create or update a cron schedule.
      *
      * Creates a schedule, or updates the specified fields of an existing one. At each time that matches `cron`, one job is enqueued from
@@ -1220,5 +1353,33 @@ export class Operations {
             repeat: true,
             options,
         }, messages.WebhookFromJSON);
+    }
+    /**
+     * List recently seen workers.
+     *
+     * Returns one page of the workers that have contacted any replica in the last 10 minutes or that hold a claim, sorted by holder name.
+     * Idle workers are included. A credential restricted to specific queues sees only the workers of those queues.
+     *
+     *
+     * `await` returns one page; `for await` yields the items of all pages.
+     *
+     * Requires server 1.9.0 or later.
+     *
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `read` scope or access to the queue.
+     * - `invalid_argument`: A parameter is malformed or out of range, or the page token was not issued by this operation.
+     */
+    listWorkers(query = {}, options = {}) {
+        const page = { items: 'workers', next: 'next_page_token', parameter: 'page_token' };
+        return this.#caller.pages({
+            name: 'listWorkers',
+            request: (parameters) => new apis.WorkersApi().listWorkersRequestOpts(parameters),
+            path: {},
+            parameters: { queue: {}, pageSize: {}, pageToken: {}, },
+            query,
+            options,
+        }, messages.ListWorkersResponseFromJSON, page);
     }
 }

@@ -9,6 +9,15 @@ export const SHAPES = {
         waitSeconds: {},
         requestId: { madeByClient: true, },
     },
+    AppendJobLogRequest: {
+        worker: { required: true, },
+        fencingToken: {},
+        offset: { required: true, },
+        data: { required: true, },
+    },
+    AppendJobLogResponse: {
+        size: { required: true, },
+    },
     Attestation: {
         mediaType: { required: true, },
         body: { required: true, },
@@ -116,6 +125,7 @@ export const SHAPES = {
         after: { list: true, },
         onDependencyFailure: { of: 'DependencyFailure', },
         retryJitterPercent: {},
+        timeoutSeconds: {},
     },
     EnqueueJobsRequest: {
         jobs: { required: true, of: 'EnqueueJobRequest', list: true, },
@@ -211,6 +221,9 @@ export const SHAPES = {
         after: { list: true, },
         onDependencyFailure: {},
         retryJitterPercent: {},
+        timeoutSeconds: {},
+        rerunOf: {},
+        attemptsUsed: {},
     },
     JobChange: {
         jobChangeId: { required: true, },
@@ -243,6 +256,16 @@ export const SHAPES = {
     JobHeartbeat: {
         jobId: { required: true, },
         heartbeat: { required: true, of: 'HeartbeatJobRequest', },
+    },
+    JobLog: {
+        jobId: { required: true, },
+        attempt: { required: true, },
+        offset: { required: true, },
+        data: {},
+        nextOffset: { required: true, },
+        size: { required: true, },
+        complete: { required: true, },
+        error: { of: 'JobError', },
     },
     JobResult: {
         job: { of: 'Job', },
@@ -288,6 +311,10 @@ export const SHAPES = {
         webhooks: { required: true, of: 'Webhook', list: true, },
         nextPageToken: {},
     },
+    ListWorkersResponse: {
+        workers: { required: true, of: 'WorkerInfo', list: true, },
+        nextPageToken: {},
+    },
     ModelError: {
         code: { required: true, },
         detail: { required: true, },
@@ -326,6 +353,8 @@ export const SHAPES = {
         maxAttempts: {},
         deadLetterQueue: {},
         retryJitterPercent: {},
+        timeoutSeconds: {},
+        keepKeyAfterCancel: {},
     },
     QueueDepth: {
         queued: { required: true, },
@@ -333,10 +362,13 @@ export const SHAPES = {
         succeeded: { required: true, },
         dead: { required: true, },
         cancelled: { required: true, },
+        passed: {},
+        failed: {},
     },
     ReleaseJobRequest: {
         worker: { required: true, },
         fencingToken: {},
+        delaySeconds: {},
     },
     ReleaseLeaseRequest: {
         holder: { required: true, },
@@ -371,6 +403,7 @@ export const SHAPES = {
         retryDelayMaxSeconds: {},
         nonRetryableReasons: {},
         retryJitterPercent: {},
+        timeoutSeconds: {},
     },
     UnfencedCalls: {
         principal: { required: true, },
@@ -396,6 +429,8 @@ export const SHAPES = {
         maxAttempts: {},
         deadLetterQueue: {},
         retryJitterPercent: {},
+        timeoutSeconds: {},
+        keepKeyAfterCancel: {},
     },
     UpdateScheduleRequest: {
         cron: {},
@@ -431,5 +466,12 @@ export const SHAPES = {
         failures: { required: true, },
         lastError: {},
         nextAttemptAt: {},
+    },
+    WorkerInfo: {
+        principal: { required: true, },
+        worker: { required: true, },
+        queues: { required: true, list: true, },
+        lastSeenAt: { required: true, },
+        claims: { required: true, },
     },
 };

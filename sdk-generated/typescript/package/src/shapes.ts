@@ -11,6 +11,15 @@ export const SHAPES: Record<string, Shape> = {
     waitSeconds: { },
     requestId: { madeByClient: true, },
   },
+  AppendJobLogRequest: {
+    worker: { required: true, },
+    fencingToken: { },
+    offset: { required: true, },
+    data: { required: true, },
+  },
+  AppendJobLogResponse: {
+    size: { required: true, },
+  },
   Attestation: {
     mediaType: { required: true, },
     body: { required: true, },
@@ -118,6 +127,7 @@ export const SHAPES: Record<string, Shape> = {
     after: { list: true, },
     onDependencyFailure: { of: 'DependencyFailure', },
     retryJitterPercent: { },
+    timeoutSeconds: { },
   },
   EnqueueJobsRequest: {
     jobs: { required: true, of: 'EnqueueJobRequest', list: true, },
@@ -213,6 +223,9 @@ export const SHAPES: Record<string, Shape> = {
     after: { list: true, },
     onDependencyFailure: { },
     retryJitterPercent: { },
+    timeoutSeconds: { },
+    rerunOf: { },
+    attemptsUsed: { },
   },
   JobChange: {
     jobChangeId: { required: true, },
@@ -245,6 +258,16 @@ export const SHAPES: Record<string, Shape> = {
   JobHeartbeat: {
     jobId: { required: true, },
     heartbeat: { required: true, of: 'HeartbeatJobRequest', },
+  },
+  JobLog: {
+    jobId: { required: true, },
+    attempt: { required: true, },
+    offset: { required: true, },
+    data: { },
+    nextOffset: { required: true, },
+    size: { required: true, },
+    complete: { required: true, },
+    error: { of: 'JobError', },
   },
   JobResult: {
     job: { of: 'Job', },
@@ -290,6 +313,10 @@ export const SHAPES: Record<string, Shape> = {
     webhooks: { required: true, of: 'Webhook', list: true, },
     nextPageToken: { },
   },
+  ListWorkersResponse: {
+    workers: { required: true, of: 'WorkerInfo', list: true, },
+    nextPageToken: { },
+  },
   ModelError: {
     code: { required: true, },
     detail: { required: true, },
@@ -328,6 +355,8 @@ export const SHAPES: Record<string, Shape> = {
     maxAttempts: { },
     deadLetterQueue: { },
     retryJitterPercent: { },
+    timeoutSeconds: { },
+    keepKeyAfterCancel: { },
   },
   QueueDepth: {
     queued: { required: true, },
@@ -335,10 +364,13 @@ export const SHAPES: Record<string, Shape> = {
     succeeded: { required: true, },
     dead: { required: true, },
     cancelled: { required: true, },
+    passed: { },
+    failed: { },
   },
   ReleaseJobRequest: {
     worker: { required: true, },
     fencingToken: { },
+    delaySeconds: { },
   },
   ReleaseLeaseRequest: {
     holder: { required: true, },
@@ -373,6 +405,7 @@ export const SHAPES: Record<string, Shape> = {
     retryDelayMaxSeconds: { },
     nonRetryableReasons: { },
     retryJitterPercent: { },
+    timeoutSeconds: { },
   },
   UnfencedCalls: {
     principal: { required: true, },
@@ -398,6 +431,8 @@ export const SHAPES: Record<string, Shape> = {
     maxAttempts: { },
     deadLetterQueue: { },
     retryJitterPercent: { },
+    timeoutSeconds: { },
+    keepKeyAfterCancel: { },
   },
   UpdateScheduleRequest: {
     cron: { },
@@ -433,5 +468,12 @@ export const SHAPES: Record<string, Shape> = {
     failures: { required: true, },
     lastError: { },
     nextAttemptAt: { },
+  },
+  WorkerInfo: {
+    principal: { required: true, },
+    worker: { required: true, },
+    queues: { required: true, list: true, },
+    lastSeenAt: { required: true, },
+    claims: { required: true, },
   },
 };

@@ -357,7 +357,7 @@ class AsyncOperations:
                 without using an attempt. `move` sets the `priority` and `run_at` of queued jobs.
 
             queue: Only jobs in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
-            labels: Only jobs with all of these labels, 16 at most, each 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ = + -`.
+            labels: Only jobs with all of these labels, 16 at most, each 1 to 128 characters. See EnqueueJobRequest for the label format.
             worker: Only jobs whose `claimed_by` has this worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Jobs that have since been
                 requeued or cancelled do not match.
 
@@ -786,6 +786,7 @@ class AsyncOperations:
         after: Optional[List[str]] = None,
         on_dependency_failure: Optional[Union[agwp.DependencyFailure, str]] = None,
         retry_jitter_percent: Optional[int] = None,
+        timeout_seconds: Optional[int] = None,
         timeout: Optional[float] = None,
         tries_max: Optional[int] = None,
     ) -> agwp.Job: ...
@@ -828,8 +829,8 @@ class AsyncOperations:
             traceparent: The job's trace, in W3C Trace Context `traceparent` format. If omitted, the request header of that name is used. If the header
                 is also missing, a server that exports traces uses its own trace of the request.
 
-            labels: Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters of
-                `A-Z a-z 0-9 . _ : / @ = + -`.
+            labels: Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters, without commas,
+                double quotes, backslashes and control characters. Before 1.9.0, only `A-Z a-z 0-9 . _ : / @ = + -` were accepted.
 
             retry_delay_seconds: The delay in seconds before the second attempt, 1 to 86400. The delay doubles with each further attempt. If omitted, the queue's
                 setting applies (see UpdateQueueRequest).
@@ -843,9 +844,9 @@ class AsyncOperations:
             name: The name by which other jobs in the same enqueueJobs call refer to this job in `after`, 1 to 128 characters of
                 `A-Z a-z 0-9 . _ : -`. Must be unique within the call.
 
-            after: Up to 100 dependencies. The job stays `queued` and cannot be claimed until all of them have succeeded with the outcome `passed`.
-                Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters of
-                `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.
+            after: Up to 10000 dependencies (100 before 1.9.0). The job stays `queued` and cannot be claimed until all of them have succeeded with
+                the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters
+                of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.
 
                 A server before 1.7.0 ignores this field, makes the job claimable immediately and returns it without `after`.
 
@@ -855,6 +856,10 @@ class AsyncOperations:
 
             retry_jitter_percent: The maximum percentage by which the retry delay after a failure is randomly shortened, 0 to 100. Jitter spreads out the retries
                 of jobs that failed together; 0 disables it. If omitted, the queue's setting applies.
+
+            timeout_seconds: How many seconds each attempt may run, 1 to 2592000, counted from its claim. The lease never extends past that deadline. The
+                attempt then ends with the reason `timeout`, and the job is retried as after a failure. If omitted, the queue's setting applies,
+                and without that setting there is no timeout.
 
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
@@ -1147,7 +1152,8 @@ class AsyncOperations:
 
         Restarts the claim's lease from the moment the call is applied, and stores the job's progress. The holder can still extend an
         expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease
-        expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`.
+        expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`. If the job has a `timeout_seconds`, the
+        lease never extends past the attempt's deadline, and the claim ends there (since 1.9.0).
 
 
         If the response is lost, the request is retried automatically.
@@ -1313,6 +1319,7 @@ class AsyncOperations:
         *,
         worker: str,
         fencing_token: Optional[int] = None,
+        delay_seconds: Optional[int] = None,
         timeout: Optional[float] = None,
         tries_max: Optional[int] = None,
     ) -> agwp.Job: ...
@@ -1328,8 +1335,8 @@ class AsyncOperations:
     ) -> agwp.Job:
         r"""Release a claim without using an attempt.
 
-        Requeues the job immediately, for example when a worker shuts down. The attempt does not count against `max_attempts`. `attempts`
-        keeps its value, because it never decreases.
+        Requeues the job, for example when a worker shuts down. With `delay_seconds` (since 1.9.0), the call postpones the job. The attempt
+        does not count against `max_attempts`. `attempts` keeps its value, because it never decreases.
 
 
         If the response is lost, the request is not retried; read the current state to see whether it took effect.
@@ -1342,6 +1349,7 @@ class AsyncOperations:
                 the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call
                 returns `failed_precondition` if tokens are required. A decimal string is also accepted.
 
+            delay_seconds: Seconds until the job can be claimed again, 0 to 2592000. Defaults to 0, which keeps the job's place in the queue.
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
 
@@ -1356,6 +1364,45 @@ class AsyncOperations:
                 failed_precondition: The server or the queue requires a `fencing_token`, and the call has none.
         """
         return await self._run(lambda of: of.release_job(job_id, message_of(agwp.ReleaseJobRequest, request, fields), timeout=timeout, tries_max=tries_max))
+
+    async def rerun_job(
+        self,
+        job_id: str,
+        *,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+    ) -> agwp.Job:
+        r"""Rerun a finished job.
+
+        Enqueues a copy of a finished job and returns the copy, whose `rerun_of` names the original. The original and its attestation never
+        change.
+
+        Jobs that were blocked or cancelled because the original did not pass, directly or indirectly, keep their IDs and are queued again
+        behind the copy. Jobs that a user cancelled stay cancelled.
+
+
+        If the response is lost, the request is not retried; read the current state to see whether it took effect.
+
+        Requires server 1.9.0 or later.
+
+        Args:
+            job_id: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+            timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
+            tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
+
+        Raises:
+            NoAnswer: no response arrived; the request may have taken effect.
+            AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `operate` scope.
+                invalid_argument: The `job_id` in the path is malformed.
+                not_found: No job has this ID.
+                failed_precondition: The job has not finished. Also returned with `stale_base` if the job validates an integration whose paths have a conflicting
+                change; see retryJob.
+
+                already_exists: Another unfinished job in this queue has the same `unique_key`.
+        """
+        return await self._run(lambda of: of.rerun_job(job_id, timeout=timeout, tries_max=tries_max))
 
     async def retry_job(
         self,
@@ -1635,6 +1682,119 @@ class AsyncOperations:
         """
         return await self._run(lambda of: of.renew_lease(lease_id, message_of(agwp.RenewLeaseRequest, request, fields), timeout=timeout, tries_max=tries_max))
 
+    @overload
+    async def append_job_log(
+        self,
+        job_id: str,
+        request: agwp.AppendJobLogRequest,
+        *,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+    ) -> agwp.AppendJobLogResponse: ...
+
+    @overload
+    async def append_job_log(
+        self,
+        job_id: str,
+        *,
+        worker: str,
+        offset: int,
+        data: bytes,
+        fencing_token: Optional[int] = None,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+    ) -> agwp.AppendJobLogResponse: ...
+
+    async def append_job_log(
+        self,
+        job_id: str,
+        request: Optional[agwp.AppendJobLogRequest] = None,
+        *,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+        **fields: Any,
+    ) -> agwp.AppendJobLogResponse:
+        r"""Append to the log of the current attempt.
+
+        Stores bytes in the log of the caller's attempt. The call is fenced like a heartbeat, so a stale worker cannot write into its
+        successor's log. It does not extend the lease.
+
+        `offset` makes the call idempotent: bytes before the current end of the log are ignored. An offset beyond the end leaves a gap, so a
+        worker can skip output that it cannot upload in time. The server keeps 10 MiB per attempt by default. Beyond that it keeps the start
+        and the end, with a gap between them.
+
+
+        If the response is lost, the request is retried automatically.
+
+        Requires server 1.9.0 or later.
+
+        Args:
+            job_id: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+            request: a request object, as an alternative to the fields below.
+            worker: The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+
+            fencing_token: The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current,
+                the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call
+                returns `failed_precondition` if tokens are required. A decimal string is also accepted.
+
+            offset: How many bytes of this attempt's output precede `data`, 0 to 1125899906842624.
+            data: The output, 1 byte to 1 MiB. Base64-encoded in JSON.
+            timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
+            tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
+
+        Raises:
+            LostClaim: the caller does not hold the job.
+            NoAnswer: no response arrived; the request may have taken effect.
+            AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `work` scope.
+                invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
+                not_found: The job does not exist, or the caller does not currently hold it.
+                failed_precondition: The server or the queue requires a `fencing_token`, and the call has none.
+                payload_too_large: The data exceeds 1 MiB, or the body exceeds 4 MiB.
+        """
+        return await self._run(lambda of: of.append_job_log(job_id, message_of(agwp.AppendJobLogRequest, request, fields), timeout=timeout, tries_max=tries_max))
+
+    async def get_job_log(
+        self,
+        job_id: str,
+        *,
+        attempt: Optional[int] = None,
+        offset: Optional[int] = None,
+        wait_seconds: Optional[int] = None,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+    ) -> agwp.JobLog:
+        r"""Get the log of an attempt.
+
+        Returns up to 1 MiB of an attempt's log from `offset`, without crossing a gap. To read on, pass the response's `attempt` and
+        `next_offset` until `complete` is true. With `wait_seconds`, the call long-polls until there are more bytes or the attempt has
+        ended. An attempt without output has an empty log.
+
+        With `Accept: text/plain`, the response is the stored bytes from `offset` to the current end, with a line that marks each gap.
+
+
+        Requires server 1.9.0 or later.
+
+        Args:
+            job_id: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+            attempt: The attempt's fencing token, 1 to 4294967295. If omitted, the latest attempt is returned.
+            offset: How many bytes of output to skip, 0 to 9007199254740991. Defaults to 0.
+            wait_seconds: Seconds to wait for more output, 0 to 60. Defaults to 0, which does not wait.
+            timeout: seconds to wait for each response, in addition to ``wait_seconds``. Defaults to the client's ``request_timeout``.
+            tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
+
+        Raises:
+            NoAnswer: no response arrived; the request may have taken effect.
+            AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `read` scope.
+                invalid_argument: The `job_id` in the path or a parameter is malformed or out of range.
+                not_found: No job has this ID, or the job has no such attempt.
+                resource_exhausted: 10,000 calls are already waiting for logs.
+        """
+        return await self._run(lambda of: of.get_job_log(job_id, attempt=attempt, offset=offset, wait_seconds=wait_seconds, timeout=timeout, tries_max=tries_max))
+
     async def get_queue(
         self,
         queue: str,
@@ -1725,6 +1885,8 @@ class AsyncOperations:
         max_attempts: Optional[int] = None,
         dead_letter_queue: Optional[str] = None,
         retry_jitter_percent: Optional[int] = None,
+        timeout_seconds: Optional[int] = None,
+        keep_key_after_cancel: Optional[bool] = None,
         timeout: Optional[float] = None,
         tries_max: Optional[int] = None,
     ) -> agwp.Queue: ...
@@ -1805,6 +1967,13 @@ class AsyncOperations:
 
             retry_jitter_percent: The maximum percentage by which the retry delay after a failure is randomly shortened, 0 to 100. Jitter spreads out the retries
                 of jobs that failed together; 0 disables it. Initially 50. Unchanged if omitted.
+
+            timeout_seconds: How many seconds each attempt may run, 1 to 2592000, for jobs without their own timeout. The value applies to attempts that are
+                claimed from now on. 0 removes the timeout. Unchanged if omitted.
+
+            keep_key_after_cancel: If true, a job that is cancelled while claimed keeps its `concurrency_key` until its lease expires or its worker stops, so that
+                the next job with that key does not overlap it. A worker reports that it has stopped with completeJob, failJob or releaseJob,
+                although the call is rejected. False for a new queue. Unchanged if omitted.
 
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
@@ -1907,6 +2076,36 @@ class AsyncOperations:
                 not_found: The schedule does not exist, or the credential has no access to its queue.
         """
         return await self._run(lambda of: of.remove_schedule(schedule, timeout=timeout, tries_max=tries_max))
+
+    async def run_schedule(
+        self,
+        schedule: str,
+        *,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+    ) -> agwp.Job:
+        r"""Run a schedule now.
+
+        Enqueues the schedule's job immediately, even if the schedule is paused. The next scheduled time does not change.
+
+        If the response is lost, the request is not retried; read the current state to see whether it took effect.
+
+        Requires server 1.9.0 or later.
+
+        Args:
+            schedule: The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+            timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
+            tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
+
+        Raises:
+            NoAnswer: no response arrived; the request may have taken effect.
+            AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `enqueue` scope.
+                invalid_argument: The `schedule` in the path is malformed.
+                not_found: The schedule does not exist, or the credential has no access to its queue.
+        """
+        return await self._run(lambda of: of.run_schedule(schedule, timeout=timeout, tries_max=tries_max))
 
     @overload
     async def update_schedule(
@@ -2158,3 +2357,39 @@ class AsyncOperations:
                 invalid_argument: A field is malformed, or `url` or `secret` is missing for a new webhook; `errors` identifies the field.
         """
         return await self._run(lambda of: of.update_webhook(webhook, message_of(agwp.UpdateWebhookRequest, request, fields), timeout=timeout, tries_max=tries_max))
+
+    def list_workers(
+        self,
+        *,
+        queue: Optional[str] = None,
+        page_size: Optional[int] = None,
+        page_token: Optional[str] = None,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+    ) -> AsyncPages[agwp.ListWorkersResponse, agwp.WorkerInfo]:
+        r"""List recently seen workers.
+
+        Returns one page of the workers that have contacted any replica in the last 10 minutes or that hold a claim, sorted by holder name.
+        Idle workers are included. A credential restricted to specific queues sees only the workers of those queues.
+
+
+        Iterating over the response yields the items of all pages; ``workers`` holds only this page.
+
+        Requires server 1.9.0 or later.
+
+        Args:
+            queue: Only workers that claim from this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+
+            page_size: The maximum number of workers per page, 1 to 1000. Defaults to 100.
+            page_token: The `next_page_token` from the previous page, 1 to 1024 characters. Omit it to get the first page.
+            timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
+            tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
+
+        Raises:
+            NoAnswer: no response arrived; the request may have taken effect.
+            AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `read` scope or access to the queue.
+                invalid_argument: A parameter is malformed or out of range, or the page token was not issued by this operation.
+        """
+        return AsyncPages(self._run, lambda of: of.list_workers(queue=queue, page_size=page_size, page_token=page_token, timeout=timeout, tries_max=tries_max))

@@ -7,6 +7,8 @@ from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
     from agwp._generated.models.acquire_lease_request import AcquireLeaseRequest
+    from agwp._generated.models.append_job_log_request import AppendJobLogRequest
+    from agwp._generated.models.append_job_log_response import AppendJobLogResponse
     from agwp._generated.models.attestation import Attestation
     from agwp._generated.models.attestation_faults import AttestationFaults
     from agwp._generated.models.attestation_policy import AttestationPolicy
@@ -37,6 +39,7 @@ if TYPE_CHECKING:
     from agwp._generated.models.job_failure import JobFailure
     from agwp._generated.models.job_group import JobGroup
     from agwp._generated.models.job_heartbeat import JobHeartbeat
+    from agwp._generated.models.job_log import JobLog
     from agwp._generated.models.job_outcome import JobOutcome
     from agwp._generated.models.lease import Lease
     from agwp._generated.models.list_audit_events_response import ListAuditEventsResponse
@@ -46,6 +49,7 @@ if TYPE_CHECKING:
     from agwp._generated.models.list_queues_response import ListQueuesResponse
     from agwp._generated.models.list_schedules_response import ListSchedulesResponse
     from agwp._generated.models.list_webhooks_response import ListWebhooksResponse
+    from agwp._generated.models.list_workers_response import ListWorkersResponse
     from agwp._generated.models.missed_runs import MissedRuns
     from agwp._generated.models.queue import Queue
     from agwp._generated.models.queue_depth import QueueDepth
@@ -61,9 +65,12 @@ if TYPE_CHECKING:
     from agwp._generated.models.validation import Validation
     from agwp._generated.models.watch_events_response import WatchEventsResponse
     from agwp._generated.models.webhook import Webhook
+    from agwp._generated.models.worker_info import WorkerInfo
 
 __all__ = [
     "AcquireLeaseRequest",
+    "AppendJobLogRequest",
+    "AppendJobLogResponse",
     "Attestation",
     "AttestationFaults",
     "AttestationPolicy",
@@ -94,6 +101,7 @@ __all__ = [
     "JobFailure",
     "JobGroup",
     "JobHeartbeat",
+    "JobLog",
     "JobOutcome",
     "Lease",
     "ListAuditEventsResponse",
@@ -103,6 +111,7 @@ __all__ = [
     "ListQueuesResponse",
     "ListSchedulesResponse",
     "ListWebhooksResponse",
+    "ListWorkersResponse",
     "MissedRuns",
     "Queue",
     "QueueDepth",
@@ -118,10 +127,13 @@ __all__ = [
     "Validation",
     "WatchEventsResponse",
     "Webhook",
+    "WorkerInfo",
 ]
 
 _HOMES = {
     "AcquireLeaseRequest": "acquire_lease_request",
+    "AppendJobLogRequest": "append_job_log_request",
+    "AppendJobLogResponse": "append_job_log_response",
     "Attestation": "attestation",
     "AttestationFaults": "attestation_faults",
     "AttestationPolicy": "attestation_policy",
@@ -152,6 +164,7 @@ _HOMES = {
     "JobFailure": "job_failure",
     "JobGroup": "job_group",
     "JobHeartbeat": "job_heartbeat",
+    "JobLog": "job_log",
     "JobOutcome": "job_outcome",
     "Lease": "lease",
     "ListAuditEventsResponse": "list_audit_events_response",
@@ -161,6 +174,7 @@ _HOMES = {
     "ListQueuesResponse": "list_queues_response",
     "ListSchedulesResponse": "list_schedules_response",
     "ListWebhooksResponse": "list_webhooks_response",
+    "ListWorkersResponse": "list_workers_response",
     "MissedRuns": "missed_runs",
     "Queue": "queue",
     "QueueDepth": "queue_depth",
@@ -176,6 +190,7 @@ _HOMES = {
     "Validation": "validation",
     "WatchEventsResponse": "watch_events_response",
     "Webhook": "webhook",
+    "WorkerInfo": "worker_info",
 }
 
 

@@ -86,7 +86,7 @@ def count_jobs() -> Callable[..., Message]:
         queue: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]] = None
         state: Optional[Annotated[str, Field(strict=True)]] = None
         page_token: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=256)]] = None
-        labels: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=2063, pattern=r"^[A-Za-z0-9._:\/@=+-]+(,[A-Za-z0-9._:\/@=+-]+){0,15}$")]] = None
+        labels: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=2063, pattern=r"^[^,\x22\x5c\x00-\x1f\x7f-\x9f]+(,[^,\x22\x5c\x00-\x1f\x7f-\x9f]+){0,15}$")]] = None
         worker: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:\/@-]+$")]] = None
         outcome: Optional[Annotated[str, Field(strict=True)]] = None
         error_reason: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=256)]] = None
@@ -137,7 +137,7 @@ def list_jobs() -> Callable[..., Message]:
         state: Optional[Annotated[str, Field(strict=True)]] = None
         page_size: Optional[Annotated[int, Field(strict=True, ge=1, le=1000)]] = None
         page_token: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=256)]] = None
-        labels: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=2063, pattern=r"^[A-Za-z0-9._:\/@=+-]+(,[A-Za-z0-9._:\/@=+-]+){0,15}$")]] = None
+        labels: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=2063, pattern=r"^[^,\x22\x5c\x00-\x1f\x7f-\x9f]+(,[^,\x22\x5c\x00-\x1f\x7f-\x9f]+){0,15}$")]] = None
         worker: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:\/@-]+$")]] = None
         outcome: Optional[Annotated[str, Field(strict=True)]] = None
         error_reason: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=256)]] = None
@@ -154,6 +154,14 @@ def release_job() -> Callable[..., Message]:
         job_id: Annotated[str, Field(strict=True, min_length=1, max_length=64, pattern=r"^[A-Za-z0-9_-]+$")]
 
     return _ReleaseJob
+
+
+@cache
+def rerun_job() -> Callable[..., Message]:
+    class _RerunJob(Message):
+        job_id: Annotated[str, Field(strict=True, min_length=1, max_length=64, pattern=r"^[A-Za-z0-9_-]+$")]
+
+    return _RerunJob
 
 
 @cache
@@ -188,6 +196,25 @@ def renew_lease() -> Callable[..., Message]:
         lease_id: Annotated[str, Field(strict=True, min_length=1, max_length=64, pattern=r"^[A-Za-z0-9_-]+$")]
 
     return _RenewLease
+
+
+@cache
+def append_job_log() -> Callable[..., Message]:
+    class _AppendJobLog(Message):
+        job_id: Annotated[str, Field(strict=True, min_length=1, max_length=64, pattern=r"^[A-Za-z0-9_-]+$")]
+
+    return _AppendJobLog
+
+
+@cache
+def get_job_log() -> Callable[..., Message]:
+    class _GetJobLog(Message):
+        job_id: Annotated[str, Field(strict=True, min_length=1, max_length=64, pattern=r"^[A-Za-z0-9_-]+$")]
+        attempt: Optional[Annotated[int, Field(strict=True, ge=1, le=4294967295)]] = None
+        offset: Optional[Annotated[int, Field(strict=True, ge=0, le=9007199254740991)]] = None
+        wait_seconds: Optional[Annotated[int, Field(strict=True, ge=0, le=60)]] = None
+
+    return _GetJobLog
 
 
 @cache
@@ -241,6 +268,14 @@ def remove_schedule() -> Callable[..., Message]:
 
 
 @cache
+def run_schedule() -> Callable[..., Message]:
+    class _RunSchedule(Message):
+        schedule: Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]
+
+    return _RunSchedule
+
+
+@cache
 def update_schedule() -> Callable[..., Message]:
     class _UpdateSchedule(Message):
         schedule: Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]
@@ -279,3 +314,13 @@ def update_webhook() -> Callable[..., Message]:
         webhook: Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]
 
     return _UpdateWebhook
+
+
+@cache
+def list_workers() -> Callable[..., Message]:
+    class _ListWorkers(Message):
+        queue: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]] = None
+        page_size: Optional[Annotated[int, Field(strict=True, ge=1, le=1000)]] = None
+        page_token: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=1024)]] = None
+
+    return _ListWorkers

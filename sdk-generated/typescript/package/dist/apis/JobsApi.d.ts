@@ -221,6 +221,12 @@ export interface ReleaseJobOperationRequest {
      */
     releaseJobRequest: ReleaseJobRequest;
 }
+export interface RerunJobRequest {
+    /**
+     * The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     */
+    jobId: string;
+}
 export interface RetryJobRequest {
     /**
      * The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
@@ -390,12 +396,12 @@ export declare class JobsApi extends runtime.BaseAPI {
      */
     heartbeatJobRequestOpts(requestParameters: HeartbeatJobOperationRequest): Promise<runtime.RequestOpts>;
     /**
-     * Restarts the claim\'s lease from the moment the call is applied, and stores the job\'s progress. The holder can still extend an expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`.
+     * Restarts the claim\'s lease from the moment the call is applied, and stores the job\'s progress. The holder can still extend an expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`. If the job has a `timeout_seconds`, the lease never extends past the attempt\'s deadline, and the claim ends there (since 1.9.0).
      * Extend the lease of a claim
      */
     heartbeatJobRaw(requestParameters: HeartbeatJobOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Job>>;
     /**
-     * Restarts the claim\'s lease from the moment the call is applied, and stores the job\'s progress. The holder can still extend an expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`.
+     * Restarts the claim\'s lease from the moment the call is applied, and stores the job\'s progress. The holder can still extend an expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`. If the job has a `timeout_seconds`, the lease never extends past the attempt\'s deadline, and the claim ends there (since 1.9.0).
      * Extend the lease of a claim
      */
     heartbeatJob(requestParameters: HeartbeatJobOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Job>;
@@ -432,15 +438,29 @@ export declare class JobsApi extends runtime.BaseAPI {
      */
     releaseJobRequestOpts(requestParameters: ReleaseJobOperationRequest): Promise<runtime.RequestOpts>;
     /**
-     * Requeues the job immediately, for example when a worker shuts down. The attempt does not count against `max_attempts`. `attempts` keeps its value, because it never decreases.
+     * Requeues the job, for example when a worker shuts down. With `delay_seconds` (since 1.9.0), the call postpones the job. The attempt does not count against `max_attempts`. `attempts` keeps its value, because it never decreases.
      * Release a claim without using an attempt
      */
     releaseJobRaw(requestParameters: ReleaseJobOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Job>>;
     /**
-     * Requeues the job immediately, for example when a worker shuts down. The attempt does not count against `max_attempts`. `attempts` keeps its value, because it never decreases.
+     * Requeues the job, for example when a worker shuts down. With `delay_seconds` (since 1.9.0), the call postpones the job. The attempt does not count against `max_attempts`. `attempts` keeps its value, because it never decreases.
      * Release a claim without using an attempt
      */
     releaseJob(requestParameters: ReleaseJobOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Job>;
+    /**
+     * Creates request options for rerunJob without sending the request
+     */
+    rerunJobRequestOpts(requestParameters: RerunJobRequest): Promise<runtime.RequestOpts>;
+    /**
+     * Enqueues a copy of a finished job and returns the copy, whose `rerun_of` names the original. The original and its attestation never change.  Jobs that were blocked or cancelled because the original did not pass, directly or indirectly, keep their IDs and are queued again behind the copy. Jobs that a user cancelled stay cancelled.
+     * Rerun a finished job
+     */
+    rerunJobRaw(requestParameters: RerunJobRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Job>>;
+    /**
+     * Enqueues a copy of a finished job and returns the copy, whose `rerun_of` names the original. The original and its attestation never change.  Jobs that were blocked or cancelled because the original did not pass, directly or indirectly, keep their IDs and are queued again behind the copy. Jobs that a user cancelled stay cancelled.
+     * Rerun a finished job
+     */
+    rerunJob(requestParameters: RerunJobRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Job>;
     /**
      * Creates request options for retryJob without sending the request
      */

@@ -3,6 +3,7 @@
 /* tslint:disable */
 /* eslint-disable */
 import * as runtime from '../runtime.js';
+import { JobFromJSON, } from '../models/Job.js';
 import { ListSchedulesResponseFromJSON, } from '../models/ListSchedulesResponse.js';
 import { ScheduleFromJSON, } from '../models/Schedule.js';
 import { UpdateScheduleRequestToJSON, } from '../models/UpdateScheduleRequest.js';
@@ -136,6 +137,48 @@ export class SchedulesApi extends runtime.BaseAPI {
      */
     async removeSchedule(requestParameters, initOverrides) {
         const response = await this.removeScheduleRaw(requestParameters, initOverrides);
+        return await response.value();
+    }
+    /**
+     * Creates request options for runSchedule without sending the request
+     */
+    async runScheduleRequestOpts(requestParameters) {
+        if (requestParameters['schedule'] == null) {
+            throw new runtime.RequiredError('schedule', 'Required parameter "schedule" was null or undefined when calling runSchedule().');
+        }
+        const queryParameters = {};
+        const headerParameters = {};
+        if (this.configuration && this.configuration.accessToken) {
+            const token = this.configuration.accessToken;
+            const tokenString = await token("bearer", []);
+            if (tokenString) {
+                headerParameters["Authorization"] = `Bearer ${tokenString}`;
+            }
+        }
+        let urlPath = `/v1/schedules/{schedule}/run`;
+        urlPath = urlPath.replace('{schedule}', encodeURIComponent(String(requestParameters['schedule'])));
+        return {
+            path: urlPath,
+            method: 'POST',
+            headers: headerParameters,
+            query: queryParameters,
+        };
+    }
+    /**
+     * Enqueues the schedule\'s job immediately, even if the schedule is paused. The next scheduled time does not change.
+     * Run a schedule now
+     */
+    async runScheduleRaw(requestParameters, initOverrides) {
+        const requestOptions = await this.runScheduleRequestOpts(requestParameters);
+        const response = await this.request(requestOptions, initOverrides);
+        return new runtime.JSONApiResponse(response, (jsonValue) => JobFromJSON(jsonValue));
+    }
+    /**
+     * Enqueues the schedule\'s job immediately, even if the schedule is paused. The next scheduled time does not change.
+     * Run a schedule now
+     */
+    async runSchedule(requestParameters, initOverrides) {
+        const response = await this.runScheduleRaw(requestParameters, initOverrides);
         return await response.value();
     }
     /**

@@ -6,6 +6,8 @@ export * from './IntegrationsApi.js';
 export * from './JobChangesApi.js';
 export * from './JobsApi.js';
 export * from './LeasesApi.js';
+export * from './LogsApi.js';
 export * from './QueuesApi.js';
 export * from './SchedulesApi.js';
 export * from './WebhooksApi.js';
+export * from './WorkersApi.js';

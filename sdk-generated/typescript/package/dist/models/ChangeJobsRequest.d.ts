@@ -18,7 +18,7 @@ export interface ChangeJobsRequest {
      */
     queue?: string;
     /**
-     * Only jobs with all of these labels, 16 at most, each 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ = + -`.
+     * Only jobs with all of these labels, 16 at most, each 1 to 128 characters. See EnqueueJobRequest for the label format.
      */
     labels?: Array<string>;
     /**

@@ -37,6 +37,7 @@ export function EnqueueJobRequestFromJSONTyped(json, ignoreDiscriminator) {
         'after': json['after'] == null ? undefined : json['after'],
         'onDependencyFailure': json['on_dependency_failure'] == null ? undefined : DependencyFailureFromJSON(json['on_dependency_failure']),
         'retryJitterPercent': json['retry_jitter_percent'] == null ? undefined : json['retry_jitter_percent'],
+        'timeoutSeconds': json['timeout_seconds'] == null ? undefined : json['timeout_seconds'],
     };
 }
 export function EnqueueJobRequestToJSON(json) {
@@ -64,5 +65,6 @@ export function EnqueueJobRequestToJSONTyped(value, ignoreDiscriminator = false)
         'after': value['after'],
         'on_dependency_failure': DependencyFailureToJSON(value['onDependencyFailure']),
         'retry_jitter_percent': value['retryJitterPercent'],
+        'timeout_seconds': value['timeoutSeconds'],
     };
 }

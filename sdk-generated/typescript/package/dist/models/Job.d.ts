@@ -185,6 +185,22 @@ export interface Job {
      * The maximum percentage by which the retry delay after a failure is randomly shortened. Absent if the queue's setting applies.
      */
     retryJitterPercent?: number;
+    /**
+     * How many seconds each attempt may run. After a claim this is the value for that attempt, which may be the queue's default. The
+     * lease never extends past `claimed_at` plus this duration. Absent if the job has no timeout.
+     *
+     */
+    timeoutSeconds?: number;
+    /**
+     * The `job_id` of the job that rerunJob copied. Present only on such copies.
+     */
+    rerunOf?: string;
+    /**
+     * How many attempts count against `max_attempts`. Unlike `attempts`, this excludes released claims and does not advance after a
+     * restore.
+     *
+     */
+    attemptsUsed?: number | bigint;
 }
 /**
  * Check if a given object implements the Job interface.

@@ -74,6 +74,9 @@ export function JobFromJSONTyped(json, ignoreDiscriminator) {
         'after': json['after'] == null ? undefined : json['after'],
         'onDependencyFailure': json['on_dependency_failure'] == null ? undefined : json['on_dependency_failure'],
         'retryJitterPercent': json['retry_jitter_percent'] == null ? undefined : json['retry_jitter_percent'],
+        'timeoutSeconds': json['timeout_seconds'] == null ? undefined : json['timeout_seconds'],
+        'rerunOf': json['rerun_of'] == null ? undefined : json['rerun_of'],
+        'attemptsUsed': json['attempts_used'] == null ? undefined : json['attempts_used'],
     };
 }
 export function JobToJSON(json) {
@@ -122,5 +125,8 @@ export function JobToJSONTyped(value, ignoreDiscriminator = false) {
         'after': value['after'],
         'on_dependency_failure': value['onDependencyFailure'],
         'retry_jitter_percent': value['retryJitterPercent'],
+        'timeout_seconds': value['timeoutSeconds'],
+        'rerun_of': value['rerunOf'],
+        'attempts_used': value['attemptsUsed'],
     };
 }

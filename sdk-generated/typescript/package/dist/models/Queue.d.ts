@@ -121,6 +121,16 @@ export interface Queue {
      * The maximum percentage by which the retry delay after a failure is randomly shortened. If absent, the value is 50.
      */
     retryJitterPercent?: number;
+    /**
+     * How many seconds each attempt may run, for jobs without their own timeout. Absent if not set.
+     */
+    timeoutSeconds?: number;
+    /**
+     * True if a job that is cancelled while claimed keeps its `concurrency_key` until its worker stops; see UpdateQueueRequest. Absent
+     * if false.
+     *
+     */
+    keepKeyAfterCancel?: boolean;
 }
 /**
  * Check if a given object implements the Queue interface.

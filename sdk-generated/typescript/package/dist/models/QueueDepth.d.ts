@@ -26,6 +26,14 @@ export interface QueueDepth {
      * How many jobs were cancelled.
      */
     cancelled: number | bigint;
+    /**
+     * How many of the `succeeded` jobs have the outcome `passed`.
+     */
+    passed?: number | bigint;
+    /**
+     * How many of the `succeeded` jobs have the outcome `failed`.
+     */
+    failed?: number | bigint;
 }
 /**
  * Check if a given object implements the QueueDepth interface.

@@ -31,6 +31,8 @@ export function QueueDepthFromJSONTyped(json, ignoreDiscriminator) {
         'succeeded': json['succeeded'],
         'dead': json['dead'],
         'cancelled': json['cancelled'],
+        'passed': json['passed'] == null ? undefined : json['passed'],
+        'failed': json['failed'] == null ? undefined : json['failed'],
     };
 }
 export function QueueDepthToJSON(json) {
@@ -46,5 +48,7 @@ export function QueueDepthToJSONTyped(value, ignoreDiscriminator = false) {
         'succeeded': value['succeeded'],
         'dead': value['dead'],
         'cancelled': value['cancelled'],
+        'passed': value['passed'],
+        'failed': value['failed'],
     };
 }

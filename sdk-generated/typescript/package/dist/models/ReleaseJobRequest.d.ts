@@ -17,6 +17,10 @@ export interface ReleaseJobRequest {
      *
      */
     fencingToken?: number | bigint;
+    /**
+     * Seconds until the job can be claimed again, 0 to 2592000. Defaults to 0, which keeps the job's place in the queue.
+     */
+    delaySeconds?: number;
 }
 /**
  * Check if a given object implements the ReleaseJobRequest interface.

@@ -20,6 +20,7 @@ export function ReleaseJobRequestFromJSONTyped(json, ignoreDiscriminator) {
     return {
         'worker': json['worker'],
         'fencingToken': json['fencing_token'] == null ? undefined : json['fencing_token'],
+        'delaySeconds': json['delay_seconds'] == null ? undefined : json['delay_seconds'],
     };
 }
 export function ReleaseJobRequestToJSON(json) {
@@ -32,5 +33,6 @@ export function ReleaseJobRequestToJSONTyped(value, ignoreDiscriminator = false)
     return {
         'worker': value['worker'],
         'fencing_token': value['fencingToken'],
+        'delay_seconds': value['delaySeconds'],
     };
 }

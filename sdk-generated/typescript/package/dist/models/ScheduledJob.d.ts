@@ -56,6 +56,10 @@ export interface ScheduledJob {
      * The maximum percentage by which the retry delay after a failure is randomly shortened. Absent if the queue's setting applies.
      */
     retryJitterPercent?: number;
+    /**
+     * How many seconds each attempt may run. Absent if the queue's setting applies.
+     */
+    timeoutSeconds?: number;
 }
 /**
  * Check if a given object implements the ScheduledJob interface.

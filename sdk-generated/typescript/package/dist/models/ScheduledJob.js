@@ -30,6 +30,7 @@ export function ScheduledJobFromJSONTyped(json, ignoreDiscriminator) {
         'retryDelayMaxSeconds': json['retry_delay_max_seconds'] == null ? undefined : json['retry_delay_max_seconds'],
         'nonRetryableReasons': json['non_retryable_reasons'] == null ? undefined : json['non_retryable_reasons'],
         'retryJitterPercent': json['retry_jitter_percent'] == null ? undefined : json['retry_jitter_percent'],
+        'timeoutSeconds': json['timeout_seconds'] == null ? undefined : json['timeout_seconds'],
     };
 }
 export function ScheduledJobToJSON(json) {
@@ -52,5 +53,6 @@ export function ScheduledJobToJSONTyped(value, ignoreDiscriminator = false) {
         'retry_delay_max_seconds': value['retryDelayMaxSeconds'],
         'non_retryable_reasons': value['nonRetryableReasons'],
         'retry_jitter_percent': value['retryJitterPercent'],
+        'timeout_seconds': value['timeoutSeconds'],
     };
 }

@@ -110,6 +110,19 @@ export interface UpdateQueueRequest {
      *
      */
     retryJitterPercent?: number;
+    /**
+     * How many seconds each attempt may run, 1 to 2592000, for jobs without their own timeout. The value applies to attempts that are
+     * claimed from now on. 0 removes the timeout. Unchanged if omitted.
+     *
+     */
+    timeoutSeconds?: number;
+    /**
+     * If true, a job that is cancelled while claimed keeps its `concurrency_key` until its lease expires or its worker stops, so that
+     * the next job with that key does not overlap it. A worker reports that it has stopped with completeJob, failJob or releaseJob,
+     * although the call is rejected. False for a new queue. Unchanged if omitted.
+     *
+     */
+    keepKeyAfterCancel?: boolean;
 }
 /**
  * Check if a given object implements the UpdateQueueRequest interface.

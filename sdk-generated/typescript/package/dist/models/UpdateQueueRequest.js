@@ -34,6 +34,8 @@ export function UpdateQueueRequestFromJSONTyped(json, ignoreDiscriminator) {
         'maxAttempts': json['max_attempts'] == null ? undefined : json['max_attempts'],
         'deadLetterQueue': json['dead_letter_queue'] == null ? undefined : json['dead_letter_queue'],
         'retryJitterPercent': json['retry_jitter_percent'] == null ? undefined : json['retry_jitter_percent'],
+        'timeoutSeconds': json['timeout_seconds'] == null ? undefined : json['timeout_seconds'],
+        'keepKeyAfterCancel': json['keep_key_after_cancel'] == null ? undefined : json['keep_key_after_cancel'],
     };
 }
 export function UpdateQueueRequestToJSON(json) {
@@ -61,5 +63,7 @@ export function UpdateQueueRequestToJSONTyped(value, ignoreDiscriminator = false
         'max_attempts': value['maxAttempts'],
         'dead_letter_queue': value['deadLetterQueue'],
         'retry_jitter_percent': value['retryJitterPercent'],
+        'timeout_seconds': value['timeoutSeconds'],
+        'keep_key_after_cancel': value['keepKeyAfterCancel'],
     };
 }

@@ -3,6 +3,8 @@
 /* tslint:disable */
 /* eslint-disable */
 export * from './AcquireLeaseRequest.js';
+export * from './AppendJobLogRequest.js';
+export * from './AppendJobLogResponse.js';
 export * from './Attestation.js';
 export * from './AttestationFaults.js';
 export * from './AttestationPolicy.js';
@@ -34,6 +36,7 @@ export * from './JobError.js';
 export * from './JobFailure.js';
 export * from './JobGroup.js';
 export * from './JobHeartbeat.js';
+export * from './JobLog.js';
 export * from './JobOutcome.js';
 export * from './JobResult.js';
 export * from './JobResults.js';
@@ -45,6 +48,7 @@ export * from './ListLeasesResponse.js';
 export * from './ListQueuesResponse.js';
 export * from './ListSchedulesResponse.js';
 export * from './ListWebhooksResponse.js';
+export * from './ListWorkersResponse.js';
 export * from './MissedRuns.js';
 export * from './ModelError.js';
 export * from './Problem.js';
@@ -62,3 +66,4 @@ export * from './UpdateWebhookRequest.js';
 export * from './Validation.js';
 export * from './WatchEventsResponse.js';
 export * from './Webhook.js';
+export * from './WorkerInfo.js';

@@ -309,6 +309,13 @@ export interface ReleaseJobOperationRequest {
     releaseJobRequest: ReleaseJobRequest;
 }
 
+export interface RerunJobRequest {
+    /**
+     * The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     */
+    jobId: string;
+}
+
 export interface RetryJobRequest {
     /**
      * The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
@@ -1042,7 +1049,7 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Restarts the claim\'s lease from the moment the call is applied, and stores the job\'s progress. The holder can still extend an expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`.
+     * Restarts the claim\'s lease from the moment the call is applied, and stores the job\'s progress. The holder can still extend an expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`. If the job has a `timeout_seconds`, the lease never extends past the attempt\'s deadline, and the claim ends there (since 1.9.0).
      * Extend the lease of a claim
      */
     async heartbeatJobRaw(requestParameters: HeartbeatJobOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Job>> {
@@ -1053,7 +1060,7 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Restarts the claim\'s lease from the moment the call is applied, and stores the job\'s progress. The holder can still extend an expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`.
+     * Restarts the claim\'s lease from the moment the call is applied, and stores the job\'s progress. The holder can still extend an expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`. If the job has a `timeout_seconds`, the lease never extends past the attempt\'s deadline, and the claim ends there (since 1.9.0).
      * Extend the lease of a claim
      */
     async heartbeatJob(requestParameters: HeartbeatJobOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Job> {
@@ -1255,7 +1262,7 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Requeues the job immediately, for example when a worker shuts down. The attempt does not count against `max_attempts`. `attempts` keeps its value, because it never decreases.
+     * Requeues the job, for example when a worker shuts down. With `delay_seconds` (since 1.9.0), the call postpones the job. The attempt does not count against `max_attempts`. `attempts` keeps its value, because it never decreases.
      * Release a claim without using an attempt
      */
     async releaseJobRaw(requestParameters: ReleaseJobOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Job>> {
@@ -1266,11 +1273,66 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Requeues the job immediately, for example when a worker shuts down. The attempt does not count against `max_attempts`. `attempts` keeps its value, because it never decreases.
+     * Requeues the job, for example when a worker shuts down. With `delay_seconds` (since 1.9.0), the call postpones the job. The attempt does not count against `max_attempts`. `attempts` keeps its value, because it never decreases.
      * Release a claim without using an attempt
      */
     async releaseJob(requestParameters: ReleaseJobOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Job> {
         const response = await this.releaseJobRaw(requestParameters, initOverrides);
+        return await response.value();
+    }
+
+    /**
+     * Creates request options for rerunJob without sending the request
+     */
+    async rerunJobRequestOpts(requestParameters: RerunJobRequest): Promise<runtime.RequestOpts> {
+        if (requestParameters['jobId'] == null) {
+            throw new runtime.RequiredError(
+                'jobId',
+                'Required parameter "jobId" was null or undefined when calling rerunJob().'
+            );
+        }
+
+        const queryParameters: any = {};
+
+        const headerParameters: runtime.HTTPHeaders = {};
+
+        if (this.configuration && this.configuration.accessToken) {
+            const token = this.configuration.accessToken;
+            const tokenString = await token("bearer", []);
+
+            if (tokenString) {
+                headerParameters["Authorization"] = `Bearer ${tokenString}`;
+            }
+        }
+
+        let urlPath = `/v1/jobs/{job_id}/rerun`;
+        urlPath = urlPath.replace('{job_id}', encodeURIComponent(String(requestParameters['jobId'])));
+
+        return {
+            path: urlPath,
+            method: 'POST',
+            headers: headerParameters,
+            query: queryParameters,
+        };
+    }
+
+    /**
+     * Enqueues a copy of a finished job and returns the copy, whose `rerun_of` names the original. The original and its attestation never change.  Jobs that were blocked or cancelled because the original did not pass, directly or indirectly, keep their IDs and are queued again behind the copy. Jobs that a user cancelled stay cancelled.
+     * Rerun a finished job
+     */
+    async rerunJobRaw(requestParameters: RerunJobRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Job>> {
+        const requestOptions = await this.rerunJobRequestOpts(requestParameters);
+        const response = await this.request(requestOptions, initOverrides);
+
+        return new runtime.JSONApiResponse(response, (jsonValue) => JobFromJSON(jsonValue));
+    }
+
+    /**
+     * Enqueues a copy of a finished job and returns the copy, whose `rerun_of` names the original. The original and its attestation never change.  Jobs that were blocked or cancelled because the original did not pass, directly or indirectly, keep their IDs and are queued again behind the copy. Jobs that a user cancelled stay cancelled.
+     * Rerun a finished job
+     */
+    async rerunJob(requestParameters: RerunJobRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Job> {
+        const response = await this.rerunJobRaw(requestParameters, initOverrides);
         return await response.value();
     }
 

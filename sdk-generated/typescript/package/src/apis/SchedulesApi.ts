@@ -5,6 +5,11 @@
 
 import * as runtime from '../runtime.js';
 import {
+    type Job,
+    JobFromJSON,
+    JobToJSON,
+} from '../models/Job.js';
+import {
     type ListSchedulesResponse,
     ListSchedulesResponseFromJSON,
     ListSchedulesResponseToJSON,
@@ -44,6 +49,13 @@ export interface ListSchedulesRequest {
 }
 
 export interface RemoveScheduleRequest {
+    /**
+     * The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+     */
+    schedule: string;
+}
+
+export interface RunScheduleRequest {
     /**
      * The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
      */
@@ -228,6 +240,61 @@ export class SchedulesApi extends runtime.BaseAPI {
      */
     async removeSchedule(requestParameters: RemoveScheduleRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Schedule> {
         const response = await this.removeScheduleRaw(requestParameters, initOverrides);
+        return await response.value();
+    }
+
+    /**
+     * Creates request options for runSchedule without sending the request
+     */
+    async runScheduleRequestOpts(requestParameters: RunScheduleRequest): Promise<runtime.RequestOpts> {
+        if (requestParameters['schedule'] == null) {
+            throw new runtime.RequiredError(
+                'schedule',
+                'Required parameter "schedule" was null or undefined when calling runSchedule().'
+            );
+        }
+
+        const queryParameters: any = {};
+
+        const headerParameters: runtime.HTTPHeaders = {};
+
+        if (this.configuration && this.configuration.accessToken) {
+            const token = this.configuration.accessToken;
+            const tokenString = await token("bearer", []);
+
+            if (tokenString) {
+                headerParameters["Authorization"] = `Bearer ${tokenString}`;
+            }
+        }
+
+        let urlPath = `/v1/schedules/{schedule}/run`;
+        urlPath = urlPath.replace('{schedule}', encodeURIComponent(String(requestParameters['schedule'])));
+
+        return {
+            path: urlPath,
+            method: 'POST',
+            headers: headerParameters,
+            query: queryParameters,
+        };
+    }
+
+    /**
+     * Enqueues the schedule\'s job immediately, even if the schedule is paused. The next scheduled time does not change.
+     * Run a schedule now
+     */
+    async runScheduleRaw(requestParameters: RunScheduleRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Job>> {
+        const requestOptions = await this.runScheduleRequestOpts(requestParameters);
+        const response = await this.request(requestOptions, initOverrides);
+
+        return new runtime.JSONApiResponse(response, (jsonValue) => JobFromJSON(jsonValue));
+    }
+
+    /**
+     * Enqueues the schedule\'s job immediately, even if the schedule is paused. The next scheduled time does not change.
+     * Run a schedule now
+     */
+    async runSchedule(requestParameters: RunScheduleRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Job> {
+        const response = await this.runScheduleRaw(requestParameters, initOverrides);
         return await response.value();
     }
 

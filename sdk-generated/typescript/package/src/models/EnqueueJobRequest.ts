@@ -64,8 +64,8 @@ export interface EnqueueJobRequest {
      */
     traceparent?: string;
     /**
-     * Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters of
-     * `A-Z a-z 0-9 . _ : / @ = + -`.
+     * Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters, without commas,
+     * double quotes, backslashes and control characters. Before 1.9.0, only `A-Z a-z 0-9 . _ : / @ = + -` were accepted.
      *
      */
     labels?: Array<string>;
@@ -94,9 +94,9 @@ export interface EnqueueJobRequest {
      */
     name?: string;
     /**
-     * Up to 100 dependencies. The job stays `queued` and cannot be claimed until all of them have succeeded with the outcome `passed`.
-     * Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters of
-     * `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.
+     * Up to 10000 dependencies (100 before 1.9.0). The job stays `queued` and cannot be claimed until all of them have succeeded with
+     * the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters
+     * of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.
      *
      * A server before 1.7.0 ignores this field, makes the job claimable immediately and returns it without `after`.
      *
@@ -115,6 +115,13 @@ export interface EnqueueJobRequest {
      *
      */
     retryJitterPercent?: number;
+    /**
+     * How many seconds each attempt may run, 1 to 2592000, counted from its claim. The lease never extends past that deadline. The
+     * attempt then ends with the reason `timeout`, and the job is retried as after a failure. If omitted, the queue's setting applies,
+     * and without that setting there is no timeout.
+     *
+     */
+    timeoutSeconds?: number;
 }
 
 
@@ -154,6 +161,7 @@ export function EnqueueJobRequestFromJSONTyped(json: any, ignoreDiscriminator: b
         'after': json['after'] == null ? undefined : json['after'],
         'onDependencyFailure': json['on_dependency_failure'] == null ? undefined : DependencyFailureFromJSON(json['on_dependency_failure']),
         'retryJitterPercent': json['retry_jitter_percent'] == null ? undefined : json['retry_jitter_percent'],
+        'timeoutSeconds': json['timeout_seconds'] == null ? undefined : json['timeout_seconds'],
     };
 }
 
@@ -185,5 +193,6 @@ export function EnqueueJobRequestToJSONTyped(value?: EnqueueJobRequest | null, i
         'after': value['after'],
         'on_dependency_failure': DependencyFailureToJSON(value['onDependencyFailure']),
         'retry_jitter_percent': value['retryJitterPercent'],
+        'timeout_seconds': value['timeoutSeconds'],
     };
 }

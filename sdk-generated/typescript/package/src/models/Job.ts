@@ -192,6 +192,22 @@ export interface Job {
      * The maximum percentage by which the retry delay after a failure is randomly shortened. Absent if the queue's setting applies.
      */
     retryJitterPercent?: number;
+    /**
+     * How many seconds each attempt may run. After a claim this is the value for that attempt, which may be the queue's default. The
+     * lease never extends past `claimed_at` plus this duration. Absent if the job has no timeout.
+     *
+     */
+    timeoutSeconds?: number;
+    /**
+     * The `job_id` of the job that rerunJob copied. Present only on such copies.
+     */
+    rerunOf?: string;
+    /**
+     * How many attempts count against `max_attempts`. Unlike `attempts`, this excludes released claims and does not advance after a
+     * restore.
+     *
+     */
+    attemptsUsed?: number | bigint;
 }
 
 /**
@@ -258,6 +274,9 @@ export function JobFromJSONTyped(json: any, ignoreDiscriminator: boolean): Job {
         'after': json['after'] == null ? undefined : json['after'],
         'onDependencyFailure': json['on_dependency_failure'] == null ? undefined : json['on_dependency_failure'],
         'retryJitterPercent': json['retry_jitter_percent'] == null ? undefined : json['retry_jitter_percent'],
+        'timeoutSeconds': json['timeout_seconds'] == null ? undefined : json['timeout_seconds'],
+        'rerunOf': json['rerun_of'] == null ? undefined : json['rerun_of'],
+        'attemptsUsed': json['attempts_used'] == null ? undefined : json['attempts_used'],
     };
 }
 
@@ -310,5 +329,8 @@ export function JobToJSONTyped(value?: Job | null, ignoreDiscriminator: boolean 
         'after': value['after'],
         'on_dependency_failure': value['onDependencyFailure'],
         'retry_jitter_percent': value['retryJitterPercent'],
+        'timeout_seconds': value['timeoutSeconds'],
+        'rerun_of': value['rerunOf'],
+        'attempts_used': value['attemptsUsed'],
     };
 }

@@ -144,6 +144,16 @@ export interface Queue {
      * The maximum percentage by which the retry delay after a failure is randomly shortened. If absent, the value is 50.
      */
     retryJitterPercent?: number;
+    /**
+     * How many seconds each attempt may run, for jobs without their own timeout. Absent if not set.
+     */
+    timeoutSeconds?: number;
+    /**
+     * True if a job that is cancelled while claimed keeps its `concurrency_key` until its worker stops; see UpdateQueueRequest. Absent
+     * if false.
+     *
+     */
+    keepKeyAfterCancel?: boolean;
 }
 
 /**
@@ -188,6 +198,8 @@ export function QueueFromJSONTyped(json: any, ignoreDiscriminator: boolean): Que
         'maxAttempts': json['max_attempts'] == null ? undefined : json['max_attempts'],
         'deadLetterQueue': json['dead_letter_queue'] == null ? undefined : json['dead_letter_queue'],
         'retryJitterPercent': json['retry_jitter_percent'] == null ? undefined : json['retry_jitter_percent'],
+        'timeoutSeconds': json['timeout_seconds'] == null ? undefined : json['timeout_seconds'],
+        'keepKeyAfterCancel': json['keep_key_after_cancel'] == null ? undefined : json['keep_key_after_cancel'],
     };
 }
 
@@ -224,5 +236,7 @@ export function QueueToJSONTyped(value?: Queue | null, ignoreDiscriminator: bool
         'max_attempts': value['maxAttempts'],
         'dead_letter_queue': value['deadLetterQueue'],
         'retry_jitter_percent': value['retryJitterPercent'],
+        'timeout_seconds': value['timeoutSeconds'],
+        'keep_key_after_cancel': value['keepKeyAfterCancel'],
     };
 }

@@ -30,6 +30,14 @@ export interface QueueDepth {
      * How many jobs were cancelled.
      */
     cancelled: number | bigint;
+    /**
+     * How many of the `succeeded` jobs have the outcome `passed`.
+     */
+    passed?: number | bigint;
+    /**
+     * How many of the `succeeded` jobs have the outcome `failed`.
+     */
+    failed?: number | bigint;
 }
 
 /**
@@ -59,6 +67,8 @@ export function QueueDepthFromJSONTyped(json: any, ignoreDiscriminator: boolean)
         'succeeded': json['succeeded'],
         'dead': json['dead'],
         'cancelled': json['cancelled'],
+        'passed': json['passed'] == null ? undefined : json['passed'],
+        'failed': json['failed'] == null ? undefined : json['failed'],
     };
 }
 
@@ -78,5 +88,7 @@ export function QueueDepthToJSONTyped(value?: QueueDepth | null, ignoreDiscrimin
         'succeeded': value['succeeded'],
         'dead': value['dead'],
         'cancelled': value['cancelled'],
+        'passed': value['passed'],
+        'failed': value['failed'],
     };
 }

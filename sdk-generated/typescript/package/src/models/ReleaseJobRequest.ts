@@ -21,6 +21,10 @@ export interface ReleaseJobRequest {
      *
      */
     fencingToken?: number | bigint;
+    /**
+     * Seconds until the job can be claimed again, 0 to 2592000. Defaults to 0, which keeps the job's place in the queue.
+     */
+    delaySeconds?: number;
 }
 
 /**
@@ -43,6 +47,7 @@ export function ReleaseJobRequestFromJSONTyped(json: any, ignoreDiscriminator: b
 
         'worker': json['worker'],
         'fencingToken': json['fencing_token'] == null ? undefined : json['fencing_token'],
+        'delaySeconds': json['delay_seconds'] == null ? undefined : json['delay_seconds'],
     };
 }
 
@@ -59,5 +64,6 @@ export function ReleaseJobRequestToJSONTyped(value?: ReleaseJobRequest | null, i
 
         'worker': value['worker'],
         'fencing_token': value['fencingToken'],
+        'delay_seconds': value['delaySeconds'],
     };
 }

@@ -58,6 +58,10 @@ export interface ScheduledJob {
      * The maximum percentage by which the retry delay after a failure is randomly shortened. Absent if the queue's setting applies.
      */
     retryJitterPercent?: number;
+    /**
+     * How many seconds each attempt may run. Absent if the queue's setting applies.
+     */
+    timeoutSeconds?: number;
 }
 
 /**
@@ -90,6 +94,7 @@ export function ScheduledJobFromJSONTyped(json: any, ignoreDiscriminator: boolea
         'retryDelayMaxSeconds': json['retry_delay_max_seconds'] == null ? undefined : json['retry_delay_max_seconds'],
         'nonRetryableReasons': json['non_retryable_reasons'] == null ? undefined : json['non_retryable_reasons'],
         'retryJitterPercent': json['retry_jitter_percent'] == null ? undefined : json['retry_jitter_percent'],
+        'timeoutSeconds': json['timeout_seconds'] == null ? undefined : json['timeout_seconds'],
     };
 }
 
@@ -116,5 +121,6 @@ export function ScheduledJobToJSONTyped(value?: ScheduledJob | null, ignoreDiscr
         'retry_delay_max_seconds': value['retryDelayMaxSeconds'],
         'non_retryable_reasons': value['nonRetryableReasons'],
         'retry_jitter_percent': value['retryJitterPercent'],
+        'timeout_seconds': value['timeoutSeconds'],
     };
 }

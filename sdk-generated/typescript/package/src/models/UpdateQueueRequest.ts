@@ -121,6 +121,19 @@ export interface UpdateQueueRequest {
      *
      */
     retryJitterPercent?: number;
+    /**
+     * How many seconds each attempt may run, 1 to 2592000, for jobs without their own timeout. The value applies to attempts that are
+     * claimed from now on. 0 removes the timeout. Unchanged if omitted.
+     *
+     */
+    timeoutSeconds?: number;
+    /**
+     * If true, a job that is cancelled while claimed keeps its `concurrency_key` until its lease expires or its worker stops, so that
+     * the next job with that key does not overlap it. A worker reports that it has stopped with completeJob, failJob or releaseJob,
+     * although the call is rejected. False for a new queue. Unchanged if omitted.
+     *
+     */
+    keepKeyAfterCancel?: boolean;
 }
 
 
@@ -159,6 +172,8 @@ export function UpdateQueueRequestFromJSONTyped(json: any, ignoreDiscriminator: 
         'maxAttempts': json['max_attempts'] == null ? undefined : json['max_attempts'],
         'deadLetterQueue': json['dead_letter_queue'] == null ? undefined : json['dead_letter_queue'],
         'retryJitterPercent': json['retry_jitter_percent'] == null ? undefined : json['retry_jitter_percent'],
+        'timeoutSeconds': json['timeout_seconds'] == null ? undefined : json['timeout_seconds'],
+        'keepKeyAfterCancel': json['keep_key_after_cancel'] == null ? undefined : json['keep_key_after_cancel'],
     };
 }
 
@@ -190,5 +205,7 @@ export function UpdateQueueRequestToJSONTyped(value?: UpdateQueueRequest | null,
         'max_attempts': value['maxAttempts'],
         'dead_letter_queue': value['deadLetterQueue'],
         'retry_jitter_percent': value['retryJitterPercent'],
+        'timeout_seconds': value['timeoutSeconds'],
+        'keep_key_after_cancel': value['keepKeyAfterCancel'],
     };
 }

@@ -18,8 +18,8 @@ class ChangeJobsRequest(Message):
     queue: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]] = None
     r"""Only jobs in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
     """
-    labels: Optional[Annotated[List[Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:\/@=+-]+$")]], Field(max_length=16)]] = None
-    r"""Only jobs with all of these labels, 16 at most, each 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ = + -`.
+    labels: Optional[Annotated[List[Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[^,\x22\x5c\x00-\x1f\x7f-\x9f]+$")]], Field(max_length=16)]] = None
+    r"""Only jobs with all of these labels, 16 at most, each 1 to 128 characters. See EnqueueJobRequest for the label format.
     """
     worker: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:\/@-]+$")]] = None
     r"""Only jobs whose `claimed_by` has this worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Jobs that have since been

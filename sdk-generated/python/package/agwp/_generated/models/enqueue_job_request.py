@@ -46,9 +46,9 @@ class EnqueueJobRequest(Message):
     is also missing, a server that exports traces uses its own trace of the request.
 
     """
-    labels: Optional[Annotated[List[Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:\/@=+-]+$")]], Field(max_length=16)]] = None
-    r"""Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters of
-    `A-Z a-z 0-9 . _ : / @ = + -`.
+    labels: Optional[Annotated[List[Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[^,\x22\x5c\x00-\x1f\x7f-\x9f]+$")]], Field(max_length=16)]] = None
+    r"""Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters, without commas,
+    double quotes, backslashes and control characters. Before 1.9.0, only `A-Z a-z 0-9 . _ : / @ = + -` were accepted.
 
     """
     retry_delay_seconds: Optional[Annotated[int, Field(strict=True, ge=1, le=86400)]] = None
@@ -71,10 +71,10 @@ class EnqueueJobRequest(Message):
     `A-Z a-z 0-9 . _ : -`. Must be unique within the call.
 
     """
-    after: Optional[Annotated[List[Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]], Field(max_length=100)]] = None
-    r"""Up to 100 dependencies. The job stays `queued` and cannot be claimed until all of them have succeeded with the outcome `passed`.
-    Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters of
-    `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.
+    after: Optional[Annotated[List[Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]], Field(max_length=10000)]] = None
+    r"""Up to 10000 dependencies (100 before 1.9.0). The job stays `queued` and cannot be claimed until all of them have succeeded with
+    the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters
+    of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.
 
     A server before 1.7.0 ignores this field, makes the job claimable immediately and returns it without `after`.
 
@@ -88,5 +88,11 @@ class EnqueueJobRequest(Message):
     retry_jitter_percent: Optional[Annotated[int, Field(strict=True, ge=0, le=100)]] = None
     r"""The maximum percentage by which the retry delay after a failure is randomly shortened, 0 to 100. Jitter spreads out the retries
     of jobs that failed together; 0 disables it. If omitted, the queue's setting applies.
+
+    """
+    timeout_seconds: Optional[Annotated[int, Field(strict=True, ge=1, le=2592000)]] = None
+    r"""How many seconds each attempt may run, 1 to 2592000, counted from its claim. The lease never extends past that deadline. The
+    attempt then ends with the reason `timeout`, and the job is retried as after a failure. If omitted, the queue's setting applies,
+    and without that setting there is no timeout.
 
     """

@@ -146,3 +146,16 @@ class Job(Answer):
     retry_jitter_percent: Optional[Annotated[int, Field(strict=True)]] = None
     r"""The maximum percentage by which the retry delay after a failure is randomly shortened. Absent if the queue's setting applies.
     """
+    timeout_seconds: Optional[Annotated[int, Field(strict=True)]] = None
+    r"""How many seconds each attempt may run. After a claim this is the value for that attempt, which may be the queue's default. The
+    lease never extends past `claimed_at` plus this duration. Absent if the job has no timeout.
+
+    """
+    rerun_of: Optional[Annotated[str, Field(strict=True)]] = None
+    r"""The `job_id` of the job that rerunJob copied. Present only on such copies.
+    """
+    attempts_used: Optional[Annotated[int, Field(strict=True)]] = None
+    r"""How many attempts count against `max_attempts`. Unlike `attempts`, this excludes released claims and does not advance after a
+    restore.
+
+    """

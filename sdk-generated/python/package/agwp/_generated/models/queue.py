@@ -102,3 +102,11 @@ class Queue(Answer):
     retry_jitter_percent: Optional[Annotated[int, Field(strict=True)]] = None
     r"""The maximum percentage by which the retry delay after a failure is randomly shortened. If absent, the value is 50.
     """
+    timeout_seconds: Optional[Annotated[int, Field(strict=True)]] = None
+    r"""How many seconds each attempt may run, for jobs without their own timeout. Absent if not set.
+    """
+    keep_key_after_cancel: Optional[StrictBool] = None
+    r"""True if a job that is cancelled while claimed keeps its `concurrency_key` until its worker stops; see UpdateQueueRequest. Absent
+    if false.
+
+    """

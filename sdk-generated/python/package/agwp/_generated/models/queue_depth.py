@@ -24,3 +24,9 @@ class QueueDepth(Answer):
     cancelled: Annotated[int, Field(strict=True)]
     r"""How many jobs were cancelled.
     """
+    passed: Optional[Annotated[int, Field(strict=True)]] = None
+    r"""How many of the `succeeded` jobs have the outcome `passed`.
+    """
+    failed: Optional[Annotated[int, Field(strict=True)]] = None
+    r"""How many of the `succeeded` jobs have the outcome `failed`.
+    """

@@ -18,3 +18,6 @@ class ReleaseJobRequest(Message):
     returns `failed_precondition` if tokens are required. A decimal string is also accepted.
 
     """
+    delay_seconds: Optional[Annotated[int, Field(strict=True, ge=0, le=2592000)]] = None
+    r"""Seconds until the job can be claimed again, 0 to 2592000. Defaults to 0, which keeps the job's place in the queue.
+    """

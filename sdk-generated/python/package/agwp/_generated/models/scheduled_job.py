@@ -45,3 +45,6 @@ class ScheduledJob(Answer):
     retry_jitter_percent: Optional[Annotated[int, Field(strict=True)]] = None
     r"""The maximum percentage by which the retry delay after a failure is randomly shortened. Absent if the queue's setting applies.
     """
+    timeout_seconds: Optional[Annotated[int, Field(strict=True)]] = None
+    r"""How many seconds each attempt may run. Absent if the queue's setting applies.
+    """

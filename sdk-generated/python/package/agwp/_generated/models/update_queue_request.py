@@ -96,3 +96,14 @@ class UpdateQueueRequest(Message):
     of jobs that failed together; 0 disables it. Initially 50. Unchanged if omitted.
 
     """
+    timeout_seconds: Optional[Annotated[int, Field(strict=True, ge=0, le=2592000)]] = None
+    r"""How many seconds each attempt may run, 1 to 2592000, for jobs without their own timeout. The value applies to attempts that are
+    claimed from now on. 0 removes the timeout. Unchanged if omitted.
+
+    """
+    keep_key_after_cancel: Optional[StrictBool] = None
+    r"""If true, a job that is cancelled while claimed keeps its `concurrency_key` until its lease expires or its worker stops, so that
+    the next job with that key does not overlap it. A worker reports that it has stopped with completeJob, failJob or releaseJob,
+    although the call is rejected. False for a new queue. Unchanged if omitted.
+
+    """

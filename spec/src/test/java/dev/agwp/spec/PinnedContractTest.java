@@ -23,11 +23,11 @@ final class PinnedContractTest {
         "last_error", "progress", "status_message", "unique_key", "subject_digest", "attestation_digest", "log_url", "next_job",
         "attestation_key_id", "concurrency_key", "waiting_for", "traceparent", "claimed_at", "labels",
         "retry_delay_seconds", "retry_delay_max_seconds", "non_retryable_reasons", "dead_letter_of", "name", "after", "on_dependency_failure",
-        "retry_jitter_percent");
+        "retry_jitter_percent", "timeout_seconds", "rerun_of", "attempts_used");
     assertThat(numbers("EnqueueJobRequest"))
         .containsExactly("queue", "payload", "priority", "run_at", "max_attempts", "unique_key", "subject_digest", "concurrency_key",
             "traceparent", "labels", "retry_delay_seconds", "retry_delay_max_seconds", "non_retryable_reasons", "name", "after",
-            "on_dependency_failure", "retry_jitter_percent");
+            "on_dependency_failure", "retry_jitter_percent", "timeout_seconds");
     assertThat(numbers("ClaimJobRequest"))
         .containsExactly("queues", "worker", "lease_seconds", "wait_seconds", "max_jobs", "request_id");
     assertThat(numbers("ClaimJobResponse")).containsExactly("jobs", "fencing_enforced");
@@ -42,7 +42,7 @@ final class PinnedContractTest {
         "unfenced_calls", "attestation", "attestation_faults", "retain_succeeded_seconds", "retain_dead_seconds", "retain_cancelled_seconds",
         "retain_attestations_seconds", "concurrency_limit", "concurrency_limit_per_key", "rate_limit", "rate_limit_period_seconds",
         "retry_delay_seconds", "retry_delay_max_seconds", "non_retryable_reasons",
-        "max_attempts", "dead_letter_queue", "retry_jitter_percent");
+        "max_attempts", "dead_letter_queue", "retry_jitter_percent", "timeout_seconds", "keep_key_after_cancel");
     assertThat(numbers("AttestationFaults")).containsExactly("principal", "worker", "kind", "completions", "last_at");
     assertThat(contract.schema("AttestationFaults").at("/properties/kind/x-protobuf-enum").toString())
         .isEqualTo("{\"malformed\":1,\"over_limit\":2,\"not_a_statement\":3,\"old_statement\":4,\"other_job\":5,\"other_principal\":6,"
@@ -50,8 +50,8 @@ final class PinnedContractTest {
     assertThat(numbers("UpdateQueueRequest")).containsExactly("paused", "require_fencing", "attestation", "retain_succeeded_seconds",
         "retain_dead_seconds", "retain_cancelled_seconds", "retain_attestations_seconds", "concurrency_limit", "concurrency_limit_per_key",
         "rate_limit", "rate_limit_period_seconds", "retry_delay_seconds", "retry_delay_max_seconds", "non_retryable_reasons",
-        "max_attempts", "dead_letter_queue", "retry_jitter_percent");
-    assertThat(numbers("ReleaseJobRequest")).containsExactly("worker", "fencing_token");
+        "max_attempts", "dead_letter_queue", "retry_jitter_percent", "timeout_seconds", "keep_key_after_cancel");
+    assertThat(numbers("ReleaseJobRequest")).containsExactly("worker", "fencing_token", "delay_seconds");
     assertThat(numbers("JobError")).containsExactly("reason", "message", "at");
     assertThat(numbers("Error")).containsExactly("code", "detail", "errors", "reason");
     assertThat(numbers("ClaimNext")).containsExactly("queues", "lease_seconds", "request_id");
@@ -115,7 +115,8 @@ final class PinnedContractTest {
     assertThat(numbers("Schedule")).containsExactly("schedule", "cron", "time_zone", "job", "missed_runs", "paused", "next_runs", "last_run_at",
         "last_job_id");
     assertThat(numbers("ScheduledJob")).containsExactly("queue", "payload", "priority", "max_attempts", "unique_key", "subject_digest",
-        "concurrency_key", "labels", "retry_delay_seconds", "retry_delay_max_seconds", "non_retryable_reasons", "retry_jitter_percent");
+        "concurrency_key", "labels", "retry_delay_seconds", "retry_delay_max_seconds", "non_retryable_reasons", "retry_jitter_percent",
+        "timeout_seconds");
     assertThat(numbers("UpdateScheduleRequest")).containsExactly("cron", "time_zone", "job", "missed_runs", "paused");
     assertThat(numbers("ListSchedulesResponse")).containsExactly("schedules", "next_page_token");
     assertThat(contract.schema("MissedRuns").get("x-protobuf-enum").toString()).isEqualTo("{\"skip\":1,\"one\":2,\"all\":3}");
@@ -130,9 +131,21 @@ final class PinnedContractTest {
   }
 
   @Test
+  void the_field_numbers_of_logs_workers_and_counts_are_the_pinned_ones() {
+    assertThat(numbers("AppendJobLogRequest")).containsExactly("worker", "fencing_token", "offset", "data");
+    assertThat(numbers("AppendJobLogResponse")).containsExactly("size");
+    assertThat(numbers("JobLog")).containsExactly("job_id", "attempt", "offset", "data", "next_offset", "size", "complete", "error");
+    assertThat(numbers("WorkerInfo")).containsExactly("principal", "worker", "queues", "last_seen_at", "claims");
+    assertThat(numbers("ListWorkersResponse")).containsExactly("workers", "next_page_token");
+    assertThat(numbers("QueueDepth")).containsExactly("queued", "claimed", "succeeded", "dead", "cancelled", "passed", "failed");
+  }
+
+  @Test
   void the_operations_are_the_pinned_ones() {
     assertThat(contract.operations().stream().map(operation -> operation.id() + " " + operation.method() + " " + operation.path()))
         .containsExactlyInAnyOrder("enqueueJob post /v1/jobs", "enqueueJobs post /v1/jobs/batch", "claimJob post /v1/jobs/claim",
+            "rerunJob post /v1/jobs/{job_id}/rerun", "appendJobLog post /v1/jobs/{job_id}/log", "getJobLog get /v1/jobs/{job_id}/log",
+            "listWorkers get /v1/workers", "runSchedule post /v1/schedules/{schedule}/run",
             "heartbeatJobs post /v1/jobs/heartbeat", "completeJobs post /v1/jobs/complete", "failJobs post /v1/jobs/fail",
             "heartbeatJob post /v1/jobs/{job_id}/heartbeat", "completeJob post /v1/jobs/{job_id}/complete",
             "failJob post /v1/jobs/{job_id}/fail", "releaseJob post /v1/jobs/{job_id}/release",

@@ -133,6 +133,11 @@ public final class JobResource implements JobsApi {
   }
 
   @Override
+  public Job rerunJob(RequestContext context, String jobId) {
+    throw new UnsupportedOperationException("rerunJob");
+  }
+
+  @Override
   public byte[] getAttestation(RequestContext context, String jobId) {
     StoredAttestation attestation = operations.read().attestation(context, jobId);
     context.memory().requireRecord(attestation.body().length);

@@ -2,6 +2,7 @@ package dev.agwp.server.schedule;
 
 import dev.agwp.server.api.SchedulesApi;
 import dev.agwp.server.job.EnqueueJob;
+import dev.agwp.server.message.Job;
 import dev.agwp.server.message.ListSchedulesResponse;
 import dev.agwp.server.message.Schedule;
 import dev.agwp.server.message.UpdateScheduleRequest;
@@ -29,6 +30,11 @@ public final class ScheduleResource implements SchedulesApi {
   @Override
   public Schedule updateSchedule(RequestContext context, String schedule, UpdateScheduleRequest request) {
     return schedules.update(context, schedule, request);
+  }
+
+  @Override
+  public Job runSchedule(RequestContext context, String schedule) {
+    throw new UnsupportedOperationException("runSchedule");
   }
 
   @Override

@@ -14,6 +14,9 @@ internal fun filled(message: AcquireLeaseRequest): AcquireLeaseRequest = message
   requestId = message.requestId ?: UUID.randomUUID().toString(),
 )
 
+internal fun filled(message: AppendJobLogRequest): AppendJobLogRequest = message.copy(
+)
+
 internal fun filled(message: Attestation): Attestation = message.copy(
 )
 

@@ -162,7 +162,7 @@ open class Operations internal constructor(internal val transport: Transport) {
    *
    * @param change The action. `cancel` cancels queued and claimed jobs. `retry` requeues dead and cancelled jobs. `release` requeues claimed jobs without using an attempt. `move` sets the `priority` and `run_at` of queued jobs.
    * @param queue Only jobs in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
-   * @param labels Only jobs with all of these labels, 16 at most, each 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ = + -`.
+   * @param labels Only jobs with all of these labels, 16 at most, each 1 to 128 characters. See EnqueueJobRequest for the label format.
    * @param worker Only jobs whose `claimed_by` has this worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Jobs that have since been requeued or cancelled do not match.
    * @param errorReason Only jobs whose `last_error` has this reason, 1 to 256 characters.
    * @param text Only jobs whose summary or last error contains this string, 1 to 256 characters. Matching is case-insensitive for ASCII letters.
@@ -388,14 +388,15 @@ open class Operations internal constructor(internal val transport: Transport) {
    * @param subjectDigest The digest of the artifact to validate, as `sha256:` followed by 64 lower-case hex digits.
    * @param concurrencyKey A key that limits concurrency, 1 to 256 characters. Jobs in the queue that share the key are claimed one at a time, or up to the queue's `concurrency_limit_per_key`. Jobs that are waiting on their key do not block other jobs.
    * @param traceparent The job's trace, in W3C Trace Context `traceparent` format. If omitted, the request header of that name is used. If the header is also missing, a server that exports traces uses its own trace of the request.
-   * @param labels Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ = + -`.
+   * @param labels Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters, without commas, double quotes, backslashes and control characters. Before 1.9.0, only `A-Z a-z 0-9 . _ : / @ = + -` were accepted.
    * @param retryDelaySeconds The delay in seconds before the second attempt, 1 to 86400. The delay doubles with each further attempt. If omitted, the queue's setting applies (see UpdateQueueRequest).
    * @param retryDelayMaxSeconds The maximum retry delay in seconds, 1 to 86400. Requires `retry_delay_seconds` and must not be less than it. Set both to the same value for a constant delay. If omitted, the maximum is one hour or `retry_delay_seconds`, whichever is greater.
    * @param nonRetryableReasons Comma-separated failure reasons that make the job `dead` immediately, at most 4096 characters. An empty string means none. If omitted, the queue's setting applies.
    * @param name The name by which other jobs in the same enqueueJobs call refer to this job in `after`, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Must be unique within the call.
-   * @param after Up to 100 dependencies. The job stays `queued` and cannot be claimed until all of them have succeeded with the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.  A server before 1.7.0 ignores this field, makes the job claimable immediately and returns it without `after`.
+   * @param after Up to 10000 dependencies (100 before 1.9.0). The job stays `queued` and cannot be claimed until all of them have succeeded with the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.  A server before 1.7.0 ignores this field, makes the job claimable immediately and returns it without `after`.
    * @param onDependencyFailure The action when a dependency in `after` finishes without passing. `cancel` marks this job `cancelled`, with the reason `dependency_failed` in `last_error`. `keep` leaves it waiting, so that the dependency can be retried. `run` makes it claimable once all dependencies have finished. Defaults to cancel.
    * @param retryJitterPercent The maximum percentage by which the retry delay after a failure is randomly shortened, 0 to 100. Jitter spreads out the retries of jobs that failed together; 0 disables it. If omitted, the queue's setting applies.
+   * @param timeoutSeconds How many seconds each attempt may run, 1 to 2592000, counted from its claim. The lease never extends past that deadline. The attempt then ends with the reason `timeout`, and the job is retried as after a failure. If omitted, the queue's setting applies, and without that setting there is no timeout.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
@@ -403,8 +404,8 @@ open class Operations internal constructor(internal val transport: Transport) {
    * - `invalid_argument`:
    * - `payload_too_large`:
    */
-  suspend fun enqueueJob(queue: kotlin.String, payload: Map<String, Any?>? = null, priority: kotlin.Int? = null, runAt: java.time.OffsetDateTime? = null, maxAttempts: kotlin.Long? = null, uniqueKey: kotlin.String? = null, subjectDigest: kotlin.String? = null, concurrencyKey: kotlin.String? = null, traceparent: kotlin.String? = null, labels: kotlin.collections.List<kotlin.String>? = null, retryDelaySeconds: kotlin.Int? = null, retryDelayMaxSeconds: kotlin.Int? = null, nonRetryableReasons: kotlin.String? = null, name: kotlin.String? = null, after: kotlin.collections.List<kotlin.String>? = null, onDependencyFailure: DependencyFailure? = null, retryJitterPercent: kotlin.Int? = null, ): Job =
-    enqueueJob(EnqueueJobRequest(queue = queue, payload = payload?.withItsNulls(), priority = priority, runAt = runAt, maxAttempts = maxAttempts, uniqueKey = uniqueKey, subjectDigest = subjectDigest, concurrencyKey = concurrencyKey, traceparent = traceparent, labels = labels, retryDelaySeconds = retryDelaySeconds, retryDelayMaxSeconds = retryDelayMaxSeconds, nonRetryableReasons = nonRetryableReasons, name = name, after = after, onDependencyFailure = onDependencyFailure, retryJitterPercent = retryJitterPercent, ))
+  suspend fun enqueueJob(queue: kotlin.String, payload: Map<String, Any?>? = null, priority: kotlin.Int? = null, runAt: java.time.OffsetDateTime? = null, maxAttempts: kotlin.Long? = null, uniqueKey: kotlin.String? = null, subjectDigest: kotlin.String? = null, concurrencyKey: kotlin.String? = null, traceparent: kotlin.String? = null, labels: kotlin.collections.List<kotlin.String>? = null, retryDelaySeconds: kotlin.Int? = null, retryDelayMaxSeconds: kotlin.Int? = null, nonRetryableReasons: kotlin.String? = null, name: kotlin.String? = null, after: kotlin.collections.List<kotlin.String>? = null, onDependencyFailure: DependencyFailure? = null, retryJitterPercent: kotlin.Int? = null, timeoutSeconds: kotlin.Int? = null, ): Job =
+    enqueueJob(EnqueueJobRequest(queue = queue, payload = payload?.withItsNulls(), priority = priority, runAt = runAt, maxAttempts = maxAttempts, uniqueKey = uniqueKey, subjectDigest = subjectDigest, concurrencyKey = concurrencyKey, traceparent = traceparent, labels = labels, retryDelaySeconds = retryDelaySeconds, retryDelayMaxSeconds = retryDelayMaxSeconds, nonRetryableReasons = nonRetryableReasons, name = name, after = after, onDependencyFailure = onDependencyFailure, retryJitterPercent = retryJitterPercent, timeoutSeconds = timeoutSeconds, ))
 
   /** Enqueue a job, using a request object. */
   suspend fun enqueueJob(request: EnqueueJobRequest): Job =
@@ -532,7 +533,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * Extend the lease of a claim.
    *
-   * Restarts the claim's lease from the moment the call is applied, and stores the job's progress. The holder can still extend an expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`.
+   * Restarts the claim's lease from the moment the call is applied, and stores the job's progress. The holder can still extend an expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`. If the job has a `timeout_seconds`, the lease never extends past the attempt's deadline, and the claim ends there (since 1.9.0).
    *
    * If the response is lost, the request is retried automatically.
    *
@@ -621,13 +622,14 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * Release a claim without using an attempt.
    *
-   * Requeues the job immediately, for example when a worker shuts down. The attempt does not count against `max_attempts`. `attempts` keeps its value, because it never decreases.
+   * Requeues the job, for example when a worker shuts down. With `delay_seconds` (since 1.9.0), the call postpones the job. The attempt does not count against `max_attempts`. `attempts` keeps its value, because it never decreases.
    *
    * If the response is lost, the request is not retried; read the current state to see whether it took effect.
    *
    * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
    * @param worker The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
    * @param fencingToken The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
+   * @param delaySeconds Seconds until the job can be claimed again, 0 to 2592000. Defaults to 0, which keeps the job's place in the queue.
    * @throws LostClaimException when the caller does not hold the job
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
@@ -637,14 +639,36 @@ open class Operations internal constructor(internal val transport: Transport) {
    * - `not_found`:
    * - `failed_precondition`:
    */
-  suspend fun releaseJob(jobId: String, worker: kotlin.String, fencingToken: kotlin.Long? = null, ): Job =
-    releaseJob(jobId, ReleaseJobRequest(worker = worker, fencingToken = fencingToken, ))
+  suspend fun releaseJob(jobId: String, worker: kotlin.String, fencingToken: kotlin.Long? = null, delaySeconds: kotlin.Int? = null, ): Job =
+    releaseJob(jobId, ReleaseJobRequest(worker = worker, fencingToken = fencingToken, delaySeconds = delaySeconds, ))
 
   /** Release a claim without using an attempt, using a request object. */
   suspend fun releaseJob(jobId: String, request: ReleaseJobRequest): Job =
     transport.carry(Call(Job::class.java, "POST", "/v1/jobs/{job_id}/release", jobId)
       .body(filled(request))
       .ofHolder())
+
+  /**
+   * Rerun a finished job.
+   *
+   * Enqueues a copy of a finished job and returns the copy, whose `rerun_of` names the original. The original and its attestation never change.  Jobs that were blocked or cancelled because the original did not pass, directly or indirectly, keep their IDs and are queued again behind the copy. Jobs that a user cancelled stay cancelled.
+   *
+   * If the response is lost, the request is not retried; read the current state to see whether it took effect.
+   *
+   * Requires server 1.9.0 or later.
+   *
+   * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
+   * - `unauthenticated`:
+   * - `permission_denied`:
+   * - `invalid_argument`:
+   * - `not_found`:
+   * - `failed_precondition`:
+   * - `already_exists`:
+   */
+  suspend fun rerunJob(jobId: String, ): Job =
+    transport.carry(Call(Job::class.java, "POST", "/v1/jobs/{job_id}/rerun", jobId))
 
   /**
    * Retry a dead or cancelled job.
@@ -785,6 +809,64 @@ open class Operations internal constructor(internal val transport: Transport) {
       .repeatAlways())
 
   /**
+   * Append to the log of the current attempt.
+   *
+   * Stores bytes in the log of the caller's attempt. The call is fenced like a heartbeat, so a stale worker cannot write into its successor's log. It does not extend the lease.  `offset` makes the call idempotent: bytes before the current end of the log are ignored. An offset beyond the end leaves a gap, so a worker can skip output that it cannot upload in time. The server keeps 10 MiB per attempt by default. Beyond that it keeps the start and the end, with a gap between them.
+   *
+   * If the response is lost, the request is retried automatically.
+   *
+   * Requires server 1.9.0 or later.
+   *
+   * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+   * @param worker The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+   * @param fencingToken The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
+   * @param offset How many bytes of this attempt's output precede `data`, 0 to 1125899906842624.
+   * @param `data` The output, 1 byte to 1 MiB. Base64-encoded in JSON.
+   * @throws LostClaimException when the caller does not hold the job
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
+   * - `unauthenticated`:
+   * - `permission_denied`:
+   * - `invalid_argument`:
+   * - `not_found`:
+   * - `failed_precondition`:
+   * - `payload_too_large`:
+   */
+  suspend fun appendJobLog(jobId: String, worker: kotlin.String, offset: kotlin.Long, `data`: kotlin.ByteArray, fencingToken: kotlin.Long? = null, ): AppendJobLogResponse =
+    appendJobLog(jobId, AppendJobLogRequest(worker = worker, fencingToken = fencingToken, offset = offset, `data` = `data`, ))
+
+  /** Append to the log of the current attempt, using a request object. */
+  suspend fun appendJobLog(jobId: String, request: AppendJobLogRequest): AppendJobLogResponse =
+    transport.carry(Call(AppendJobLogResponse::class.java, "POST", "/v1/jobs/{job_id}/log", jobId)
+      .body(filled(request))
+      .repeatAlways()
+      .ofHolder())
+
+  /**
+   * Get the log of an attempt.
+   *
+   * Returns up to 1 MiB of an attempt's log from `offset`, without crossing a gap. To read on, pass the response's `attempt` and `next_offset` until `complete` is true. With `wait_seconds`, the call long-polls until there are more bytes or the attempt has ended. An attempt without output has an empty log.  With `Accept: text/plain`, the response is the stored bytes from `offset` to the current end, with a line that marks each gap.
+   *
+   * Requires server 1.9.0 or later.
+   *
+   * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+   * @param attempt The attempt's fencing token, 1 to 4294967295. If omitted, the latest attempt is returned.
+   * @param offset How many bytes of output to skip, 0 to 9007199254740991. Defaults to 0.
+   * @param waitSeconds Seconds to wait for more output, 0 to 60. Defaults to 0, which does not wait.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
+   * - `unauthenticated`:
+   * - `permission_denied`:
+   * - `invalid_argument`:
+   * - `not_found`:
+   * - `resource_exhausted`:
+   */
+  suspend fun getJobLog(jobId: String, attempt: kotlin.Long? = null, offset: kotlin.Long? = null, waitSeconds: kotlin.Int? = null, ): JobLog =
+    transport.carry(Call(JobLog::class.java, "GET", "/v1/jobs/{job_id}/log", jobId)
+      .query(given("attempt" to attempt, "offset" to offset, "wait_seconds" to waitSeconds, ))
+      .waits(waitSeconds))
+
+  /**
    * Get a queue.
    *
    * Returns the queue, its job counts by state and the age of its oldest claimable job. Since 1.2.0 the response also lists the workers that made calls without a fencing token.
@@ -847,6 +929,8 @@ open class Operations internal constructor(internal val transport: Transport) {
    * @param maxAttempts The default `max_attempts` for jobs enqueued from now on, 1 to 1000000. 0 restores the default of 5. Unchanged if omitted.
    * @param deadLetterQueue Another queue that receives a copy of each job that becomes `dead`, at most 128 characters of `A-Z a-z 0-9 . _ : -`. An empty string means none. The copy has the same payload, priority, subject, labels and trace, and refers to the original in `dead_letter_of`. The original remains and can be retried. A copy that dies is not copied again. Setting this field also requires the `enqueue` scope. Unchanged if omitted.
    * @param retryJitterPercent The maximum percentage by which the retry delay after a failure is randomly shortened, 0 to 100. Jitter spreads out the retries of jobs that failed together; 0 disables it. Initially 50. Unchanged if omitted.
+   * @param timeoutSeconds How many seconds each attempt may run, 1 to 2592000, for jobs without their own timeout. The value applies to attempts that are claimed from now on. 0 removes the timeout. Unchanged if omitted.
+   * @param keepKeyAfterCancel If true, a job that is cancelled while claimed keeps its `concurrency_key` until its lease expires or its worker stops, so that the next job with that key does not overlap it. A worker reports that it has stopped with completeJob, failJob or releaseJob, although the call is rejected. False for a new queue. Unchanged if omitted.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
@@ -854,8 +938,8 @@ open class Operations internal constructor(internal val transport: Transport) {
    * - `invalid_argument`:
    * - `not_found`:
    */
-  suspend fun updateQueue(queue: String, paused: kotlin.Boolean? = null, requireFencing: kotlin.Boolean? = null, attestation: AttestationPolicy? = null, retainSucceededSeconds: kotlin.Int? = null, retainDeadSeconds: kotlin.Int? = null, retainCancelledSeconds: kotlin.Int? = null, retainAttestationsSeconds: kotlin.Int? = null, concurrencyLimit: kotlin.Int? = null, concurrencyLimitPerKey: kotlin.Int? = null, rateLimit: kotlin.Int? = null, rateLimitPeriodSeconds: kotlin.Int? = null, retryDelaySeconds: kotlin.Int? = null, retryDelayMaxSeconds: kotlin.Int? = null, nonRetryableReasons: kotlin.String? = null, maxAttempts: kotlin.Long? = null, deadLetterQueue: kotlin.String? = null, retryJitterPercent: kotlin.Int? = null, ): Queue =
-    updateQueue(queue, UpdateQueueRequest(paused = paused, requireFencing = requireFencing, attestation = attestation, retainSucceededSeconds = retainSucceededSeconds, retainDeadSeconds = retainDeadSeconds, retainCancelledSeconds = retainCancelledSeconds, retainAttestationsSeconds = retainAttestationsSeconds, concurrencyLimit = concurrencyLimit, concurrencyLimitPerKey = concurrencyLimitPerKey, rateLimit = rateLimit, rateLimitPeriodSeconds = rateLimitPeriodSeconds, retryDelaySeconds = retryDelaySeconds, retryDelayMaxSeconds = retryDelayMaxSeconds, nonRetryableReasons = nonRetryableReasons, maxAttempts = maxAttempts, deadLetterQueue = deadLetterQueue, retryJitterPercent = retryJitterPercent, ))
+  suspend fun updateQueue(queue: String, paused: kotlin.Boolean? = null, requireFencing: kotlin.Boolean? = null, attestation: AttestationPolicy? = null, retainSucceededSeconds: kotlin.Int? = null, retainDeadSeconds: kotlin.Int? = null, retainCancelledSeconds: kotlin.Int? = null, retainAttestationsSeconds: kotlin.Int? = null, concurrencyLimit: kotlin.Int? = null, concurrencyLimitPerKey: kotlin.Int? = null, rateLimit: kotlin.Int? = null, rateLimitPeriodSeconds: kotlin.Int? = null, retryDelaySeconds: kotlin.Int? = null, retryDelayMaxSeconds: kotlin.Int? = null, nonRetryableReasons: kotlin.String? = null, maxAttempts: kotlin.Long? = null, deadLetterQueue: kotlin.String? = null, retryJitterPercent: kotlin.Int? = null, timeoutSeconds: kotlin.Int? = null, keepKeyAfterCancel: kotlin.Boolean? = null, ): Queue =
+    updateQueue(queue, UpdateQueueRequest(paused = paused, requireFencing = requireFencing, attestation = attestation, retainSucceededSeconds = retainSucceededSeconds, retainDeadSeconds = retainDeadSeconds, retainCancelledSeconds = retainCancelledSeconds, retainAttestationsSeconds = retainAttestationsSeconds, concurrencyLimit = concurrencyLimit, concurrencyLimitPerKey = concurrencyLimitPerKey, rateLimit = rateLimit, rateLimitPeriodSeconds = rateLimitPeriodSeconds, retryDelaySeconds = retryDelaySeconds, retryDelayMaxSeconds = retryDelayMaxSeconds, nonRetryableReasons = nonRetryableReasons, maxAttempts = maxAttempts, deadLetterQueue = deadLetterQueue, retryJitterPercent = retryJitterPercent, timeoutSeconds = timeoutSeconds, keepKeyAfterCancel = keepKeyAfterCancel, ))
 
   /** Pause, resume or configure a queue, using a request object. */
   suspend fun updateQueue(queue: String, request: UpdateQueueRequest): Queue =
@@ -924,6 +1008,26 @@ open class Operations internal constructor(internal val transport: Transport) {
    */
   suspend fun removeSchedule(schedule: String, ): Schedule =
     transport.carry(Call(Schedule::class.java, "POST", "/v1/schedules/{schedule}/remove", schedule))
+
+  /**
+   * Run a schedule now.
+   *
+   * Enqueues the schedule's job immediately, even if the schedule is paused. The next scheduled time does not change.
+   *
+   * If the response is lost, the request is not retried; read the current state to see whether it took effect.
+   *
+   * Requires server 1.9.0 or later.
+   *
+   * @param schedule The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
+   * - `unauthenticated`:
+   * - `permission_denied`:
+   * - `invalid_argument`:
+   * - `not_found`:
+   */
+  suspend fun runSchedule(schedule: String, ): Job =
+    transport.carry(Call(Job::class.java, "POST", "/v1/schedules/{schedule}/run", schedule))
 
   /**
    * Create or update a cron schedule.
@@ -1048,4 +1152,29 @@ open class Operations internal constructor(internal val transport: Transport) {
     transport.carry(Call(Webhook::class.java, "PATCH", "/v1/webhooks/{webhook}", webhook)
       .body(filled(request))
       .repeatAlways())
+
+  /**
+   * List recently seen workers.
+   *
+   * Returns one page of the workers that have contacted any replica in the last 10 minutes or that hold a claim, sorted by holder name. Idle workers are included. A credential restricted to specific queues sees only the workers of those queues.
+   *
+   * Requires server 1.9.0 or later.
+   *
+   * @param queue Only workers that claim from this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+   * @param pageSize The maximum number of workers per page, 1 to 1000. Defaults to 100.
+   * @param pageToken The `next_page_token` from the previous page, 1 to 1024 characters. Omit it to get the first page.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
+   * - `unauthenticated`:
+   * - `permission_denied`:
+   * - `invalid_argument`:
+   */
+  suspend fun listWorkers(queue: kotlin.String? = null, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): ListWorkersResponse =
+    transport.carry(Call(ListWorkersResponse::class.java, "GET", "/v1/workers")
+      .query(given("queue" to queue, "page_size" to pageSize, "page_token" to pageToken, )))
+
+  /** Emits all items of [listWorkers] as a cold flow that fetches pages on demand. */
+  fun listWorkersAll(queue: kotlin.String? = null, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): Flow<WorkerInfo> =
+    transport.items(Call(ListWorkersResponse::class.java, "GET", "/v1/workers")
+      .query(given("queue" to queue, "page_size" to pageSize, "page_token" to pageToken, )), "next_page_token", "page_token") { it.workers }
 }

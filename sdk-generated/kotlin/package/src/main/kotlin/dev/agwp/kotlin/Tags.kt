@@ -13,7 +13,9 @@ abstract class Tags internal constructor(client: ApiClient) {
   val jobChanges: JobChangesApi = client.createService(JobChangesApi::class.java)
   val jobs: JobsApi = client.createService(JobsApi::class.java)
   val leases: LeasesApi = client.createService(LeasesApi::class.java)
+  val logs: LogsApi = client.createService(LogsApi::class.java)
   val queues: QueuesApi = client.createService(QueuesApi::class.java)
   val schedules: SchedulesApi = client.createService(SchedulesApi::class.java)
   val webhooks: WebhooksApi = client.createService(WebhooksApi::class.java)
+  val workers: WorkersApi = client.createService(WorkersApi::class.java)
 }

@@ -13,7 +13,7 @@ import java.util.Objects;
 /** What few jobs say of themselves, as the contract has it; null says nothing. One column, since each costs every claim and completion something. */
 @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 public record JobOptions(Integer retryDelaySeconds, Integer retryDelayMaxSeconds, String nonRetryableReasons, String deadLetterOf, String name,
-    List<String> after, String onDependencyFailure, Integer retryJitterPercent) {
+    List<String> after, String onDependencyFailure, Integer retryJitterPercent, Integer timeoutSeconds, String rerunOf) {
   private static final JobOptions NONE = ofDeadLetter(null);
 
   /** Null where it says none of this. */
@@ -21,17 +21,17 @@ public record JobOptions(Integer retryDelaySeconds, Integer retryDelayMaxSeconds
     boolean waits = request.getAfter() != null && !request.getAfter().isEmpty();
     JobOptions options = new JobOptions(request.getRetryDelaySeconds(), request.getRetryDelayMaxSeconds(), request.getNonRetryableReasons(), null,
         request.getName(), waits ? request.getAfter() : null, waits ? Objects.toString(request.getOnDependencyFailure(), "cancel") : null,
-        request.getRetryJitterPercent());
+        request.getRetryJitterPercent(), request.getTimeoutSeconds(), null);
     return options.equals(NONE) ? null : options;
   }
 
   public static JobOptions ofDeadLetter(String deadJobId) {
-    return new JobOptions(null, null, null, deadJobId, null, null, null, null);
+    return new JobOptions(null, null, null, deadJobId, null, null, null, null, null, null);
   }
 
   JobOptions comingAfter(List<String> jobIds) {
     return new JobOptions(retryDelaySeconds, retryDelayMaxSeconds, nonRetryableReasons, deadLetterOf, name, jobIds, onDependencyFailure,
-        retryJitterPercent);
+        retryJitterPercent, timeoutSeconds, rerunOf);
   }
 
   static JobOptions read(String column) {
@@ -49,6 +49,8 @@ public record JobOptions(Integer retryDelaySeconds, Integer retryDelayMaxSeconds
         .retryJitterPercent(retryJitterPercent)
         .nonRetryableReasons(nonRetryableReasons)
         .deadLetterOf(deadLetterOf)
+        .timeoutSeconds(timeoutSeconds)
+        .rerunOf(rerunOf)
         .name(name)
         .after(after)
         .onDependencyFailure(onDependencyFailure);

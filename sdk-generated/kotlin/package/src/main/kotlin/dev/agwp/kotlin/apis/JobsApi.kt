@@ -184,7 +184,7 @@ interface JobsApi {
     /**
      * POST v1/jobs/{job_id}/heartbeat
      * Extend the lease of a claim
-     * Restarts the claim&#39;s lease from the moment the call is applied, and stores the job&#39;s progress. The holder can still extend an expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease expires: on the last attempt, and when the job or its queue sets &#x60;retry_delay_seconds&#x60;.
+     * Restarts the claim&#39;s lease from the moment the call is applied, and stores the job&#39;s progress. The holder can still extend an expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease expires: on the last attempt, and when the job or its queue sets &#x60;retry_delay_seconds&#x60;. If the job has a &#x60;timeout_seconds&#x60;, the lease never extends past the attempt&#39;s deadline, and the claim ends there (since 1.9.0).
      * Responses:
      *  - 200: The state of the job after the call.
      *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
@@ -241,7 +241,7 @@ interface JobsApi {
     /**
      * POST v1/jobs/{job_id}/release
      * Release a claim without using an attempt
-     * Requeues the job immediately, for example when a worker shuts down. The attempt does not count against &#x60;max_attempts&#x60;. &#x60;attempts&#x60; keeps its value, because it never decreases.
+     * Requeues the job, for example when a worker shuts down. With &#x60;delay_seconds&#x60; (since 1.9.0), the call postpones the job. The attempt does not count against &#x60;max_attempts&#x60;. &#x60;attempts&#x60; keeps its value, because it never decreases.
      * Responses:
      *  - 200: The state of the job after the call.
      *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
@@ -252,6 +252,20 @@ interface JobsApi {
      */
     @POST("v1/jobs/{job_id}/release")
     fun releaseJob(@Path("job_id") jobId: kotlin.String, @Body releaseJobRequest: ReleaseJobRequest): Call<Job>
+
+    /**
+     * POST v1/jobs/{job_id}/rerun
+     * Rerun a finished job
+     * Enqueues a copy of a finished job and returns the copy, whose &#x60;rerun_of&#x60; names the original. The original and its attestation never change.  Jobs that were blocked or cancelled because the original did not pass, directly or indirectly, keep their IDs and are queued again behind the copy. Jobs that a user cancelled stay cancelled.
+     * Responses:
+     *  - 201: The copy was stored.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
+     *
+     * @param jobId The &#x60;job_id&#x60; returned by enqueueJob, 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.
+     * @return [Call]<[Job]>
+     */
+    @POST("v1/jobs/{job_id}/rerun")
+    fun rerunJob(@Path("job_id") jobId: kotlin.String): Call<Job>
 
     /**
      * POST v1/jobs/{job_id}/retry

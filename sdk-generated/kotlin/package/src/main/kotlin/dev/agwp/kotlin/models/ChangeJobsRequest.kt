@@ -34,7 +34,7 @@ import com.fasterxml.jackson.annotation.JsonProperty
  *
  * @param change The action. `cancel` cancels queued and claimed jobs. `retry` requeues dead and cancelled jobs. `release` requeues claimed jobs without using an attempt. `move` sets the `priority` and `run_at` of queued jobs.
  * @param queue Only jobs in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
- * @param labels Only jobs with all of these labels, 16 at most, each 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ = + -`.
+ * @param labels Only jobs with all of these labels, 16 at most, each 1 to 128 characters. See EnqueueJobRequest for the label format.
  * @param worker Only jobs whose `claimed_by` has this worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Jobs that have since been requeued or cancelled do not match.
  * @param errorReason Only jobs whose `last_error` has this reason, 1 to 256 characters.
  * @param text Only jobs whose summary or last error contains this string, 1 to 256 characters. Matching is case-insensitive for ASCII letters.
@@ -57,7 +57,7 @@ data class ChangeJobsRequest(
     @get:JsonProperty("queue")
     val queue: kotlin.String? = null,
 
-    /* Only jobs with all of these labels, 16 at most, each 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ = + -`. */
+    /* Only jobs with all of these labels, 16 at most, each 1 to 128 characters. See EnqueueJobRequest for the label format. */
     @param:JsonProperty("labels")
     @get:JsonProperty("labels")
     val labels: kotlin.collections.List<kotlin.String>? = null,

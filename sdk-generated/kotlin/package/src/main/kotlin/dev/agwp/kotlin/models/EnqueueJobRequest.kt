@@ -41,14 +41,15 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param subjectDigest The digest of the artifact to validate, as `sha256:` followed by 64 lower-case hex digits.
  * @param concurrencyKey A key that limits concurrency, 1 to 256 characters. Jobs in the queue that share the key are claimed one at a time, or up to the queue's `concurrency_limit_per_key`. Jobs that are waiting on their key do not block other jobs.
  * @param traceparent The job's trace, in W3C Trace Context `traceparent` format. If omitted, the request header of that name is used. If the header is also missing, a server that exports traces uses its own trace of the request.
- * @param labels Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ = + -`.
+ * @param labels Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters, without commas, double quotes, backslashes and control characters. Before 1.9.0, only `A-Z a-z 0-9 . _ : / @ = + -` were accepted.
  * @param retryDelaySeconds The delay in seconds before the second attempt, 1 to 86400. The delay doubles with each further attempt. If omitted, the queue's setting applies (see UpdateQueueRequest).
  * @param retryDelayMaxSeconds The maximum retry delay in seconds, 1 to 86400. Requires `retry_delay_seconds` and must not be less than it. Set both to the same value for a constant delay. If omitted, the maximum is one hour or `retry_delay_seconds`, whichever is greater.
  * @param nonRetryableReasons Comma-separated failure reasons that make the job `dead` immediately, at most 4096 characters. An empty string means none. If omitted, the queue's setting applies.
  * @param name The name by which other jobs in the same enqueueJobs call refer to this job in `after`, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Must be unique within the call.
- * @param after Up to 100 dependencies. The job stays `queued` and cannot be claimed until all of them have succeeded with the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.  A server before 1.7.0 ignores this field, makes the job claimable immediately and returns it without `after`.
+ * @param after Up to 10000 dependencies (100 before 1.9.0). The job stays `queued` and cannot be claimed until all of them have succeeded with the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.  A server before 1.7.0 ignores this field, makes the job claimable immediately and returns it without `after`.
  * @param onDependencyFailure The action when a dependency in `after` finishes without passing. `cancel` marks this job `cancelled`, with the reason `dependency_failed` in `last_error`. `keep` leaves it waiting, so that the dependency can be retried. `run` makes it claimable once all dependencies have finished. Defaults to cancel.
  * @param retryJitterPercent The maximum percentage by which the retry delay after a failure is randomly shortened, 0 to 100. Jitter spreads out the retries of jobs that failed together; 0 disables it. If omitted, the queue's setting applies.
+ * @param timeoutSeconds How many seconds each attempt may run, 1 to 2592000, counted from its claim. The lease never extends past that deadline. The attempt then ends with the reason `timeout`, and the job is retried as after a failure. If omitted, the queue's setting applies, and without that setting there is no timeout.
  */
 data class EnqueueJobRequest(
     /* The destination queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. */
@@ -96,7 +97,7 @@ data class EnqueueJobRequest(
     @get:JsonProperty("traceparent")
     val traceparent: kotlin.String? = null,
 
-    /* Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ = + -`.  */
+    /* Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters, without commas, double quotes, backslashes and control characters. Before 1.9.0, only `A-Z a-z 0-9 . _ : / @ = + -` were accepted.  */
     @param:JsonProperty("labels")
     @get:JsonProperty("labels")
     val labels: kotlin.collections.List<kotlin.String>? = null,
@@ -121,7 +122,7 @@ data class EnqueueJobRequest(
     @get:JsonProperty("name")
     val name: kotlin.String? = null,
 
-    /* Up to 100 dependencies. The job stays `queued` and cannot be claimed until all of them have succeeded with the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.  A server before 1.7.0 ignores this field, makes the job claimable immediately and returns it without `after`.  */
+    /* Up to 10000 dependencies (100 before 1.9.0). The job stays `queued` and cannot be claimed until all of them have succeeded with the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.  A server before 1.7.0 ignores this field, makes the job claimable immediately and returns it without `after`.  */
     @param:JsonProperty("after")
     @get:JsonProperty("after")
     val after: kotlin.collections.List<kotlin.String>? = null,
@@ -134,7 +135,12 @@ data class EnqueueJobRequest(
     /* The maximum percentage by which the retry delay after a failure is randomly shortened, 0 to 100. Jitter spreads out the retries of jobs that failed together; 0 disables it. If omitted, the queue's setting applies.  */
     @param:JsonProperty("retry_jitter_percent")
     @get:JsonProperty("retry_jitter_percent")
-    val retryJitterPercent: kotlin.Int? = null
+    val retryJitterPercent: kotlin.Int? = null,
+
+    /* How many seconds each attempt may run, 1 to 2592000, counted from its claim. The lease never extends past that deadline. The attempt then ends with the reason `timeout`, and the job is retried as after a failure. If omitted, the queue's setting applies, and without that setting there is no timeout.  */
+    @param:JsonProperty("timeout_seconds")
+    @get:JsonProperty("timeout_seconds")
+    val timeoutSeconds: kotlin.Int? = null
 
 ) {
     /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
@@ -157,5 +163,6 @@ data class EnqueueJobRequest(
         name: kotlin.String? = null,
         after: kotlin.collections.List<kotlin.String>? = null,
         onDependencyFailure: DependencyFailure? = null,
-    ) : this(queue, payload, priority, runAt, maxAttempts, uniqueKey, subjectDigest, concurrencyKey, traceparent, labels, retryDelaySeconds, retryDelayMaxSeconds, nonRetryableReasons, name, after, onDependencyFailure, null)
+        retryJitterPercent: kotlin.Int? = null,
+    ) : this(queue, payload, priority, runAt, maxAttempts, uniqueKey, subjectDigest, concurrencyKey, traceparent, labels, retryDelaySeconds, retryDelayMaxSeconds, nonRetryableReasons, name, after, onDependencyFailure, retryJitterPercent, null)
 }

@@ -56,6 +56,8 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param maxAttempts How many attempts a new job is allowed by default. Absent if not set.
  * @param deadLetterQueue The queue that receives a copy of each job that becomes `dead`. Absent if not set.
  * @param retryJitterPercent The maximum percentage by which the retry delay after a failure is randomly shortened. If absent, the value is 50.
+ * @param timeoutSeconds How many seconds each attempt may run, for jobs without their own timeout. Absent if not set.
+ * @param keepKeyAfterCancel True if a job that is cancelled while claimed keeps its `concurrency_key` until its worker stops; see UpdateQueueRequest. Absent if false.
  */
 data class Queue(
     /* The name of the queue. */
@@ -166,7 +168,17 @@ data class Queue(
     /* The maximum percentage by which the retry delay after a failure is randomly shortened. If absent, the value is 50. */
     @param:JsonProperty("retry_jitter_percent")
     @get:JsonProperty("retry_jitter_percent")
-    val retryJitterPercent: kotlin.Int? = null
+    val retryJitterPercent: kotlin.Int? = null,
+
+    /* How many seconds each attempt may run, for jobs without their own timeout. Absent if not set. */
+    @param:JsonProperty("timeout_seconds")
+    @get:JsonProperty("timeout_seconds")
+    val timeoutSeconds: kotlin.Int? = null,
+
+    /* True if a job that is cancelled while claimed keeps its `concurrency_key` until its worker stops; see UpdateQueueRequest. Absent if false.  */
+    @param:JsonProperty("keep_key_after_cancel")
+    @get:JsonProperty("keep_key_after_cancel")
+    val keepKeyAfterCancel: kotlin.Boolean? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
     /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
@@ -194,5 +206,7 @@ data class Queue(
         nonRetryableReasons: kotlin.String? = null,
         maxAttempts: kotlin.Long? = null,
         deadLetterQueue: kotlin.String? = null,
-    ) : this(queue, paused, depth, oldestClaimableAgeSeconds, requireFencing, unfencedCalls, attestation, attestationFaults, retainSucceededSeconds, retainDeadSeconds, retainCancelledSeconds, retainAttestationsSeconds, concurrencyLimit, concurrencyLimitPerKey, rateLimit, rateLimitPeriodSeconds, retryDelaySeconds, retryDelayMaxSeconds, nonRetryableReasons, maxAttempts, deadLetterQueue, null)
+        retryJitterPercent: kotlin.Int? = null,
+        timeoutSeconds: kotlin.Int? = null,
+    ) : this(queue, paused, depth, oldestClaimableAgeSeconds, requireFencing, unfencedCalls, attestation, attestationFaults, retainSucceededSeconds, retainDeadSeconds, retainCancelledSeconds, retainAttestationsSeconds, concurrencyLimit, concurrencyLimitPerKey, rateLimit, rateLimitPeriodSeconds, retryDelaySeconds, retryDelayMaxSeconds, nonRetryableReasons, maxAttempts, deadLetterQueue, retryJitterPercent, timeoutSeconds, null)
 }

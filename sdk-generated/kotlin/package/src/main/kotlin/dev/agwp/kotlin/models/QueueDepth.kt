@@ -36,6 +36,8 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param succeeded How many jobs were completed.
  * @param dead How many jobs failed permanently, without an outcome.
  * @param cancelled How many jobs were cancelled.
+ * @param passed How many of the `succeeded` jobs have the outcome `passed`.
+ * @param failed How many of the `succeeded` jobs have the outcome `failed`.
  */
 data class QueueDepth(
     /* How many jobs are queued, including jobs whose `run_at` is in the future. */
@@ -61,6 +63,28 @@ data class QueueDepth(
     /* How many jobs were cancelled. */
     @param:JsonProperty("cancelled")
     @get:JsonProperty("cancelled")
-    val cancelled: kotlin.Long
+    val cancelled: kotlin.Long,
 
-) : dev.agwp.kotlin.Message<String, kotlin.Any>()
+    /* How many of the `succeeded` jobs have the outcome `passed`. */
+    @param:JsonProperty("passed")
+    @get:JsonProperty("passed")
+    val passed: kotlin.Long? = null,
+
+    /* How many of the `succeeded` jobs have the outcome `failed`. */
+    @param:JsonProperty("failed")
+    @get:JsonProperty("failed")
+    val failed: kotlin.Long? = null
+
+) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
+    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
+    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
+    @JvmOverloads
+    constructor(
+        queued: kotlin.Long,
+        claimed: kotlin.Long,
+        succeeded: kotlin.Long,
+        dead: kotlin.Long,
+        cancelled: kotlin.Long,
+        passed: kotlin.Long? = null,
+    ) : this(queued, claimed, succeeded, dead, cancelled, passed, null)
+}

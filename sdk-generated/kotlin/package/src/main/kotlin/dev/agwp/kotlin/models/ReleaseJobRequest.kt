@@ -33,6 +33,7 @@ import com.fasterxml.jackson.annotation.JsonProperty
  *
  * @param worker The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
  * @param fencingToken The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
+ * @param delaySeconds Seconds until the job can be claimed again, 0 to 2592000. Defaults to 0, which keeps the job's place in the queue.
  */
 data class ReleaseJobRequest(
     /* The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. */
@@ -43,7 +44,12 @@ data class ReleaseJobRequest(
     /* The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.  */
     @param:JsonProperty("fencing_token")
     @get:JsonProperty("fencing_token")
-    val fencingToken: kotlin.Long? = null
+    val fencingToken: kotlin.Long? = null,
+
+    /* Seconds until the job can be claimed again, 0 to 2592000. Defaults to 0, which keeps the job's place in the queue. */
+    @param:JsonProperty("delay_seconds")
+    @get:JsonProperty("delay_seconds")
+    val delaySeconds: kotlin.Int? = null
 
 ) {
     /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
@@ -51,5 +57,6 @@ data class ReleaseJobRequest(
     @JvmOverloads
     constructor(
         worker: kotlin.String,
-    ) : this(worker, null)
+        fencingToken: kotlin.Long? = null,
+    ) : this(worker, fencingToken, null)
 }

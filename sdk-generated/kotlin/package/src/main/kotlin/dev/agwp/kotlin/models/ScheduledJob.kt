@@ -43,6 +43,7 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param retryDelayMaxSeconds The maximum retry delay in seconds. Absent if the producer did not set it.
  * @param nonRetryableReasons Comma-separated failure reasons that make the job `dead` immediately. Absent if the queue's setting applies.
  * @param retryJitterPercent The maximum percentage by which the retry delay after a failure is randomly shortened. Absent if the queue's setting applies.
+ * @param timeoutSeconds How many seconds each attempt may run. Absent if the queue's setting applies.
  */
 data class ScheduledJob(
     /* The destination queue. */
@@ -103,7 +104,12 @@ data class ScheduledJob(
     /* The maximum percentage by which the retry delay after a failure is randomly shortened. Absent if the queue's setting applies. */
     @param:JsonProperty("retry_jitter_percent")
     @get:JsonProperty("retry_jitter_percent")
-    val retryJitterPercent: kotlin.Int? = null
+    val retryJitterPercent: kotlin.Int? = null,
+
+    /* How many seconds each attempt may run. Absent if the queue's setting applies. */
+    @param:JsonProperty("timeout_seconds")
+    @get:JsonProperty("timeout_seconds")
+    val timeoutSeconds: kotlin.Int? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
     /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
@@ -121,5 +127,6 @@ data class ScheduledJob(
         retryDelaySeconds: kotlin.Int? = null,
         retryDelayMaxSeconds: kotlin.Int? = null,
         nonRetryableReasons: kotlin.String? = null,
-    ) : this(queue, payload, priority, maxAttempts, uniqueKey, subjectDigest, concurrencyKey, labels, retryDelaySeconds, retryDelayMaxSeconds, nonRetryableReasons, null)
+        retryJitterPercent: kotlin.Int? = null,
+    ) : this(queue, payload, priority, maxAttempts, uniqueKey, subjectDigest, concurrencyKey, labels, retryDelaySeconds, retryDelayMaxSeconds, nonRetryableReasons, retryJitterPercent, null)
 }
