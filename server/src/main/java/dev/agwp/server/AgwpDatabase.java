@@ -12,6 +12,7 @@ import dev.agwp.server.job.store.ClaimMapper;
 import dev.agwp.server.job.store.DueJobMapper;
 import dev.agwp.server.job.store.HolderMapper;
 import dev.agwp.server.job.store.JobMapper;
+import dev.agwp.server.job.store.KeptKeyMapper;
 import dev.agwp.server.job.store.RestoreMapper;
 import dev.agwp.server.job.store.SearchMapper;
 import dev.agwp.server.job.write.BookmarkMapper;
@@ -60,7 +61,7 @@ public final class AgwpDatabase {
         List.of(JobMapper.class, ClaimMapper.class, HolderMapper.class, DueJobMapper.class, SearchMapper.class, RestoreMapper.class,
             QueueMapper.class, AttestationMapper.class, KeyMapper.class, TokenMapper.class, AuditMapper.class,
             LeaseMapper.class, IntegrationMapper.class, RemovedMapper.class, RetentionMapper.class, DatabaseMapper.class, ScheduleMapper.class,
-            JobChangeMapper.class, DependencyMapper.class, WebhookMapper.class, BookmarkMapper.class),
+            JobChangeMapper.class, DependencyMapper.class, WebhookMapper.class, BookmarkMapper.class, KeptKeyMapper.class),
         Map.of(NewQueues.class, () -> new NewQueues(knownQueues), AfterCommit.class, AfterCommit::new, AuditLog.class, AuditLog::new,
             SettledPortion.class, SettledPortion::new));
   }

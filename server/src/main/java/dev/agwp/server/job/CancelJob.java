@@ -5,6 +5,7 @@ import static dev.agwp.server.problem.ErrorCode.FAILED_PRECONDITION;
 import dev.agwp.server.caller.Caller;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
+import dev.agwp.server.job.store.KeptKeyMapper;
 import dev.agwp.server.job.write.JobEvents;
 import dev.agwp.server.job.write.JobWrites;
 import dev.agwp.server.message.Job;
@@ -36,6 +37,7 @@ public final class CancelJob {
     JobRow job;
     // It may be retried after the UPDATE has passed it over as ended.
     do {
+      KeptKeyMapper.of(tx).keepBeforeCancel(jobId);
       JobRow cancelled = JobMapper.of(tx).cancel(jobId);
       if (cancelled != null) {
         writes.changed(tx, List.of(JobEvents.cancelled(caller, cancelled)));

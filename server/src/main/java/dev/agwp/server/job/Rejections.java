@@ -10,10 +10,12 @@ import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.audit.AuditMapper;
 import dev.agwp.server.job.store.ClaimMapper;
 import dev.agwp.server.job.store.Completion;
+import dev.agwp.server.job.store.Heartbeat;
 import dev.agwp.server.job.store.HolderMapper;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.store.JobStatus;
+import dev.agwp.server.job.store.KeptKeyMapper;
 import dev.agwp.server.job.store.OfHolder;
 import dev.agwp.server.job.write.JobEvents;
 import dev.agwp.server.job.write.UnfencedCounts;
@@ -52,6 +54,7 @@ final class Rejections {
       List<JobRow> next = call.next() == null ? List.of() : ClaimMapper.of(tx).findClaimed(List.of(call.next()));
       return new Repeated(next.isEmpty() ? List.of(job) : List.of(job, next.get(0)));
     }
+    freeKeptKey(tx, call, job.status());
     ApiException error = invalidAttestation(tx, call, job.queue());
     if (error == null) {
       error = LostClaim.explain(tx, call.call(), job, lostClaimCode(call));
@@ -99,6 +102,7 @@ final class Rejections {
       }
       ApiException lost = LostClaim.of(call.call(), job, lostClaimCode(call));
       if (lost != null) {
+        freeKeptKey(tx, call, job);
         ApiException error = requireNonNullElse(invalidAttestation(tx, call, job.queue()), lost);
         rejected.put(call.jobId(), new Rejected(error));
         if (call instanceof Completion completion) {
@@ -138,6 +142,13 @@ final class Rejections {
       AuditLog.add(tx, JobEvents.refused(completion, queue, error, AuditMapper.of(tx).now()));
     }
     return new Rejected(error);
+  }
+
+  /** Any call but a heartbeat shows that the worker of a cancelled claim has stopped. The job may have been retried since. */
+  private static void freeKeptKey(Transaction tx, OfHolder call, JobStatus job) {
+    if (!(call instanceof Heartbeat) && (job.state().equals("cancelled") || job.state().equals("queued"))) {
+      KeptKeyMapper.of(tx).free(job.queue(), job.jobId(), call.call().holder().name(), call.call().token().attempts());
+    }
   }
 
   private static boolean isRepeated(OfHolder call, JobStatus job) {

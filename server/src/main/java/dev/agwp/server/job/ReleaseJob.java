@@ -21,7 +21,8 @@ public final class ReleaseJob {
 
   Job run(RequestContext context, String jobId, ReleaseJobRequest request) {
     HolderCall call = executor.newCall(context, request.getWorker(), jobId, request.getFencingToken());
-    JobRow released = executor.execute(context, List.of(new Release(call))).get(0).jobs().get(0);
+    Release release = new Release(call, request.getDelaySeconds() == null ? 0 : request.getDelaySeconds());
+    JobRow released = executor.execute(context, List.of(release)).get(0).jobs().get(0);
     signals.mayBeClaimable(released.queue());
     return released.toMessage();
   }

@@ -17,16 +17,17 @@ import java.sql.SQLException;
  * @param maxAttempts of jobs that do not say it; null for the default of the contract
  * @param deadLetterQueue null for none
  * @param retryJitterPercent null for 50
+ * @param timeoutSeconds of jobs that do not set their own; null for none
  */
 public record QueueRow(
     String name, boolean paused, boolean requireFencing, String attestation, Integer retainSucceeded, Integer retainDead,
     Integer retainCancelled, Integer retainAttestations, Integer concurrencyLimit, Integer concurrencyLimitPerKey, Integer rateLimit,
     Integer rateLimitPeriodSeconds, Integer retryDelay, Integer retryDelayMax, String nonRetryableReasons, Long maxAttempts,
-    String deadLetterQueue, Integer retryJitterPercent) {
+    String deadLetterQueue, Integer retryJitterPercent, Integer timeoutSeconds, boolean keepKeyAfterCancel) {
   /** @param row the {@code columns} of QueueMapper.xml, which are in the order of this record */
   public QueueRow(Columns row) throws SQLException {
     this(row.text(), row.bool(), row.bool(), row.text(), row.int32(), row.int32(), row.int32(), row.int32(), row.int32(), row.int32(), row.int32(),
-        row.int32(), row.int32(), row.int32(), row.text(), row.int64(), row.text(), row.int32());
+        row.int32(), row.int32(), row.int32(), row.text(), row.int64(), row.text(), row.int32(), row.int32(), row.bool());
   }
 
   Queue toMessage(QueueLoad load) {
@@ -49,6 +50,8 @@ public record QueueRow(
         .nonRetryableReasons(nonRetryableReasons)
         .maxAttempts(maxAttempts)
         .deadLetterQueue(deadLetterQueue)
+        .timeoutSeconds(timeoutSeconds)
+        .keepKeyAfterCancel(keepKeyAfterCancel ? Boolean.TRUE : null)
         .depth(load.depth())
         .oldestClaimableAgeSeconds(load.oldestClaimableAgeSeconds());
   }

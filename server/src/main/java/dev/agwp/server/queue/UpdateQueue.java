@@ -48,7 +48,7 @@ public final class UpdateQueue {
     boolean ofLater = limits || isAnySaid(request.getRequireFencing(), attestation, request.getRetainSucceededSeconds(),
         request.getRetainDeadSeconds(), request.getRetainCancelledSeconds(), request.getRetainAttestationsSeconds(),
         request.getRetryDelaySeconds(), request.getRetryDelayMaxSeconds(), request.getNonRetryableReasons(), request.getMaxAttempts(),
-        request.getDeadLetterQueue(), request.getRetryJitterPercent());
+        request.getDeadLetterQueue(), request.getRetryJitterPercent(), request.getTimeoutSeconds(), request.getKeepKeyAfterCancel());
     Queue queue = database.inTransaction(context.deadline(), tx -> {
       if (ofLater) {
         // What holds from the first job on can be said before that.
@@ -118,7 +118,9 @@ public final class UpdateQueue {
         + said("retry_jitter_percent", queue.getRetryJitterPercent())
         + said("non_retryable_reasons", queue.getNonRetryableReasons())
         + said("max_attempts", queue.getMaxAttempts())
-        + said("dead_letter_queue", queue.getDeadLetterQueue());
+        + said("dead_letter_queue", queue.getDeadLetterQueue())
+        + said("timeout_seconds", queue.getTimeoutSeconds())
+        + said("keep_key_after_cancel", queue.getKeepKeyAfterCancel());
   }
 
   private static String said(String name, Object value) {

@@ -6,7 +6,8 @@
   <sql id="columns">
     name, paused, require_fencing, attestation, retain_succeeded, retain_dead, retain_cancelled, retain_attestations,
     concurrency_limit, concurrency_limit_per_key, rate_limit, rate_limit_period_seconds,
-    retry_delay, retry_delay_max, non_retryable_reasons, max_attempts, dead_letter_queue, retry_jitter_percent
+    retry_delay, retry_delay_max, non_retryable_reasons, max_attempts, dead_letter_queue, retry_jitter_percent,
+    timeout_seconds, keep_key_after_cancel
   </sql>
 
   <!-- A queue exists from its first job, or from when it is said what its jobs must carry. A conflict would wait for who changes the row. -->
@@ -37,7 +38,9 @@
            non_retryable_reasons = nullif(coalesce(#{to.nonRetryableReasons,jdbcType=VARCHAR}, non_retryable_reasons), ''),
            max_attempts = nullif(coalesce(#{to.maxAttempts,jdbcType=BIGINT}, max_attempts), 0),
            dead_letter_queue = nullif(coalesce(#{to.deadLetterQueue,jdbcType=VARCHAR}, dead_letter_queue), ''),
-           retry_jitter_percent = nullif(coalesce(#{to.retryJitterPercent,jdbcType=INTEGER}, retry_jitter_percent), 50)
+           retry_jitter_percent = nullif(coalesce(#{to.retryJitterPercent,jdbcType=INTEGER}, retry_jitter_percent), 50),
+           timeout_seconds = nullif(coalesce(#{to.timeoutSeconds,jdbcType=INTEGER}, timeout_seconds), 0),
+           keep_key_after_cancel = coalesce(#{to.keepKeyAfterCancel,jdbcType=BOOLEAN}, keep_key_after_cancel)
      where name = #{name}
   </update>
 

@@ -55,7 +55,7 @@ final class FencingTest {
           token -> tx -> HolderMapper.of(tx).heartbeat(List.of(new Heartbeat(call(jobId, token), 60, null, null, true))),
           token -> tx -> HolderMapper.of(tx).fail(List.of(new Failure(call(jobId, token), "r", null, 0L, 1000, false, null))),
           token -> tx -> HolderMapper.of(tx).complete(List.of(completion(jobId, token))),
-          token -> tx -> HolderMapper.of(tx).release(List.of(new Release(call(jobId, token)))));
+          token -> tx -> HolderMapper.of(tx).release(List.of(new Release(call(jobId, token), 0))));
 
       for (Function<Long, Function<Transaction, List<JobRow>>> call : calls) {
         assertThat(database.inTransaction(call.apply(1L))).isEmpty();

@@ -59,7 +59,7 @@ public final class HotStatements {
     statements.put("complete",
         Map.of("rows", calls.stream().map(call -> new Completion(call, "passed", null, null, null, null, null)).toList()));
     statements.put("fail", Map.of("rows", calls.stream().map(call -> new Failure(call, "r", null, 0L, 1000, false, null)).toList()));
-    statements.put("release", Map.of("rows", calls.stream().map(Release::new).toList()));
+    statements.put("release", Map.of("rows", calls.stream().map(call -> new Release(call, 0)).toList()));
     return statements;
   }
 }

@@ -6,6 +6,7 @@ import dev.agwp.server.http.message.Timestamps;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.store.JobSearch;
+import dev.agwp.server.job.store.KeptKeyMapper;
 import dev.agwp.server.job.store.SearchMapper;
 import dev.agwp.server.job.write.JobEvents;
 import dev.agwp.server.job.write.JobWrites;
@@ -151,7 +152,10 @@ public final class JobChanges implements AutoCloseable {
   private Optional<Event> change(Transaction tx, Caller caller, ChangeJobsRequest asked, JobRow job) {
     JobMapper jobs = JobMapper.of(tx);
     return Optional.ofNullable(switch (asked.getChange()) {
-      case CANCEL -> JobEvents.cancelled(caller, jobs.cancel(job.jobId()));
+      case CANCEL -> {
+        KeptKeyMapper.of(tx).keepBeforeCancel(job.jobId());
+        yield JobEvents.cancelled(caller, jobs.cancel(job.jobId()));
+      }
       case RETRY -> mayBeRetried(tx, job) ? JobEvents.retried(caller, jobs.retry(job.jobId())) : null;
       case RELEASE -> JobEvents.takenBack(caller, jobs.takeBack(job.jobId()));
       case MOVE -> JobEvents.moved(caller, jobs.move(job.jobId(), asked.getPriority(), Timestamps.toMillis(asked.getRunAt())));

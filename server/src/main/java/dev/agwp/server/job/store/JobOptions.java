@@ -49,7 +49,6 @@ public record JobOptions(Integer retryDelaySeconds, Integer retryDelayMaxSeconds
         .retryJitterPercent(retryJitterPercent)
         .nonRetryableReasons(nonRetryableReasons)
         .deadLetterOf(deadLetterOf)
-        .timeoutSeconds(timeoutSeconds)
         .rerunOf(rerunOf)
         .name(name)
         .after(after)

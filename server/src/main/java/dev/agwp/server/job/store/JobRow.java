@@ -54,7 +54,9 @@ public record JobRow(
     Long claimedAt,
     Long measuredMs,
     String labels,
-    String options) {
+    String options,
+    Integer timeoutSeconds,
+    long attemptsUsed) {
   /** In which claims take jobs. */
   public static final Comparator<JobRow> CLAIM_ORDER =
       Comparator.comparing(JobRow::priority).reversed().thenComparing(JobRow::runAt).thenComparing(JobRow::seq);
@@ -64,7 +66,7 @@ public record JobRow(
     this(row.int64(), row.text(), row.text(), row.text(), row.text(), row.int32(), row.int64(), row.int64(), row.text(), row.int64(), row.int64(),
         row.int64(), row.int64(), row.int64(), row.text(), row.text(), row.text(), row.text(), row.text(), row.int64(), row.int32(),
         row.text(), row.text(), row.text(), row.text(), row.text(), row.text(), row.int32(), row.text(), row.text(), row.text(),
-        row.int64(), row.int64(), row.text(), row.text());
+        row.int64(), row.int64(), row.text(), row.text(), row.int32(), row.int64());
   }
 
   public Job toMessage() {
@@ -75,7 +77,9 @@ public record JobRow(
         .payload(JsonObject.read(payload))
         .priority(priority)
         .attempts(attempts)
+        .attemptsUsed(attemptsUsed)
         .maxAttempts(maxAttempts)
+        .timeoutSeconds(timeoutSeconds)
         .claimedBy(claimedBy)
         .leaseExpiresAt(Timestamps.ofMillis(leaseExpiresAt))
         .runAt(Timestamps.ofMillis(runAt))

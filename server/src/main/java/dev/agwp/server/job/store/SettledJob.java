@@ -5,11 +5,18 @@ package dev.agwp.server.job.store;
  *
  * @param claimedBy null when nobody holds it
  * @param settledAt milliseconds since 1970 by the database's clock
+ * @param timeoutAt when the attempt of a claimed job times out; null without a timeout
  */
-public record SettledJob(String jobId, String queue, String state, boolean claimable, long attempts, String claimedBy, long settledAt) {
+public record SettledJob(String jobId, String queue, String state, boolean claimable, long attempts, String claimedBy, long settledAt,
+    Long timeoutAt) {
+  /** The attempt has exceeded its timeout, and is still to be ended. */
+  public boolean timedOut() {
+    return timeoutAt != null && timeoutAt <= settledAt;
+  }
+
   /** The lease of the claim ran out: the job is claimable again or ended dead. */
   public boolean leaseExpired() {
-    return claimedBy != null && (state.equals("dead") || state.equals("claimed") && claimable);
+    return claimedBy != null && !timedOut() && (state.equals("dead") || state.equals("claimed") && claimable);
   }
 
   /** It waited to be claimed, and no number is left for a claim. */

@@ -253,6 +253,7 @@ public final class JobWrites {
     String[] again = expired.stream().filter(SettledJob::claimable).map(SettledJob::jobId).toArray(String[]::new);
     Set<String> later = again.length == 0 ? Set.of() : Set.copyOf(DueJobMapper.of(tx).backOff(again));
     changed(tx, expired.stream().map(job -> JobEvents.leaseExpired(job, later.contains(job.jobId()) ? "queued" : job.state())).toList());
+    changed(tx, AttemptTimeouts.fail(tx, settled));
     changed(tx, settled.stream().filter(SettledJob::cannotBeClaimed).map(JobEvents::cannotBeClaimed).toList());
     return settled;
   }

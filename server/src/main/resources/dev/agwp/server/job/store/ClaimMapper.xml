@@ -27,7 +27,7 @@
   <!--
     Gives candidates to requests that want up to maxJobs each: the first ones in claim order to the first request. They were picked and locked
     in a materialized step: as a plain sub-select of the UPDATE the planner may run it again for each row and take more than jobsMax.
-    Beyond the payloads that there is memory for, each request is given its first job only.
+    Beyond the payloads that there is memory for, each request is given its first job only. A lease is no longer than the job's timeout.
   -->
   <sql id="claim_candidates">
     picked as materialized (
@@ -45,11 +45,15 @@
     update job
        set state = 'claimed',
            claimable = false,
-           due_at = (select now_ms from clock) + cast(request->>'lease_seconds' as bigint) * 1000,
+           due_at = (select now_ms from clock)
+                    + 1000 * case when timeout_seconds &lt; cast(request->>'lease_seconds' as bigint) then timeout_seconds
+                                      else cast(request->>'lease_seconds' as bigint) end,
            attempts = attempts + 1,
            attempts_used = attempts_used + 1,
            claimed_by = request->>'holder',
-           lease_expires_at = (select now_ms from clock) + cast(request->>'lease_seconds' as bigint) * 1000,
+           lease_expires_at = (select now_ms from clock)
+                              + 1000 * case when timeout_seconds &lt; cast(request->>'lease_seconds' as bigint) then timeout_seconds
+                                                else cast(request->>'lease_seconds' as bigint) end,
            claim_request_id = request->>'request_id',
            claim_position = place,
            claimed_at = (select now_ms from clock),
@@ -162,10 +166,13 @@
     ),
     busy as materialized (
       select queue as busy_queue, concurrency_key as busy_key, count(*) as claims, count(*) &gt;= min(of_key_max) as is_full
-        from room cross join job
-       where queue = name
-         and state = 'claimed'
-         and concurrency_key is not null
+        from (select queue, concurrency_key, of_key_max
+                from room cross join job
+               where queue = name and state = 'claimed' and concurrency_key is not null
+               union all
+              select queue, concurrency_key, of_key_max
+                from room cross join kept_key
+               where queue = name and expires_at &gt; (select now_ms from clock)) as keys_in_use
        group by queue, concurrency_key
     ),
     first_ones as materialized (
@@ -244,7 +251,11 @@
                 when coalesce(concurrency_limit_per_key, 1) &lt;= (
                   select count(*)
                     from job as other
-                   where other.queue = name and other.state = 'claimed' and other.concurrency_key = job.concurrency_key) then 'concurrency_key'
+                   where other.queue = name and other.state = 'claimed' and other.concurrency_key = job.concurrency_key) + (
+                  select count(*)
+                    from kept_key as kept
+                   where kept.queue = name and kept.concurrency_key = job.concurrency_key and expires_at &gt; (select now_ms from clock))
+                  then 'concurrency_key'
                 when rate_limit &lt;= <include refid="claimed_of_late"/> then 'rate_limit'
            end
       from job join queue on name = queue

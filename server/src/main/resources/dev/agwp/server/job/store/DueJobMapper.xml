@@ -3,7 +3,10 @@
 <!-- Jobs whose delay or lease has expired. -->
 <mapper namespace="dev.agwp.server.job.store.DueJobMapper">
 
-  <sql id="expired">(state = 'claimed' and lease_expires_at &lt;= now_ms)</sql>
+  <!-- Excludes claims that have timed out, which AttemptTimeouts ends. -->
+  <sql id="expired">
+    (state = 'claimed' and lease_expires_at &lt;= now_ms and coalesce(<include refid="dev.agwp.server.job.store.JobMapper.timeout_at"/> &gt; now_ms, true))
+  </sql>
 
   <sql id="spent">(<include refid="expired"/> and attempts_used &gt;= max_attempts)</sql>
 
@@ -30,7 +33,7 @@
   <!--
     Looks at rows whose due_at has come: a scheduled job becomes claimable, a claim whose lease ran out does too, or ends dead
     when that was its last attempt, and a claim that was kept by heartbeats is put off to the end of its lease. Dead ends too what has no claim
-    number left.
+    number left. A claim with a timeout is due again at that time, even if its lease has expired.
   -->
   <select id="settleDue" resultType="dev.agwp.server.job.store.SettledJob" affectData="true" flushCache="true">
     with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms),
@@ -38,7 +41,10 @@
     update job
        set state = case when <include refid="ends"/> then 'dead' else state end,
            claimable = (state = 'queued' or <include refid="expired"/>) and not <include refid="ends"/>,
-           due_at = case when state = 'claimed' and not <include refid="expired"/> then lease_expires_at end,
+           due_at = case when state &lt;&gt; 'claimed' or <include refid="ends"/> then null
+                         when <include refid="expired"/> or <include refid="dev.agwp.server.job.store.JobMapper.timeout_at"/> &lt; lease_expires_at
+                         then <include refid="dev.agwp.server.job.store.JobMapper.timeout_at"/>
+                         else lease_expires_at end,
            lease_expires_at = case when <include refid="ends"/> then null else lease_expires_at end,
            finished_at = case when <include refid="ends"/> then now_ms end,
            error_reason = case when <include refid="spent"/> then 'lease_expired'
@@ -49,7 +55,8 @@
            updated_at = case when <include refid="ends"/> then now_ms else updated_at end
       from due
      where seq = due_seq
-    returning job_id, queue, state, claimable, attempts, claimed_by, <include refid="dialect.now_ms"/> as settled_at
+    returning job_id, queue, state, claimable, attempts, claimed_by, <include refid="dialect.now_ms"/> as settled_at,
+              case when state = 'claimed' then <include refid="dev.agwp.server.job.store.JobMapper.timeout_at"/> end as timeout_at
   </select>
 
   <!-- Of claims that settleDue has just found expired: where the job or its queue has a delay, the claim ends, and with it its place in a limit. -->

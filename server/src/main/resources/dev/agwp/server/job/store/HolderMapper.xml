@@ -35,7 +35,7 @@
 
   <!--
     Gives claims a new lease. No row: the caller does not hold the job. due_at stays, unless the new lease ends before it or the
-    old one was already found to have run out.
+    old one was already found to have run out. The lease never extends past the timeout of the attempt.
   -->
   <select id="heartbeat" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
     with call as materialized (
@@ -50,9 +50,12 @@
     )
     update job
        set measured_ms = lease_expires_at - now_ms,
-           lease_expires_at = now_ms + lease_ms,
+           lease_expires_at = case when <include refid="dev.agwp.server.job.store.JobMapper.timeout_at"/> &lt; now_ms + lease_ms
+                                   then claimed_at + timeout_seconds * 1000 else now_ms + lease_ms end,
            claimable = false,
-           due_at = case when due_at &lt;= now_ms + lease_ms then due_at else now_ms + lease_ms end,
+           due_at = case when due_at &lt;= now_ms + lease_ms then due_at
+                         when <include refid="dev.agwp.server.job.store.JobMapper.timeout_at"/> &lt; now_ms + lease_ms
+                         then claimed_at + timeout_seconds * 1000 else now_ms + lease_ms end,
            progress = coalesce(new_progress, progress),
            status_message = coalesce(new_status_message, status_message),
            updated_at = now_ms
@@ -166,10 +169,11 @@
     returning <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
   </select>
 
-  <!-- Hands claims back: queued at once, the attempt not counted, attempts kept. No row: not the holder. -->
+  <!-- Hands claims back: queued again after the delay, the attempt not counted, attempts kept. No row: not the holder. -->
   <select id="release" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
     with call as materialized (
-      select (<include refid="fencing_guard"/> <include refid="dialect.skip_locked"/>) as held_seq
+      select (<include refid="fencing_guard"/> <include refid="dialect.skip_locked"/>) as held_seq,
+             cast(value->>'delay_seconds' as bigint) * 1000 as delay_ms
         from <include refid="dialect.rows"/>
     ),
     applied as materialized (
@@ -177,8 +181,9 @@
     )
     update job
        set state = 'queued',
-           claimable = <include refid="dev.agwp.server.job.store.JobMapper.has_numbers"/>,
-           due_at = case when not <include refid="dev.agwp.server.job.store.JobMapper.has_numbers"/> then now_ms end,
+           claimable = delay_ms = 0 and <include refid="dev.agwp.server.job.store.JobMapper.has_numbers"/>,
+           due_at = case when delay_ms &gt; 0 or not <include refid="dev.agwp.server.job.store.JobMapper.has_numbers"/> then now_ms + delay_ms end,
+           run_at = case when delay_ms &gt; 0 then now_ms + delay_ms else run_at end,
            attempts_used = attempts_used - 1,
            claimed_by = null,
            lease_expires_at = null,
