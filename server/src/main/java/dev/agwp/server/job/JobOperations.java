@@ -20,6 +20,7 @@ public record JobOperations(
     ReleaseJob release,
     CancelJob cancel,
     RetryJob retry,
+    RerunJob rerun,
     ReadJobs read,
     SearchJobs search) {
 
@@ -42,6 +43,7 @@ public record JobOperations(
         new ReleaseJob(executor, signals),
         new CancelJob(database, writes),
         new RetryJob(database, writes, signals),
+        new RerunJob(database, writes),
         new ReadJobs(database),
         new SearchJobs(database));
   }

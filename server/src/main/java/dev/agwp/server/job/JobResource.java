@@ -134,7 +134,9 @@ public final class JobResource implements JobsApi {
 
   @Override
   public Job rerunJob(RequestContext context, String jobId) {
-    throw new UnsupportedOperationException("rerunJob");
+    Job copy = operations.rerun().run(context, jobId);
+    Answer.status(context, CREATED);
+    return copy;
   }
 
   @Override

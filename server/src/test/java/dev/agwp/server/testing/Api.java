@@ -175,6 +175,10 @@ public final class Api {
     return send(request("/v1/jobs/" + jobId + "/retry").POST(BodyPublishers.noBody()).build());
   }
 
+  public Answer rerun(String jobId) {
+    return send(request("/v1/jobs/" + jobId + "/rerun").POST(BodyPublishers.noBody()).build());
+  }
+
   public ObjectNode job(String jobId) {
     return get("/v1/jobs/" + jobId).ok();
   }

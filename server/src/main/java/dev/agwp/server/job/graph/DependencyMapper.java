@@ -31,4 +31,23 @@ public interface DependencyMapper {
   String unblock(@Param("jobId") String jobId);
 
   JobRow cancel(@Param("jobId") String jobId, @Param("why") String why);
+
+  /** A job with a dependency. {@code uniqueKey} and {@code rerunOf} may be null. */
+  record Dependent(String jobId, String queue, String uniqueKey, String rerunOf, boolean blocked, boolean cancelledByDependency) {}
+
+  /** Locks and returns the jobs that depend directly on any of these jobs, newest first. */
+  List<Dependent> lockDependents(@Param("names") String[] jobIds);
+
+  /** The original's dependencies must have been linked in this transaction. */
+  int copyEdges(@Param("originalId") String originalId, @Param("copyId") String copyId);
+
+  int moveEdges(@Param("names") String[] dependentIds, @Param("originalId") String originalId, @Param("copyId") String copyId);
+
+  int replaceInAfter(@Param("names") String[] dependentIds, @Param("originalId") String originalId, @Param("copyId") String copyId);
+
+  /** The jobs must be locked, blocked and cancelled. They stay blocked. */
+  List<GraphRerun.Requeued> requeue(@Param("names") String[] jobIds);
+
+  /** Makes {@link BlockedJobs} check the failed dependencies of these jobs again. */
+  int unsettleFailed(@Param("names") String[] jobIds);
 }

@@ -33,6 +33,8 @@ public interface JobMapper {
 
   JobRow find(@Param("jobId") String jobId);
 
+  JobRow findAndLock(@Param("jobId") String jobId);
+
   /** Those that are there, the newest first. */
   List<JobRow> findAll(@Param("ids") Long[] seqs);
 

@@ -34,6 +34,11 @@ public record JobOptions(Integer retryDelaySeconds, Integer retryDelayMaxSeconds
         retryJitterPercent, timeoutSeconds, rerunOf);
   }
 
+  JobOptions asRerunOf(String originalId) {
+    return new JobOptions(retryDelaySeconds, retryDelayMaxSeconds, nonRetryableReasons, deadLetterOf, name, after, onDependencyFailure,
+        retryJitterPercent, timeoutSeconds, originalId);
+  }
+
   static JobOptions read(String column) {
     try {
       return column == null ? NONE : Json.MAPPER.readValue(column, JobOptions.class);

@@ -30,6 +30,13 @@ public record NewJob(
     return IDS.generate().toString();
   }
 
+  /** A copy of a job that is due immediately. The copy joins the caller's trace, if there is one. */
+  public static NewJob rerunOf(JobRow original, Caller caller) {
+    return new NewJob(newId(), original.queue(), original.payload(), original.priority(), null, original.maxAttempts(), original.uniqueKey(),
+        original.subjectDigest(), original.concurrencyKey(), caller.traceparent() == null ? original.traceparent() : caller.traceparent(),
+        original.labels(), JobOptions.read(original.options()).asRerunOf(original.jobId()), caller);
+  }
+
   /** Null for none. */
   public String name() {
     return options == null ? null : options.name();

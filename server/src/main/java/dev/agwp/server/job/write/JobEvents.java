@@ -59,6 +59,17 @@ public final class JobEvents {
     return byCaller(EventKind.JOB_RETRIED, caller, job);
   }
 
+  /** The event of a cancelled job that is queued again because a dependency is rerun. */
+  public static Event requeued(Caller caller, String jobId, String queue, long attempts, long atMs) {
+    return Event.of(EventKind.JOB_RETRIED, atMs)
+        .with(Field.PRINCIPAL, caller.principal())
+        .with(Field.QUEUE, queue)
+        .with(Field.JOB_ID, jobId)
+        .with(Field.ATTEMPTS, attempts)
+        .with(Field.OUTCOME, "queued")
+        .with(Field.REQUEST_ID, caller.requestId());
+  }
+
   /** Of a claim that an operator has ended. */
   public static Event takenBack(Caller caller, JobRow job) {
     return byCaller(EventKind.JOB_RELEASED, caller, job);

@@ -11,9 +11,17 @@ public interface JobListener {
   void changed(Transaction tx, List<Event> events);
 
   /**
-   * A dead or cancelled job is to be tried again.
+   * Dead or cancelled jobs are queued again.
    *
-   * @throws ApiException {@code failed_precondition} when it may not be
+   * @throws ApiException {@code failed_precondition} if one of them may not be
    */
-  void retried(Transaction tx, String jobId);
+  void retried(Transaction tx, List<String> jobIds);
+
+  /**
+   * A job that did not pass is rerun, and its copy replaces it.
+   *
+   * @param copy the {@code job_enqueued} event of the copy
+   * @throws ApiException {@code failed_precondition} if the job may not run again
+   */
+  void replaced(Transaction tx, String jobId, Event copy);
 }

@@ -102,7 +102,17 @@ public final class JobWrites {
 
   /** As {@link JobListener#retried}. */
   public void retried(Transaction tx, String jobId) {
-    listener.retried(tx, jobId);
+    retried(tx, List.of(jobId));
+  }
+
+  /** As {@link JobListener#retried}. */
+  public void retried(Transaction tx, List<String> jobIds) {
+    listener.retried(tx, jobIds);
+  }
+
+  /** As {@link JobListener#replaced}. */
+  public void replaced(Transaction tx, String jobId, Event copy) {
+    listener.replaced(tx, jobId, copy);
   }
 
   /** The jobs that were stored, in their order; not one whose unique key another job had. */

@@ -55,6 +55,11 @@ public final class IntegrationEvents {
     }
   }
 
+  /** Records that a rejected integration is validating again, by the copy of its job that this event enqueued. */
+  static void movedToCopy(Transaction tx, Event copy) {
+    IntegrationMapper.of(tx).ofJobs(new String[] {copy.text(Field.JOB_ID)}).forEach(moved -> AuditLog.add(tx, moved(moved, copy)));
+  }
+
   private static boolean mayMove(Event ofJob) {
     String kind = ofJob.text(Field.KIND);
     return ALWAYS_MOVE.contains(kind) || MOVE_TO_DEAD.contains(kind) && ofJob.text(Field.OUTCOME).equals("dead");

@@ -33,6 +33,8 @@ public interface IntegrationMapper {
 
   int storePaths(@Param("repo") String repo, @Param("sequence") long sequence, @Param("rows") List<CoveredPath> paths);
 
+  int replaceJob(@Param("jobId") String jobId, @Param("copyId") String copyId);
+
   IntegrationRow find(@Param("integrationId") String integrationId);
 
   IntegrationRow findRepeated(@Param("repo") String repo, @Param("holder") String holder, @Param("requestId") String requestId);

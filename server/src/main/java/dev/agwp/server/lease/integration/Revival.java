@@ -9,7 +9,7 @@ import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.Transaction;
 import java.util.List;
 
-/** Whether a change that was rejected may be validated again, when its job is retried. */
+/** Whether a change that was rejected may be validated again, when its job is retried or rerun. */
 public final class Revival {
   private Revival() {}
 
@@ -19,8 +19,9 @@ public final class Revival {
    *
    * @throws ApiException {@code failed_precondition} when something has
    */
-  static void require(Transaction tx, String jobId) {
-    for (IntegrationRow rejected : IntegrationMapper.of(tx).ofJobs(new String[] {jobId})) {
+  static void require(Transaction tx, List<String> jobIds) {
+    for (IntegrationRow rejected : IntegrationMapper.of(tx).ofJobs(jobIds.toArray(String[]::new))) {
+      String jobId = rejected.jobId();
       // So that nothing comes in between the question and the commit.
       LeaseRepo.lock(tx, rejected.repo());
       List<String> paths = rejected.pathList();

@@ -97,4 +97,62 @@
     returning <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
   </select>
 
+  <sql id="is_dependent" databaseId="postgresql">
+    = any (array(select job_id from job_dependency where after_id <include refid="dialect.is_among_names"/>))
+  </sql>
+  <sql id="is_dependent" databaseId="sqlite">in (select job_id from job_dependency where after_id <include refid="dialect.is_among_names"/>)</sql>
+
+  <!-- A retry keeps the last error, so a job that a user cancelled afterwards still has the reason dependency_failed, but an earlier error_at. -->
+  <select id="lockDependents" resultType="dev.agwp.server.job.graph.DependencyMapper$Dependent" affectData="true" flushCache="true">
+    select job_id, queue, unique_key, options->>'rerun_of' as rerun_of, blocked is not null as blocked,
+           coalesce(state = 'cancelled' and error_reason = 'dependency_failed' and error_at = finished_at, false) as cancelled_by_dependency
+      from job
+     where job_id <include refid="is_dependent"/>
+     order by seq + 0 desc
+    <include refid="dialect.lock_row"/>
+  </select>
+
+  <insert id="copyEdges">
+    insert into job_dependency (job_id, after_id, ended_as, unsettled)
+    select #{copyId}, after_id, ended_as, ended_as is not null from job_dependency where job_id = #{originalId}
+  </insert>
+
+  <update id="moveEdges">
+    update job_dependency
+       set after_id = #{copyId}, ended_as = null, unsettled = false
+     where job_id <include refid="dialect.is_among_names"/>
+       and after_id = #{originalId}
+  </update>
+
+  <sql id="replaced_after">replace(options->>'after', '"' || #{originalId} || '"', '"' || #{copyId} || '"')</sql>
+  <sql id="replaced_options" databaseId="postgresql">jsonb_set(options, array['after'], cast(<include refid="replaced_after"/> as jsonb))</sql>
+  <sql id="replaced_options" databaseId="sqlite">json_set(options, '$.after', json(<include refid="replaced_after"/>))</sql>
+
+  <update id="replaceInAfter">
+    update job
+       set options = <include refid="replaced_options"/>,
+           updated_at = <include refid="dialect.now_ms"/>
+     where job_id <include refid="dialect.is_among_names"/>
+  </update>
+
+  <!-- A blocked job is neither claimable nor due, and it keeps its run_at. The trigger job_linked resets the edges of its own dependents. -->
+  <select id="requeue" resultType="dev.agwp.server.job.graph.GraphRerun$Requeued" affectData="true" flushCache="true">
+    update job
+       set state = 'queued',
+           error_reason = null,
+           error_message = null,
+           error_at = null,
+           finished_at = null,
+           updated_at = <include refid="dialect.now_ms"/>
+     where job_id <include refid="dialect.is_among_names"/>
+    returning job_id, queue, attempts, updated_at
+  </select>
+
+  <update id="unsettleFailed">
+    update job_dependency
+       set unsettled = true
+     where job_id <include refid="dialect.is_among_names"/>
+       and ended_as &lt;&gt; 'passed'
+  </update>
+
 </mapper>

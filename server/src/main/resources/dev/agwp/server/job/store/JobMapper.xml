@@ -212,6 +212,13 @@
      where job_id = #{jobId}
   </select>
 
+  <select id="findAndLock" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
+    select <include refid="columns"/>
+      from job
+     where job_id = #{jobId}
+    <include refid="dialect.lock_row"/>
+  </select>
+
   <select id="findAll" resultType="dev.agwp.server.job.store.JobRow">
     select <include refid="columns"/>
       from job

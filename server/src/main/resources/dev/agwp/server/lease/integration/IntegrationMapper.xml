@@ -150,6 +150,10 @@
       from <include refid="dialect.rows"/>
   </insert>
 
+  <update id="replaceJob">
+    update integration set job_id = #{copyId} where job_id = #{jobId}
+  </update>
+
   <select id="find" resultType="dev.agwp.server.lease.integration.IntegrationRow">
     select <include refid="columns"/>
     <include refid="with_job"/>
