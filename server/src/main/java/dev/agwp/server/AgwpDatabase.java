@@ -29,6 +29,7 @@ import dev.agwp.server.schedule.ScheduleMapper;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Tables;
 import dev.agwp.server.webhook.WebhookMapper;
+import dev.agwp.server.worker.WorkerMapper;
 import java.util.List;
 import java.util.Map;
 
@@ -59,7 +60,7 @@ public final class AgwpDatabase {
     KnownQueues knownQueues = new KnownQueues(System::nanoTime);
     return new Tables(
         List.of(JobMapper.class, ClaimMapper.class, HolderMapper.class, DueJobMapper.class, SearchMapper.class, RestoreMapper.class,
-            QueueMapper.class, AttestationMapper.class, KeyMapper.class, TokenMapper.class, AuditMapper.class,
+            QueueMapper.class, AttestationMapper.class, KeyMapper.class, TokenMapper.class, AuditMapper.class, WorkerMapper.class,
             LeaseMapper.class, IntegrationMapper.class, RemovedMapper.class, RetentionMapper.class, DatabaseMapper.class, ScheduleMapper.class,
             JobChangeMapper.class, DependencyMapper.class, WebhookMapper.class, BookmarkMapper.class, KeptKeyMapper.class),
         Map.of(NewQueues.class, () -> new NewQueues(knownQueues), AfterCommit.class, AfterCommit::new, AuditLog.class, AuditLog::new,

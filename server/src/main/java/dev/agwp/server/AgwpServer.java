@@ -57,6 +57,9 @@ import dev.agwp.server.telemetry.Telemetry;
 import dev.agwp.server.waiting.RepeatedWork;
 import dev.agwp.server.webhook.Deliveries;
 import dev.agwp.server.webhook.WebhookResource;
+import dev.agwp.server.worker.WorkerContacts;
+import dev.agwp.server.worker.WorkerRecorder;
+import dev.agwp.server.worker.WorkerResource;
 import dev.agwp.spec.Contract;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -112,7 +115,10 @@ public final class AgwpServer implements RunningServer {
         : new CheckpointFiles(database, options.audit().key(), options.audit().folder());
     EndedCounts endedCounts = new EndedCounts(database);
     ReadQueues readQueues = new ReadQueues(database);
-    JobOperations jobs = JobOperations.on(database, writes, signals, dueJobs, waiters, metrics, options.requireFencing(), options.compress());
+    WorkerContacts workerContacts = new WorkerContacts(System::nanoTime);
+    WorkerRecorder workerRecorder = new WorkerRecorder(database, workerContacts);
+    JobOperations jobs =
+        JobOperations.on(database, writes, signals, dueJobs, waiters, metrics, workerContacts, options.requireFencing(), options.compress());
     jobChanges = new JobChanges(database, writes);
     BlockedJobs blockedJobs = new BlockedJobs(database, writes);
     Deliveries deliveries = new Deliveries(database, options.webhooks(), metrics);
@@ -137,6 +143,7 @@ public final class AgwpServer implements RunningServer {
         authentication,
         new JobResource(jobs, jobWaiters),
         new QueueResource(readQueues, new UpdateQueue(database, signals, limitedQueues)),
+        new WorkerResource(database),
         new JobChangeResource(database),
         new UnknownFields(contract),
         new ScheduleResource(database, jobs.enqueue()),
@@ -171,6 +178,7 @@ public final class AgwpServer implements RunningServer {
     }
     services.add(sequencer::start, sequencer::close);
     services.add(fullServer, endedCounts::start, endedCounts::close);
+    services.add(fullServer, workerRecorder::start, workerRecorder::close);
     services.add(fullServer, cutLog::start, cutLog::close);
     services.add(fullServer, oldRecords::start, oldRecords::close);
     services.add(fullServer, endedJobs::start, endedJobs::close);

@@ -17,6 +17,7 @@ import dev.agwp.server.request.Deadline;
 import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.UniqueViolation;
+import dev.agwp.server.worker.WorkerContacts;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,18 +31,22 @@ final class HolderCallExecutor {
   private final Database database;
   private final BatchWriter writer;
   private final Rejections rejections;
+  private final WorkerContacts contacts;
   private final boolean fencingRequired;
 
-  HolderCallExecutor(Database database, BatchWriter writer, Rejections rejections, boolean fencingRequired) {
+  HolderCallExecutor(Database database, BatchWriter writer, Rejections rejections, WorkerContacts contacts, boolean fencingRequired) {
     this.database = database;
     this.writer = writer;
     this.rejections = rejections;
+    this.contacts = contacts;
     this.fencingRequired = fencingRequired;
   }
 
   HolderCall newCall(RequestContext context, String worker, String jobId, Long fencingToken) {
     Caller caller = context.caller();
-    return new HolderCall(jobId, Holder.of(caller, worker), FencingToken.of(fencingToken, fencingRequired), caller.requestId(), context.memory());
+    Holder holder = Holder.of(caller, worker);
+    contacts.called(holder);
+    return new HolderCall(jobId, holder, FencingToken.of(fencingToken, fencingRequired), caller.requestId(), context.memory());
   }
 
   /**

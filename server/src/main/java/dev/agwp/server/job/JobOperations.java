@@ -8,6 +8,7 @@ import dev.agwp.server.job.write.DueJobs;
 import dev.agwp.server.job.write.JobWrites;
 import dev.agwp.server.queue.QueueSignals;
 import dev.agwp.server.storage.Database;
+import dev.agwp.server.worker.WorkerContacts;
 import io.micrometer.core.instrument.MeterRegistry;
 
 /** The operations on jobs, one object for each. */
@@ -30,13 +31,13 @@ public record JobOperations(
    */
   public static JobOperations on(
       Database database, JobWrites writes, QueueSignals signals, DueJobs dueJobs, ClaimWaiters waiters, MeterRegistry metrics,
-      boolean fencingRequired, boolean compress) {
+      WorkerContacts contacts, boolean fencingRequired, boolean compress) {
     BatchWriter writer = new BatchWriter(database, writes, dueJobs, metrics);
     Rejections rejections = new Rejections(database);
-    HolderCallExecutor executor = new HolderCallExecutor(database, writer, rejections, fencingRequired);
+    HolderCallExecutor executor = new HolderCallExecutor(database, writer, rejections, contacts, fencingRequired);
     return new JobOperations(
         new EnqueueJob(database, writer, writes, signals, dueJobs),
-        new ClaimJob(database, writer, writes, dueJobs, waiters),
+        new ClaimJob(database, writer, writes, dueJobs, waiters, contacts),
         new HeartbeatJob(executor),
         new CompleteJob(database, executor, rejections, new SigningKeys(database), metrics, compress),
         new FailJob(executor, signals, dueJobs),

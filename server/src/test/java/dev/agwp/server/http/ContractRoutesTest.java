@@ -12,6 +12,7 @@ import dev.agwp.server.problem.ErrorCode;
 import dev.agwp.server.queue.QueueResource;
 import dev.agwp.server.schedule.ScheduleResource;
 import dev.agwp.server.webhook.WebhookResource;
+import dev.agwp.server.worker.WorkerResource;
 import dev.agwp.spec.Contract;
 import dev.agwp.testing.History;
 import jakarta.ws.rs.HttpMethod;
@@ -39,7 +40,7 @@ final class ContractRoutesTest {
         .collect(Collectors.toSet());
 
     Set<String> served = Stream.of(
-        JobResource.class, QueueResource.class, AuditResource.class, LeaseResource.class, IntegrationResource.class,
+        JobResource.class, QueueResource.class, AuditResource.class, LeaseResource.class, IntegrationResource.class, WorkerResource.class,
         ScheduleResource.class, JobChangeResource.class, EventResource.class, WebhookResource.class)
         .flatMap(resource -> Arrays.stream(resource.getInterfaces()))
         .flatMap(contract -> Arrays.stream(contract.getMethods()))

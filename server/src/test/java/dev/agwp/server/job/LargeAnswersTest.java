@@ -24,6 +24,7 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.TestRequests;
+import dev.agwp.server.worker.WorkerContacts;
 import dev.agwp.testing.Thorough;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -86,7 +87,7 @@ final class LargeAnswersTest {
     QueueSignals signals = new QueueSignals(waiters::wake, queue -> {});
     JobWrites writes = new JobWrites(new ValidatedChanges(), new LimitedQueues(database, signals), new Bookmarks(database), signals,
         new JobMeters(metrics), jobId -> {});
-    return JobOperations.on(database, writes, signals, new DueJobs(database, writes, signals, metrics.counter("expired")), waiters, metrics, false,
-        false);
+    return JobOperations.on(database, writes, signals, new DueJobs(database, writes, signals, metrics.counter("expired")), waiters, metrics,
+        new WorkerContacts(System::nanoTime), false, false);
   }
 }

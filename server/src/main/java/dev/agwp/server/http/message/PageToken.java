@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 public final class PageToken {
   private static final Pattern OURS = Pattern.compile("[A-Za-z0-9._:-]+");
 
+  private static final Pattern PRINTABLE = Pattern.compile("\\P{Cntrl}+");
   /** As many digits as are no number too large. */
   private static final Pattern NUMBERED = Pattern.compile("[1-9][0-9]{0,17}");
 
@@ -22,13 +23,22 @@ public final class PageToken {
 
   /** @throws ApiException {@code invalid_argument} when this is no token of ours */
   public static String read(String token) {
+    return decode(token, OURS);
+  }
+
+  /** As {@link #read(String, String)}, for a list whose keys may have any printable character. */
+  public static String readText(String token, String list) {
+    return withoutPrefix(decode(token, PRINTABLE), list);
+  }
+
+  private static String decode(String token, Pattern allowed) {
     String last;
     try {
-      last = new String(Base64.getUrlDecoder().decode(token), StandardCharsets.US_ASCII);
+      last = new String(Base64.getUrlDecoder().decode(token), StandardCharsets.UTF_8);
     } catch (IllegalArgumentException notBase64) {
       throw refused();
     }
-    if (!OURS.matcher(last).matches()) {
+    if (!allowed.matcher(last).matches()) {
       throw refused();
     }
     return last;
@@ -39,7 +49,10 @@ public final class PageToken {
    * @throws ApiException {@code invalid_argument} when this is no token of ours, or one of another list
    */
   public static String read(String token, String list) {
-    String last = read(token);
+    return withoutPrefix(read(token), list);
+  }
+
+  private static String withoutPrefix(String last, String list) {
     if (!last.startsWith(list)) {
       throw refused();
     }

@@ -17,6 +17,7 @@ import dev.agwp.server.request.Deadline;
 import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.UniqueViolation;
+import dev.agwp.server.worker.WorkerContacts;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -33,13 +34,15 @@ public final class ClaimJob {
   private final DueJobs dueJobs;
   private final ClaimWaiters waiters;
   private final RateLimitWakeups wakeups;
+  private final WorkerContacts contacts;
 
-  public ClaimJob(Database database, BatchWriter writer, JobWrites writes, DueJobs dueJobs, ClaimWaiters waiters) {
+  public ClaimJob(Database database, BatchWriter writer, JobWrites writes, DueJobs dueJobs, ClaimWaiters waiters, WorkerContacts contacts) {
     this.database = database;
     this.writer = writer;
     this.writes = writes;
     this.dueJobs = dueJobs;
     this.waiters = waiters;
+    this.contacts = contacts;
     this.wakeups = new RateLimitWakeups(database, writes::isLimited, waiters);
   }
 
@@ -48,6 +51,7 @@ public final class ClaimJob {
     caller.checkQueues("queues", request.getQueues());
     Claiming wanted = Claiming.of(Holder.of(caller, request.getWorker()), request.getQueues(), request.getLeaseSeconds(),
         request.getMaxJobs(), request.getRequestId(), caller.requestId(), context.memory());
+    contacts.claimed(wanted.holder(), wanted.queues());
     int waitSeconds = request.getWaitSeconds() == null ? WAIT_SECONDS_DEFAULT : request.getWaitSeconds();
     if (waitSeconds == 0) {
       Supplier<List<JobRow>> claim = () -> tryTogether(context.deadline(), List.of(wanted)).get(0).get();
@@ -55,8 +59,10 @@ public final class ClaimJob {
       List<JobRow> jobs = withdraws ? waiters.claimInsteadOfWaiting(wanted, writes.isLimited(wanted), claim) : claim.get();
       return CompletableFuture.completedFuture(response(caller, jobs));
     }
-    return waiters.claimOrWait(context, wanted, waitSeconds, (deadline, together) -> wakeups.tryTogether(deadline, this::tryTogether, together))
-        .thenApply(jobs -> response(caller, jobs));
+    CompletionStage<List<JobRow>> poll =
+        waiters.claimOrWait(context, wanted, waitSeconds, (deadline, together) -> wakeups.tryTogether(deadline, this::tryTogether, together));
+    contacts.waiting(wanted.holder(), poll);
+    return poll.thenApply(jobs -> response(caller, jobs));
   }
 
   private List<Supplier<List<JobRow>>> tryTogether(Deadline deadline, List<Claiming> wanted) {
