@@ -130,7 +130,9 @@
     A range, since what is not added up yet has no index: each of its rows would be held against each name.
   -->
   <sql id="counted">
-    select queue, jobs, succeeded, dead, cancelled from job_count_now where queue between #{first} and #{last}
+    select queue, jobs, succeeded, dead, cancelled, 0 as failed from job_count_now where queue between #{first} and #{last}
+     union all
+    select queue, 0, 0, 0, 0, jobs from job_ended_now where queue between #{first} and #{last} and state = 'failed'
   </sql>
 
   <sql id="now">(select now_ms from clock)</sql>
@@ -142,7 +144,7 @@
 
   <!-- Of rows with a queue, a state and since when they can be claimed. -->
   <sql id="load_of_jobs">
-    select queue, null, null, null, null, count(*) filter (where state = 'claimed'), <include refid="now"/> - min(since)
+    select queue, null, null, null, null, null, count(*) filter (where state = 'claimed'), <include refid="now"/> - min(since)
   </sql>
 
   <!-- Whether the first way is the quicker: a look into one queue costs about as much as twenty jobs of a walk. -->
@@ -158,7 +160,7 @@
     due as materialized (
       select queue, state, <include refid="claimable_since"/> as since from job where due_at is not null and not claimable order by due_at
     )
-    select queue, jobs, succeeded, dead, cancelled, cast(null as bigint) as claimed, cast(null as bigint) as age_ms
+    select queue, jobs, succeeded, dead, cancelled, failed, cast(null as bigint) as claimed, cast(null as bigint) as age_ms
       from (<include refid="counted"/>) as counted
      union all
     <include refid="load_of_jobs"/>
@@ -201,7 +203,7 @@
     due as materialized (
       select queue, state, <include refid="claimable_since"/> as since from job where due_at &lt;= <include refid="now"/> order by due_at
     )
-    select queue, jobs, succeeded, dead, cancelled, cast(null as bigint) as claimed, cast(null as bigint) as age_ms from counted
+    select queue, jobs, succeeded, dead, cancelled, failed, cast(null as bigint) as claimed, cast(null as bigint) as age_ms from counted
      union all
     <include refid="load_of_jobs"/>
       from (

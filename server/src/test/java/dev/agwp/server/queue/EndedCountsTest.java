@@ -102,9 +102,9 @@ final class EndedCountsTest {
 
   private static void assertDepthsAreCounts(TestDatabase database, Api api) {
     for (JsonNode queue : api.get("/v1/queues").ok().get("queues")) {
-      String count = "select count(*) from job where queue = '" + queue.get("queue").asText() + "' and state = ";
+      String count = "select count(*) from job where queue = '" + queue.get("queue").asText() + "' and ";
       queue.get("depth").properties().forEach(state -> assertThat(state.getValue().asLong()).as(queue + " " + state.getKey())
-          .isEqualTo(database.number(count + "'" + state.getKey() + "'")));
+          .isEqualTo(database.number(count + "'" + state.getKey() + "' in (state, outcome)")));
     }
   }
 
@@ -183,7 +183,7 @@ final class EndedCountsTest {
 
     assertDepthsAreCounts(database, api);
     assertThat(api.get("/v1/queues/other").ok().get("depth").toString())
-        .isEqualTo("{\"queued\":3,\"claimed\":1,\"succeeded\":1,\"dead\":1,\"cancelled\":0}");
+        .isEqualTo("{\"queued\":3,\"claimed\":1,\"succeeded\":1,\"dead\":1,\"cancelled\":0,\"passed\":1,\"failed\":0}");
   }
 
   @EveryDatabase
@@ -215,7 +215,7 @@ final class EndedCountsTest {
     migrate(database, "0029_all_jobs_fill.sql");
 
     assertThat(database.serve().get("/v1/queues/q").ok().get("depth").toString())
-        .isEqualTo("{\"queued\":0,\"claimed\":0,\"succeeded\":1,\"dead\":0,\"cancelled\":1}");
+        .isEqualTo("{\"queued\":0,\"claimed\":0,\"succeeded\":1,\"dead\":0,\"cancelled\":1,\"passed\":1,\"failed\":0}");
   }
 
   @EveryDatabase
@@ -234,7 +234,7 @@ final class EndedCountsTest {
     migrate(database, "0029_all_jobs_fill.sql");
 
     assertThat(api.get("/v1/queues/q").ok().get("depth").toString())
-        .isEqualTo("{\"queued\":3,\"claimed\":1,\"succeeded\":0,\"dead\":0,\"cancelled\":0}");
+        .isEqualTo("{\"queued\":3,\"claimed\":1,\"succeeded\":0,\"dead\":0,\"cancelled\":0,\"passed\":0,\"failed\":0}");
   }
 
   @EveryDatabase
@@ -251,7 +251,7 @@ final class EndedCountsTest {
         .findFirst().orElseThrow());
 
     assertThat(api.get("/v1/queues/q").ok().get("depth").toString())
-        .isEqualTo("{\"queued\":1,\"claimed\":0,\"succeeded\":1,\"dead\":1,\"cancelled\":2}");
+        .isEqualTo("{\"queued\":1,\"claimed\":0,\"succeeded\":1,\"dead\":1,\"cancelled\":2,\"passed\":1,\"failed\":0}");
   }
 
   private static void migrate(TestDatabase database, String file) throws IOException {

@@ -89,7 +89,8 @@ final class QueueLoadTest {
 
     JsonNode listed = api.get("/v1/queues").ok().get("queues").get(0);
 
-    assertThat(listed.get("depth").toString()).isEqualTo("{\"queued\":0,\"claimed\":3,\"succeeded\":0,\"dead\":0,\"cancelled\":0}");
+    assertThat(listed.get("depth").toString())
+        .isEqualTo("{\"queued\":0,\"claimed\":3,\"succeeded\":0,\"dead\":0,\"cancelled\":0,\"passed\":0,\"failed\":0}");
     assertThat(listed.has("oldest_claimable_age_seconds")).isTrue();
   }
 

@@ -30,7 +30,7 @@ final class QueueTest {
     JsonNode queue = api.get("/v1/queues/q").ok();
 
     assertThat(queue.get("depth").toString())
-        .isEqualTo("{\"queued\":2,\"claimed\":1,\"succeeded\":1,\"dead\":1,\"cancelled\":1}");
+        .isEqualTo("{\"queued\":2,\"claimed\":1,\"succeeded\":1,\"dead\":1,\"cancelled\":1,\"passed\":1,\"failed\":0}");
     assertThat(queue.get("paused").asBoolean()).isFalse();
   }
 

@@ -51,7 +51,8 @@ final class ManyEndedJobsTest {
       }
     }
     assertThat(api.get("/v1/queues/q7").ok().get("depth").toString())
-        .isEqualTo("{\"queued\":1,\"claimed\":0,\"succeeded\":" + JOBS / QUEUES + ",\"dead\":0,\"cancelled\":0}");
+        .isEqualTo("{\"queued\":1,\"claimed\":0,\"succeeded\":" + JOBS / QUEUES + ",\"dead\":0,\"cancelled\":0,\"passed\":" + JOBS / QUEUES
+            + ",\"failed\":0}");
     assertThat(api.job(waits).get("state").asText()).isEqualTo("queued");
     assertThat(api.get("/v1/queues").ok().get("queues")).hasSize(QUEUES);
     assertThat(api.get("/metrics").text().lines().filter(line -> line.startsWith("agwp_queue_depth{"))).hasSize(5 * QUEUES);

@@ -14,7 +14,7 @@ import java.util.stream.LongStream;
 
 /**
  * How long jobs wait and are held, and how near to its end a lease is renewed: by these one chooses how long a lease is (ADR-0045).
- * All by the database's clock. And how many die.
+ * All by the database's clock. And how many pass, fail or die.
  */
 public final class JobMeters {
   /** There may be a queue for each run or customer, and each has some forty series. */
@@ -33,7 +33,7 @@ public final class JobMeters {
     this.metrics = metrics;
   }
 
-  private record OfQueue(Timer waited, Timer held, Timer leaseLeft, Counter died) {}
+  private record OfQueue(Timer waited, Timer held, Timer leaseLeft, Counter passed, Counter failed, Counter died) {}
 
   void claimed(JobRow job) {
     record(of(job.queue()).waited(), job.measuredMs());
@@ -42,8 +42,12 @@ public final class JobMeters {
   void applied(OfHolder call, JobRow job) {
     if (call instanceof Heartbeat) {
       record(of(job.queue()).leaseLeft(), job.measuredMs());
-    } else if (call instanceof Completion && job.claimedAt() != null) {
-      record(of(job.queue()).held(), job.finishedAt() - job.claimedAt());
+    } else if (call instanceof Completion) {
+      OfQueue queue = of(job.queue());
+      (job.outcome().equals("passed") ? queue.passed() : queue.failed()).increment();
+      if (job.claimedAt() != null) {
+        record(queue.held(), job.finishedAt() - job.claimedAt());
+      }
     }
   }
 
@@ -66,7 +70,14 @@ public final class JobMeters {
         timer("agwp.job.waited", "From when a job could be claimed until it was", queue),
         timer("agwp.job.held", "From the claim of a job to its completion", queue),
         timer("agwp.lease.left", "What was left of the lease of a claim as a heartbeat renewed it", queue),
+        outcomes(queue, "passed"),
+        outcomes(queue, "failed"),
         Counter.builder("agwp.jobs.died").description("Jobs that ended dead on this server").tag("queue", queue).register(metrics));
+  }
+
+  private Counter outcomes(String queue, String outcome) {
+    return Counter.builder("agwp.job.outcomes").description("Jobs completed on this server").tags("queue", queue, "outcome", outcome)
+        .register(metrics);
   }
 
   private Timer timer(String name, String description, String queue) {
