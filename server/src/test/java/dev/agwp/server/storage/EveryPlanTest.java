@@ -145,6 +145,7 @@ final class EveryPlanTest {
     Set<String> scans = new TreeSet<>();
     plans(database).forEach((name, plan) -> steps(plan)
         .filter(step -> step.get("Node Type").asText().endsWith("Scan") && GROWING.contains(step.path("Relation Name").asText()))
+        .filter(step -> !step.has("TID Cond"))
         .filter(step -> !step.path("Index Cond").asText().contains("(" + firstColumns.get(step.path("Index Name").asText()) + " "))
         .forEach(step -> scans.add(name + " " + step.path("Index Name").asText(step.get("Relation Name").asText()))));
     return scans;

@@ -7,7 +7,9 @@ import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.RepeatedFailure;
 import dev.agwp.server.storage.Transaction;
 import dev.agwp.server.waiting.RepeatedWork;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.apache.ibatis.exceptions.PersistenceException;
 
@@ -45,7 +47,9 @@ public final class BlockedJobs implements AutoCloseable {
   private boolean settle(Transaction tx) {
     DependencyMapper dependencies = DependencyMapper.of(tx);
     List<DependencyMapper.Ended> ended = dependencies.takeUnsettled(SETTLED_MAX);
-    writes.changed(tx, ended.stream().filter(each -> !each.endedAs().equals("passed"))
+    Map<String, DependencyMapper.Ended> firstFailures = new LinkedHashMap<>();
+    ended.stream().filter(each -> !each.endedAs().equals("passed")).forEach(each -> firstFailures.putIfAbsent(each.jobId(), each));
+    writes.changed(tx, firstFailures.values().stream()
         .map(each -> dependencies.cancel(each.jobId(), "It comes after job " + each.afterId() + ", which ended as " + each.endedAs() + "."))
         .filter(Objects::nonNull).map(JobEvents::dependencyFailed).toList());
     writes.mayBeClaimable(tx,

@@ -35,13 +35,16 @@
     select exists (select 1 from job_dependency where unsettled)
   </select>
 
-  <!--
-    Locks the jobs that wait, and passes over those that somebody holds. One that waits no more is not locked: a claim would pass it over. Without the
-    || the database may look for each row among all that come after the same job.
-  -->
+  <!-- Identifies an edge directly. A join on the key may read all edges of a job, or all edges to one dependency, for each row. -->
+  <sql id="edge_id" databaseId="postgresql">ctid</sql>
+  <sql id="edge_id" databaseId="sqlite">job_id, after_id</sql>
+  <sql id="is_taken" databaseId="postgresql">ctid = any (array(select ctid from taken))</sql>
+  <sql id="is_taken" databaseId="sqlite">(job_id, after_id) in (select job_id, after_id from taken)</sql>
+
+  <!-- Locks the blocked jobs, and skips those that are locked already. A job that is no longer blocked is not locked, or claims would skip it. -->
   <select id="takeUnsettled" resultType="dev.agwp.server.job.graph.DependencyMapper$Ended" affectData="true" flushCache="true">
     with taken as materialized (
-      select job_id as taken_id, after_id as taken_after_id
+      select <include refid="edge_id"/>
         from job_dependency
        where unsettled
          and case when (select blocked from job where job.job_id = job_dependency.job_id)
@@ -53,9 +56,7 @@
     )
     update job_dependency
        set unsettled = false
-      from taken
-     where job_id = taken_id
-       and after_id || '' = taken_after_id
+     where <include refid="is_taken"/>
     returning job_id, after_id, ended_as
   </select>
 
@@ -71,11 +72,9 @@
       from clock
      where job_id = #{jobId}
        and blocked
-       and not exists (select 1
-                         from job_dependency
-                        where job_dependency.job_id = #{jobId}
-                          and (ended_as is null
-                               or ended_as &lt;&gt; 'passed' and (state &lt;&gt; 'queued' or options->>'on_dependency_failure' &lt;&gt; 'run')))
+       and not exists (select 1 from job_dependency where job_dependency.job_id = #{jobId} and ended_as is null)
+       and (not exists (select 1 from job_dependency where job_dependency.job_id = #{jobId} and ended_as &lt;&gt; 'passed')
+            or state = 'queued' and options->>'on_dependency_failure' = 'run')
     returning queue
   </select>
 
