@@ -62,7 +62,7 @@ public final class EnqueueJob {
     this.dueJobs = dueJobs;
   }
 
-  record Enqueued(Job job, boolean stored) {}
+  public record Enqueued(Job job, boolean stored) {}
 
   Enqueued one(RequestContext context, EnqueueJobRequest request) {
     Caller caller = context.caller();
@@ -99,6 +99,18 @@ public final class EnqueueJob {
 
   public void announce(NewJob job) {
     signals.mayBeClaimable(job.queue());
+  }
+
+  public void announce(Enqueued enqueued) {
+    if (enqueued.stored()) {
+      signals.mayBeClaimable(enqueued.job().getQueue());
+    }
+  }
+
+  /** Stores a job in the caller's transaction, or returns the unfinished job with its unique key. Announce the result after the commit. */
+  public Enqueued storeOrGet(Transaction tx, RequestMemory memory, NewJob job) {
+    Found found = store(tx, memory, List.of(job)).get(0);
+    return new Enqueued(found.row().toMessage(), found.stored());
   }
 
   private record Found(JobRow row, boolean stored) {}

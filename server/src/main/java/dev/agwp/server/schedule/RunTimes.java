@@ -12,6 +12,7 @@ import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.problem.Quoted;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -25,22 +26,54 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The times of a cron expression in a time zone. The library is asked about a clock that is never changed: it repeats some runs else. */
 final class RunTimes {
   private static final CronParser PARSER = new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX));
   private static final Set<String> EVERY_HOUR = Set.of("*", "*/1", "0/1", "0-23", "0-23/1");
   private static final long HOUR_MS = Duration.ofHours(1).toMillis();
+  /** The rarest day, the fifth occurrence of a weekday in February, recurs within 40 years. */
+  private static final int SEARCH_YEARS = 41;
 
-  private final ExecutionTime times;
+  private final List<Rule> rules;
   private final ZoneId zone;
   /** Whether it is for set hours of a day, rather than for every hour. */
   private final boolean ofSetHours;
 
-  private RunTimes(Cron cron, ZoneId zone) {
+  private RunTimes(String cron, ZoneId zone) {
     this.zone = zone;
-    times = ExecutionTime.forCron(cron);
-    ofSetHours = !EVERY_HOUR.contains(cron.retrieve(CronFieldName.HOUR).getExpression().asString());
+    rules = RelativeDays.split(cron).stream().map(Rule::of).toList();
+    ofSetHours = !EVERY_HOUR.contains(rules.get(0).hours());
+  }
+
+  /** The times of a plain cron expression that fall on certain days. */
+  private record Rule(ExecutionTime times, String hours, Predicate<LocalDate> days) {
+    static Rule of(RelativeDays.Part part) {
+      // To the library SUN is 7, with which no range can begin. And by a Turkish locale it would not make FRI of fri.
+      Cron cron = PARSER.parse(part.cron().toUpperCase(Locale.ROOT).replaceAll("SUN-(?!SUN)", "0-"));
+      return new Rule(ExecutionTime.forCron(cron), cron.retrieve(CronFieldName.HOUR).getExpression().asString(), part.days());
+    }
+
+    Optional<LocalDateTime> next(LocalDateTime after) {
+      LocalDate limit = after.toLocalDate().plusYears(SEARCH_YEARS);
+      Optional<LocalDateTime> next = nextOnAnyDay(after);
+      while (next.isPresent() && !days.test(next.get().toLocalDate())) {
+        next = Stream.iterate(next.get().toLocalDate(), limit::isAfter, day -> day.plusDays(1)).filter(days).findFirst()
+            .flatMap(day -> nextOnAnyDay(day.atStartOfDay().minusSeconds(1)));
+      }
+      return next;
+    }
+
+    private Optional<LocalDateTime> nextOnAnyDay(LocalDateTime after) {
+      return times.nextExecution(after.truncatedTo(ChronoUnit.SECONDS).atZone(ZoneOffset.UTC)).map(ZonedDateTime::toLocalDateTime);
+    }
+  }
+
+  /** Returns the IANA spelling of a time zone that is written in any case, or empty if this Java runtime does not know the zone. */
+  static Optional<String> findZone(String timeZone) {
+    return ZoneRulesProvider.getAvailableZoneIds().stream().filter(timeZone::equalsIgnoreCase).findFirst();
   }
 
   /** One that another server took may be unknown here: each Java has its own list. Not ZoneId.of, to which GMT+5 is the opposite of Etc/GMT+5. */
@@ -59,9 +92,11 @@ final class RunTimes {
       throw new ApiException(INVALID_ARGUMENT,
           "cron must be one expression (create a separate schedule for each), got " + Quoted.text(cron)).at("cron");
     }
+    if (cron.trim().startsWith("@")) {
+      throw malformed("the macros are @yearly, @annually, @monthly, @weekly, @daily, @midnight and @hourly, got " + Quoted.text(cron));
+    }
     try {
-      // To the library SUN is 7, with which no range can begin. And by a Turkish locale it would not make FRI of fri.
-      return new RunTimes(PARSER.parse(cron.toUpperCase(Locale.ROOT).replaceAll("SUN-(?!SUN)", "0-")), ZoneId.of(timeZone));
+      return new RunTimes(cron, ZoneId.of(timeZone));
     } catch (IllegalArgumentException malformed) {
       throw malformed(malformed.getMessage());
     } catch (IndexOutOfBoundsException cutOff) {
@@ -114,7 +149,7 @@ final class RunTimes {
   }
 
   private Optional<LocalDateTime> next(LocalDateTime shown) {
-    return times.nextExecution(shown.truncatedTo(ChronoUnit.SECONDS).atZone(ZoneOffset.UTC)).map(ZonedDateTime::toLocalDateTime);
+    return rules.stream().flatMap(rule -> rule.next(shown).stream()).min(LocalDateTime::compareTo);
   }
 
   /** The next ones, the first of which is given. */

@@ -1,6 +1,7 @@
 package dev.agwp.server.schedule;
 
 import dev.agwp.server.api.SchedulesApi;
+import dev.agwp.server.http.message.Answer;
 import dev.agwp.server.job.EnqueueJob;
 import dev.agwp.server.message.Job;
 import dev.agwp.server.message.ListSchedulesResponse;
@@ -11,6 +12,8 @@ import dev.agwp.server.storage.Database;
 
 /** The operations on schedules over HTTP. */
 public final class ScheduleResource implements SchedulesApi {
+  private static final int CREATED = 201;
+
   private final Schedules schedules;
 
   public ScheduleResource(Database database, EnqueueJob enqueue) {
@@ -34,7 +37,11 @@ public final class ScheduleResource implements SchedulesApi {
 
   @Override
   public Job runSchedule(RequestContext context, String schedule) {
-    throw new UnsupportedOperationException("runSchedule");
+    EnqueueJob.Enqueued enqueued = schedules.run(context, schedule);
+    if (enqueued.stored()) {
+      Answer.status(context, CREATED);
+    }
+    return enqueued.job();
   }
 
   @Override

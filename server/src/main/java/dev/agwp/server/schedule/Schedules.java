@@ -1,5 +1,6 @@
 package dev.agwp.server.schedule;
 
+import static dev.agwp.server.problem.ErrorCode.FAILED_PRECONDITION;
 import static dev.agwp.server.problem.ErrorCode.INVALID_ARGUMENT;
 import static dev.agwp.server.problem.ErrorCode.NOT_FOUND;
 import static dev.agwp.server.problem.ErrorCode.PERMISSION_DENIED;
@@ -13,7 +14,9 @@ import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.http.message.Json;
 import dev.agwp.server.http.message.Page;
 import dev.agwp.server.http.message.PageToken;
+import dev.agwp.server.http.message.Timestamps;
 import dev.agwp.server.job.EnqueueJob;
+import dev.agwp.server.job.EnqueueJob.Enqueued;
 import dev.agwp.server.job.graph.JobGraph;
 import dev.agwp.server.message.EnqueueJobRequest;
 import dev.agwp.server.message.ListSchedulesResponse;
@@ -79,9 +82,13 @@ final class Schedules {
 
   Schedule update(RequestContext context, String name, UpdateScheduleRequest request) {
     Caller caller = context.caller();
-    if (request.getTimeZone() != null && !RunTimes.knows(request.getTimeZone())) {
-      throw new ApiException(INVALID_ARGUMENT, "time_zone must be an IANA time zone known to this server, such as Europe/Berlin or UTC, got "
-          + Quoted.text(request.getTimeZone())).at("time_zone");
+    if (request.getTimeZone() != null) {
+      request.setTimeZone(RunTimes.findZone(request.getTimeZone()).orElseThrow(() -> new ApiException(INVALID_ARGUMENT,
+          "time_zone must be an IANA time zone known to this server, such as Europe/Berlin or UTC, got " + Quoted.text(request.getTimeZone()))
+          .at("time_zone")));
+    }
+    if (request.getCron() != null) {
+      request.setCron(CronSyntax.normalize(request.getCron()));
     }
     String job = request.getJob() == null ? null : checked(context, request.getJob());
     return database.inTransaction(context.deadline(), tx -> store(tx, caller, name, request, job)).toMessage();
@@ -125,7 +132,8 @@ final class Schedules {
       // No server has looked yet, and the run stays, but not for another job that is not for then. New times must not be made up for from then on.
       next = sameTimes ? before.nextAt() : missedRuns.equals("all") ? now : RunTimes.apart(before.nextAt(), next);
     }
-    return new ScheduleRow(name, cron, timeZone, job == null ? before.queue() : request.getJob().getQueue(), orElse(job, before == null ? null
+    String storedZone = ScheduleRow.storedZone(cron, timeZone);
+    return new ScheduleRow(name, cron, storedZone, job == null ? before.queue() : request.getJob().getQueue(), orElse(job, before == null ? null
         : before.job()), caller.principal(), missedRuns, paused, paused ? null : next, before == null ? null : before.lastRunAt(),
         before == null ? null : before.lastJobId());
   }
@@ -164,6 +172,25 @@ final class Schedules {
     } catch (JsonProcessingException impossible) {
       throw new UncheckedIOException(impossible);
     }
+  }
+
+  /** Enqueues the schedule's job in the name of the caller. The next scheduled time does not change. */
+  Enqueued run(RequestContext context, String name) {
+    Caller caller = context.caller();
+    database.checkRoom(context.deadline());
+    Enqueued result = database.inTransaction(context.deadline(), tx -> {
+      ScheduleRow schedule = known(caller, name, ScheduleMapper.of(tx).lock(name));
+      context.memory().requireRecord(schedule.job().getBytes(StandardCharsets.UTF_8).length);
+      EnqueueJobRequest template = ScheduleRow.read(schedule.job(), EnqueueJobRequest.class)
+          .orElseThrow(() -> new ApiException(FAILED_PRECONDITION, "the job of schedule " + name + " cannot be read; set its job again"));
+      Enqueued enqueued = enqueue.storeOrGet(tx, context.memory(), enqueue.newJob(caller, template, "job."));
+      if (enqueued.stored()) {
+        ScheduleMapper.of(tx).moveOn(schedule.ran(Timestamps.toMillis(enqueued.job().getRunAt()), enqueued.job().getJobId()));
+      }
+      return enqueued;
+    });
+    enqueue.announce(result);
+    return result;
   }
 
   Schedule remove(RequestContext context, String name) {
