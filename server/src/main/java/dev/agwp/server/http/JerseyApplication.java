@@ -2,6 +2,7 @@ package dev.agwp.server.http;
 
 import dev.agwp.server.http.message.Answer;
 import dev.agwp.server.http.message.FieldRules;
+import dev.agwp.server.http.message.IgnoredFields;
 import dev.agwp.server.http.message.MessageBodies;
 import dev.agwp.server.http.message.Negotiation;
 import dev.agwp.server.http.message.Problems;
@@ -35,6 +36,7 @@ public record JerseyApplication(ResourceConfig config, Problems problems, Served
     config.register(new RepeatedParameters(contract));
     config.register(new AllowedCalls(contract, rules));
     config.register(new Answer());
+    config.register(new IgnoredFields(contract, rules));
     config.register(new RequestLog(
         metrics, contract.operations().stream().map(Contract.Operation::id).collect(Collectors.toSet())));
     config.register(bodies);

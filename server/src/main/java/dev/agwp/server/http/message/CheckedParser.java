@@ -22,12 +22,14 @@ final class CheckedParser extends JsonParserDelegate {
   private static final Pattern PLAIN_NAME = Pattern.compile("[A-Za-z0-9_-]{1,100}");
 
   private final ValueRules ofMessage;
+  private final IgnoredFields.Listener unknownFields;
   /** Of the objects and lists that the parser is in, the innermost first. */
   private final Deque<ValueRules> within = new ArrayDeque<>();
 
-  CheckedParser(JsonParser parser, ValueRules ofMessage) {
+  CheckedParser(JsonParser parser, ValueRules ofMessage, IgnoredFields.Listener unknownFields) {
     super(parser);
     this.ofMessage = ofMessage;
+    this.unknownFields = unknownFields;
   }
 
   @Override
@@ -80,9 +82,15 @@ final class CheckedParser extends JsonParserDelegate {
     }
   }
 
+  /** Jackson calls this only for the value of an unknown field, so requests without unknown fields pay nothing for the report. */
   @Override
   public JsonParser skipChildren() throws IOException {
     boolean begins = delegate.currentToken().isStructStart();
+    // Null is the same as omitting the field.
+    if (!delegate.hasToken(JsonToken.VALUE_NULL)) {
+      JsonStreamContext message = begins ? delegate.getParsingContext().getParent() : delegate.getParsingContext();
+      unknownFields.ignored(path(message.getParent()), message.getCurrentName());
+    }
     delegate.skipChildren();
     if (begins) {
       within.pop();

@@ -28,6 +28,8 @@ import java.util.regex.Pattern;
 /** Says what a field must be in the words and numbers of the contract, which is the only place that states them. */
 public final class FieldRules {
   private static final Pattern INDEX = Pattern.compile("\\[(\\d+)");
+  /** The start of the patterns for labels, which are too cryptic for an error message. */
+  private static final String LABEL_PATTERN = "^[^,\\x22\\x5c\\x00-\\x1f\\x7f-\\x9f]+";
 
   private final Contract contract;
   private final Map<Class<?>, ValueRules> byMessage = new ConcurrentHashMap<>();
@@ -218,6 +220,11 @@ public final class FieldRules {
     String length = !schema.has("maxLength") ? ""
         : " of " + (schema.has("minLength") ? schema.path("minLength").asText() + ".." : "at most ")
             + schema.path("maxLength").asText() + " characters";
+    if (schema.path("pattern").asText().startsWith(LABEL_PATTERN)) {
+      boolean oneLabel = schema.path("pattern").asText().equals(LABEL_PATTERN + "$");
+      return "must be text" + length + (oneLabel ? " without commas," : " with up to 16 comma-separated labels and without")
+          + " double quotes, backslashes or control characters";
+    }
     String pattern = schema.has("pattern") ? " matching " + schema.path("pattern").asText() : "";
     return "must be text" + length + pattern;
   }

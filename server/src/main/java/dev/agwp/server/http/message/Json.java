@@ -43,6 +43,7 @@ public final class Json {
   private static final int DOCUMENT_DEPTH_MAX = JsonObject.DEPTH_MAX + 4;
   private static final int NUMBER_DIGITS_MAX = 1000;
   private static final String NOT_ONE_OBJECT = "the body is not one well-formed JSON object: ";
+  private static final String BYTE_ORDER_MARK = "\uFEFF";
 
   public static final ObjectMapper MAPPER = mapper();
 
@@ -50,7 +51,8 @@ public final class Json {
 
   /** @throws ApiException {@code invalid_argument} when the bytes are not UTF-8 */
   static JsonParser parser(byte[] body) throws IOException {
-    return MAPPER.createParser(strictUtf8(body));
+    String text = strictUtf8(body);
+    return MAPPER.createParser(text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text);
   }
 
   /**

@@ -10,7 +10,9 @@ import dev.agwp.server.request.RequestContext;
 import dev.agwp.spec.MalformedMessage;
 import dev.agwp.spec.Transcoder;
 import dev.agwp.spec.WireSchema;
+import jakarta.annotation.Priority;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
@@ -18,7 +20,6 @@ import jakarta.ws.rs.ext.MessageBodyReader;
 import jakarta.ws.rs.ext.MessageBodyWriter;
 import jakarta.ws.rs.ext.ReaderInterceptor;
 import jakarta.ws.rs.ext.ReaderInterceptorContext;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -32,35 +33,41 @@ import java.lang.reflect.Type;
  */
 @Consumes({"application/json", "application/x-protobuf"})
 @Produces({"application/json", "application/x-protobuf"})
+@Priority(Priorities.USER + 1) // The last interceptor, because it does not proceed to the others.
 public final class MessageBodies implements ReaderInterceptor, MessageBodyReader<Object>, MessageBodyWriter<Object> {
   /** Of a request in Protobuf. With all its lists full the largest has little more than half as many. */
   static final int FIELDS_MAX = 250_000;
 
   private static final Package MESSAGES = Job.class.getPackage();
 
+  private final WireSchema wire;
   private final Transcoder transcoder;
   private final ProtobufWriter protobuf;
   private final FieldRules rules;
 
   public MessageBodies(WireSchema wire, FieldRules rules) {
+    this.wire = wire;
     this.transcoder = new Transcoder(wire);
     this.protobuf = new ProtobufWriter(wire, Json.MAPPER);
     this.rules = rules;
   }
 
-  /** Reserves memory before the body is parsed. A reader cannot do this, because it has no access to the request. */
+  /**
+   * Reserves memory, parses the body and reports its unknown fields. A reader cannot do this, because it has no access to the request. Jersey
+   * calls {@link #readFrom} instead if the body is empty.
+   */
   @Override
   public Object aroundReadFrom(ReaderInterceptorContext body) throws IOException {
-    if (isMessage(body.getType())) {
-      byte[] bytes = body.getInputStream().readAllBytes();
-      int fields = Format.PROTOBUF.is(body.getMediaType()) ? transcoder.fields(body.getType().getSimpleName(), bytes) : 0;
-      if (fields > FIELDS_MAX) {
-        throw new ApiException(INVALID_ARGUMENT, "the body has more than " + FIELDS_MAX + " fields and items; no valid request has that many");
-      }
-      ((RequestContext) body.getProperty(RequestContext.PROPERTY)).memory().requireToParse(bytes, fields);
-      body.setInputStream(new ByteArrayInputStream(bytes));
+    if (!isMessage(body.getType())) {
+      return body.proceed();
     }
-    return body.proceed();
+    byte[] bytes = body.getInputStream().readAllBytes();
+    int fields = Format.PROTOBUF.is(body.getMediaType()) ? transcoder.fields(body.getType().getSimpleName(), bytes) : 0;
+    if (fields > FIELDS_MAX) {
+      throw new ApiException(INVALID_ARGUMENT, "the body has more than " + FIELDS_MAX + " fields and items; no valid request has that many");
+    }
+    ((RequestContext) body.getProperty(RequestContext.PROPERTY)).memory().requireToParse(bytes, fields);
+    return read(body.getType(), body.getMediaType(), bytes, IgnoredFields.listener(body));
   }
 
   @Override
@@ -71,10 +78,17 @@ public final class MessageBodies implements ReaderInterceptor, MessageBodyReader
   @Override
   public Object readFrom(Class<Object> type, Type genericType, Annotation[] annotations, MediaType mediaType,
       MultivaluedMap<String, String> headers, InputStream body) throws IOException {
-    byte[] bytes = body.readAllBytes();
+    return read(type, mediaType, body.readAllBytes(), IgnoredFields.Listener.NONE);
+  }
+
+  private Object read(Class<?> type, MediaType mediaType, byte[] bytes, IgnoredFields.Listener unknownFields) throws IOException {
     String schema = type.getSimpleName();
+    JsonParser parser = parser(schema, mediaType, bytes);
+    if (Format.PROTOBUF.is(mediaType)) {
+      UnknownProtobufFields.report(wire.message(schema), bytes, unknownFields);
+    }
     try {
-      return Json.read(new CheckedParser(parser(schema, mediaType, bytes), rules.of(type)), type);
+      return Json.read(new CheckedParser(parser, rules.of(type), unknownFields), type);
     } catch (JsonMappingException misfit) {
       throw rules.explain(schema, misfit, parser(schema, mediaType, bytes));
     }

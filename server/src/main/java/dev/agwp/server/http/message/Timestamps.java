@@ -17,6 +17,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -30,6 +31,9 @@ public final class Timestamps {
   private static final int YEAR_MAX = 9999;
   /** RFC 3339 has offsets up to 23:59, Java up to 18:00. */
   private static final Pattern FAR_OFFSET = Pattern.compile("(.+)([+-])(1[89]|2[0-3]):([0-5][0-9])");
+  /** Also matches the output of {@code date --rfc-3339=seconds}, {@code date +%FT%T%z} and {@code git log --format=%ci}. */
+  private static final Pattern COMMON_FORMS =
+      Pattern.compile("([0-9]{4}-[0-9]{2}-[0-9]{2})[Tt ]([0-9:.]+) ?(?:[Zz]|([+-][0-9]{2})(?::?([0-9]{2}))?)");
 
   private Timestamps() {}
 
@@ -48,14 +52,23 @@ public final class Timestamps {
     return time == null ? null : time.toInstant().toEpochMilli();
   }
 
-  /** Null when it is not an RFC 3339 time, or out of range. */
+  /** Parses RFC 3339, also with a space for the T or an offset such as +0200. Returns null if the time is malformed or out of range. */
   public static OffsetDateTime parse(String text) {
     try {
-      OffsetDateTime utc = inUtc(text);
+      OffsetDateTime utc = inUtc(toRfc3339(text));
       return utc.getYear() >= YEAR_MIN && utc.getYear() <= YEAR_MAX ? utc : null;
     } catch (DateTimeException malformed) {
       return null;
     }
+  }
+
+  private static String toRfc3339(String text) {
+    Matcher time = COMMON_FORMS.matcher(text);
+    if (!time.matches()) {
+      return text;
+    }
+    String offset = time.group(3) == null ? "Z" : time.group(3) + ":" + Objects.requireNonNullElse(time.group(4), "00");
+    return time.group(1) + "T" + time.group(2) + offset;
   }
 
   private static OffsetDateTime inUtc(String text) {

@@ -70,7 +70,7 @@ function searched({ queue, state, labels, worker, outcome, error_reason, text, o
     outcome,
     error_reason,
     text,
-    labels: labels?.match(/[^,\s]+/g),
+    labels: labels?.match(/[^,\s]([^,]*[^,\s])?/g),
     created_before: ago(older),
     created_after: ago(newer),
   };

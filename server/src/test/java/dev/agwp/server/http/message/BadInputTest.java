@@ -61,7 +61,7 @@ final class BadInputTest {
       rows.add(row("the token " + token, completion("\"fencing_token\": " + token)));
     }
     rows.add(row("UTF-8 that is none", "\u00ff\u00fe"));
-    rows.add(row("a byte order mark", "\u00ef\u00bb\u00bf" + completion("\"fencing_token\": 1")));
+    rows.add(row("two byte order marks", "\u00ef\u00bb\u00bf".repeat(2) + completion("\"fencing_token\": 1")));
     rows.add(row("UTF-16", new String(completion("\"fencing_token\": 1").getBytes(StandardCharsets.UTF_16BE), StandardCharsets.ISO_8859_1)));
     rows.add(row("U+0000", completion("\"summary\": \"\\u0000\"")));
     rows.add(row("a raw control character", completion("\"summary\": \"\u0001\"")));

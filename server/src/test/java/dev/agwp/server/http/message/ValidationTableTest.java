@@ -178,7 +178,7 @@ final class ValidationTableTest {
     assertRefusedWhole(overlong.toByteArray());
     assertRefusedWhole(new byte[] {(byte) 0xff, (byte) 0xfe});
     assertRefusedWhole("{\"queue\": \"v\"}".getBytes(StandardCharsets.UTF_16LE));
-    assertRefusedWhole("\ufeff{\"queue\": \"v\"}".getBytes(StandardCharsets.UTF_8));
+    assertRefusedWhole("\ufeff{\"queue\": \"v\"}".getBytes(StandardCharsets.UTF_16LE));
     assertRefusedWhole(new byte[0]);
   }
 
@@ -225,9 +225,10 @@ final class ValidationTableTest {
   @Test
   void no_request_with_all_its_lists_full_has_too_many_fields_for_protobuf() {
     Contract contract = Contract.load();
+    long dependenciesMax = contract.schema("EnqueueJobRequest").at("/properties/after/maxItems").asLong();
 
     assertThat(contract.schemaNames()).filteredOn(name -> name.endsWith("Request")).isNotEmpty()
-        .allSatisfy(name -> assertThat(fields(contract, contract.schema(name))).isLessThan(MessageBodies.FIELDS_MAX));
+        .allSatisfy(name -> assertThat(fields(contract, contract.schema(name)) + dependenciesMax).isLessThan(MessageBodies.FIELDS_MAX));
   }
 
   private static long fields(Contract contract, JsonNode schema) {
@@ -239,7 +240,9 @@ final class ValidationTableTest {
       return schema.path("maxItems").asLong(MessageBodies.FIELDS_MAX) * fields(contract, schema.get("items"));
     }
     int ofATime = schema.path("format").asText().equals("date-time") ? 2 : 0;
-    return 1 + ofATime + schema.path("properties").valueStream().mapToLong(each -> fields(contract, each)).sum();
+    // The limit of the list "after" also applies to all jobs of a request together, so the caller adds it once.
+    return 1 + ofATime + schema.path("properties").propertyStream().filter(each -> !(each.getKey().equals("after") && each.getValue().has("items")))
+        .mapToLong(each -> fields(contract, each.getValue())).sum();
   }
 
   @Test

@@ -58,7 +58,7 @@ public final class ArchiveTest {
     Api api = database.serve();
     List<JsonNode> jobs = new ArrayList<>();
     for (int i = 0; i < 30; i++) {
-      String jobId = api.aClaimedJob("w", "\"payload\": {\"n\": 1.5}");
+      String jobId = api.aClaimedJob("w", "\"payload\": {\"n\": 1.5}", "\"labels\": [\"actor=dependabot[bot]\", \"branch=feature/über\"]");
       api.call("complete", jobId, "w", "\"attestation\": {\"media_type\": \"text/plain\", \"body\": \"YQ==\"}").ok();
       jobs.add(api.job(jobId));
     }
