@@ -8,6 +8,7 @@ import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.audit.AuditMapper;
 import dev.agwp.server.job.bulk.JobChangeMapper;
 import dev.agwp.server.job.graph.DependencyMapper;
+import dev.agwp.server.job.log.LogMapper;
 import dev.agwp.server.job.store.ClaimMapper;
 import dev.agwp.server.job.store.DueJobMapper;
 import dev.agwp.server.job.store.HolderMapper;
@@ -60,7 +61,7 @@ public final class AgwpDatabase {
     KnownQueues knownQueues = new KnownQueues(System::nanoTime);
     return new Tables(
         List.of(JobMapper.class, ClaimMapper.class, HolderMapper.class, DueJobMapper.class, SearchMapper.class, RestoreMapper.class,
-            QueueMapper.class, AttestationMapper.class, KeyMapper.class, TokenMapper.class, AuditMapper.class, WorkerMapper.class,
+            QueueMapper.class, AttestationMapper.class, KeyMapper.class, TokenMapper.class, AuditMapper.class, WorkerMapper.class, LogMapper.class,
             LeaseMapper.class, IntegrationMapper.class, RemovedMapper.class, RetentionMapper.class, DatabaseMapper.class, ScheduleMapper.class,
             JobChangeMapper.class, DependencyMapper.class, WebhookMapper.class, BookmarkMapper.class, KeptKeyMapper.class),
         Map.of(NewQueues.class, () -> new NewQueues(knownQueues), AfterCommit.class, AfterCommit::new, AuditLog.class, AuditLog::new,

@@ -22,6 +22,9 @@ import dev.agwp.server.job.bulk.JobChanges;
 import dev.agwp.server.job.bulk.UnknownFields;
 import dev.agwp.server.job.claim.ClaimWaiters;
 import dev.agwp.server.job.graph.BlockedJobs;
+import dev.agwp.server.job.log.LogResource;
+import dev.agwp.server.job.log.LogWaiters;
+import dev.agwp.server.job.log.LogWakeups;
 import dev.agwp.server.job.write.Bookmarks;
 import dev.agwp.server.job.write.DueJobs;
 import dev.agwp.server.job.write.JobMeters;
@@ -95,6 +98,7 @@ public final class AgwpServer implements RunningServer {
     ContainerRequestFilter authentication = only != null ? only : new Authentication(options.access(), contract, database, metrics);
     ClaimWaiters waiters = new ClaimWaiters(database, request -> tellReplicas(ClaimWaiters.CHANNEL, request));
     JobWaiters jobWaiters = new JobWaiters(database);
+    LogWaiters logWaiters = new LogWaiters(database);
     LeaseWaiters leaseWaiters = new LeaseWaiters(database);
     EventWaiters eventWaiters = new EventWaiters(database);
     Counter expiredLeases = counter(metrics, "agwp.leases.expired", "Leases this server found to have run out");
@@ -102,7 +106,8 @@ public final class AgwpServer implements RunningServer {
     QueueSignals signals = new QueueSignals(waiters::wake, queue -> tellReplicas(QueueSignals.CHANNEL, queue));
     LimitedQueues limitedQueues = new LimitedQueues(database, signals);
     Bookmarks bookmarks = new Bookmarks(database);
-    JobWrites writes = new JobWrites(new ValidatedChanges(), limitedQueues, bookmarks, signals, new JobMeters(metrics), jobWaiters::wake);
+    JobWrites writes = new JobWrites(new LogWakeups(logWaiters, new ValidatedChanges()), limitedQueues, bookmarks, signals, new JobMeters(metrics),
+        jobWaiters::wake);
     DueJobs dueJobs = new DueJobs(database, writes, signals, expiredLeases);
     Sequencer sequencer = new Sequencer(database, counter(metrics, "agwp.audit.events.sealed", "Events of the audit log that this server sealed"),
         eventWaiters::wake, options.compress());
@@ -127,6 +132,7 @@ public final class AgwpServer implements RunningServer {
     gauge(metrics, "agwp.claims.waiting", "Claims that wait for a job", waiters::waiting);
     gauge(metrics, "agwp.queues.bookmarked", "Queues whose claims begin behind what a held snapshot keeps", bookmarks::queues);
     gauge(metrics, "agwp.jobs.waited", "Calls that wait for a job to end", jobWaiters::waiting);
+    gauge(metrics, "agwp.logs.waiting", "Calls that wait for the log of an attempt", logWaiters::waiting);
     gauge(metrics, "agwp.leases.waiting", "Acquires that wait for a file lease", leaseWaiters::waiting);
     gauge(metrics, "agwp.events.waited", "Calls and streams that wait for events", eventWaiters::waiting);
     gauge(metrics, "agwp.retention.overdue.seconds", "For how long the oldest job should have been removed", endedJobs::overdueSeconds);
@@ -145,6 +151,7 @@ public final class AgwpServer implements RunningServer {
         new QueueResource(readQueues, new UpdateQueue(database, signals, limitedQueues)),
         new WorkerResource(database),
         new JobChangeResource(database),
+        new LogResource(database, logWaiters, options.jobLogBytesMax(), options.requireFencing()),
         new UnknownFields(contract),
         new ScheduleResource(database, jobs.enqueue()),
         new LeaseResource(database, leaseWaiters, repo -> pathsAreFree(leaseWaiters, repo)),
@@ -195,6 +202,7 @@ public final class AgwpServer implements RunningServer {
     // Long polls return before the listener stops, because the listener waits for every open request.
     services.onStop(eventWaiters::close);
     services.onStop(leaseWaiters::close);
+    services.onStop(logWaiters::close);
     services.onStop(jobWaiters::close);
     services.onStop(waiters::close);
     services.onStop(() -> http.refuseAllIn(STOP_GRACE_MS));

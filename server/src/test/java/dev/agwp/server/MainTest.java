@@ -244,6 +244,7 @@ final class MainTest {
     assertThat(here("serve", "--tls-client-ca", "ca.pem").err()).contains("--tls-client-ca needs both");
     assertThat(here("serve", "--health-port", "65536").err()).contains("--health-port must be 0..65535, got 65536");
     assertThat(here("serve", "--connections-max", "0").err()).contains("--connections-max must be 1..1000000, got 0");
+    assertThat(here("serve", "--job-log-max-mib", "0").err()).contains("--job-log-max-mib must be 1..256, got 0");
     assertThat(here("serve", "--allow-origin", "https://a.example,*").err()).contains("--allow-origin", "such as https://app.example", "got '*'");
     Ran noFile = here("serve", "--db", database(), "--tls-cert", "cert.pem", "--tls-key", "key.pem");
     assertThat(noFile.status()).isEqualTo(1);

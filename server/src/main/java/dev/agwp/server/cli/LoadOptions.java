@@ -11,6 +11,9 @@ import picocli.CommandLine.Spec;
 /** The options of {@code serve} that say how much it takes on. */
 final class LoadOptions {
   private static final int CONNECTIONS_MAX_MAX = 1_000_000;
+  private static final int JOB_LOG_MIB_MAX = 256;
+  /** A plain-text response holds a whole log in memory, several times over. */
+  private static final int HEAP_PER_JOB_LOG = 8;
   private static final Duration CALL_TIMEOUT_MAX = Duration.ofMinutes(5);
 
   @Option(names = "--connections-max", paramLabel = "N", defaultValue = "" + Limits.CONNECTIONS_MAX_DEFAULT,
@@ -33,6 +36,11 @@ final class LoadOptions {
           + "held claim or lease are exempt (default: shed only after 5 s of such delays, so that bursts are served).")
   private boolean shedEarly;
 
+  @Option(names = "--job-log-max-mib", paramLabel = "N", defaultValue = "" + ServerOptions.JOB_LOG_MIB_DEFAULT,
+      description = "MiB of output to keep for each attempt of a job, 1..256 (default: ${DEFAULT-VALUE}). A longer log keeps its start and its end. "
+          + "A value above the default requires a heap of 8 times that size.")
+  private int jobLogMibMax;
+
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
 
@@ -42,6 +50,17 @@ final class LoadOptions {
     }
     checkConnections("--connections-max", connectionsMax);
     checkConnections("--connections-per-address-max", connectionsPerAddressMax == null ? 1 : connectionsPerAddressMax);
+    if (jobLogMibMax < 1 || jobLogMibMax > JOB_LOG_MIB_MAX) {
+      throw new ParameterException(command.commandLine(), "--job-log-max-mib must be 1.." + JOB_LOG_MIB_MAX + ", got " + jobLogMibMax);
+    }
+    if (jobLogMibMax > ServerOptions.JOB_LOG_MIB_DEFAULT && jobLogBytesMax() * HEAP_PER_JOB_LOG > Runtime.getRuntime().maxMemory()) {
+      throw new ParameterException(command.commandLine(),
+          "--job-log-max-mib " + jobLogMibMax + " requires more than " + jobLogMibMax * HEAP_PER_JOB_LOG + " MiB of heap; raise -Xmx in JAVA_OPTS");
+    }
+  }
+
+  long jobLogBytesMax() {
+    return jobLogMibMax * ServerOptions.MIB;
   }
 
   private void checkConnections(String option, int connections) {

@@ -241,7 +241,7 @@ public final class ServeCommand implements Callable<Integer> {
       server = wiring.start(new ServerOptions(host, port, db.url(), requireFencing, access(), load.connections(), load.calls(), tls(), audit,
           new Retention(retainSucceeded, retainDead, retainCancelled, retainAttestations, retainLeases, retainIntegrations, retainAudit, archive,
               noArchive),
-          webhooks, compress, telemetry.otlpEndpoint(command.commandLine()), origins()));
+          webhooks, compress, telemetry.otlpEndpoint(command.commandLine()), origins(), load.jobLogBytesMax()));
       probes = healthPort == null ? null : server.serveProbes(healthPort);
     } catch (CannotOpenDatabase | BadAccessOptions | IOException refused) {
       telemetry.tellLast(command.commandLine(), "Could not start: " + refused.getMessage());

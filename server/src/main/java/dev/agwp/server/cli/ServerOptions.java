@@ -26,8 +26,20 @@ import java.net.URI;
  * @param compress whether attestations and sealed events are stored compressed, which no server before 1.7.0 reads
  * @param otlpEndpoint where traces and metrics are sent; null for nowhere
  * @param origins whose pages may call it
+ * @param jobLogBytesMax how much of each attempt's log is kept
  */
 public record ServerOptions(
     String host, int port, String db, boolean requireFencing, AccessOptions access, Limits limits, CallLimits calls,
     TlsFiles.Options tls, AuditOptions audit, Retention retention, Destinations webhooks, boolean compress, URI otlpEndpoint,
-    AllowedOrigins origins) {}
+    AllowedOrigins origins, long jobLogBytesMax) {
+  static final int JOB_LOG_MIB_DEFAULT = 10;
+  static final long MIB = 1024 * 1024;
+
+  /** Creates options with the default size limit for job logs. */
+  public ServerOptions(String host, int port, String db, boolean requireFencing, AccessOptions access, Limits limits, CallLimits calls,
+      TlsFiles.Options tls, AuditOptions audit, Retention retention, Destinations webhooks, boolean compress, URI otlpEndpoint,
+      AllowedOrigins origins) {
+    this(host, port, db, requireFencing, access, limits, calls, tls, audit, retention, webhooks, compress, otlpEndpoint, origins,
+        JOB_LOG_MIB_DEFAULT * MIB);
+  }
+}

@@ -7,7 +7,10 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Classifies a request by its path, before it is authenticated or routed. A holder call is an operation whose request has a fencing token. */
+/**
+ * Classifies a request by its path, before it is authenticated or routed. A holder call is an operation whose request has a fencing token, except
+ * for log appends, whose volume must not delay heartbeats.
+ */
 public final class RequestClassifier {
   /** For the last segment of each holder call's path, such as {@code complete}, the collections that have it, such as {@code /v1/jobs/}. */
   private final Map<String, Set<String>> collectionsByAction = new HashMap<>();
@@ -19,7 +22,8 @@ public final class RequestClassifier {
 
   public RequestClassifier(Contract contract) {
     for (Contract.Operation operation : contract.operations()) {
-      if (hasFencingToken(contract, operation.node().at("/requestBody/content/application~1json/schema"))) {
+      if (!operation.id().equals("appendJobLog")
+          && hasFencingToken(contract, operation.node().at("/requestBody/content/application~1json/schema"))) {
         String path = operation.path();
         String collection = path.substring(0, path.indexOf('/', "/v1/".length()) + 1);
         collectionsByAction.computeIfAbsent(lastSegment(path), action -> new HashSet<>()).add(collection);

@@ -21,7 +21,7 @@ import dev.agwp.server.queue.QueueMapper;
 import dev.agwp.server.storage.Transaction;
 
 /** Says why a call of a holder changed no row. */
-final class LostClaim {
+public final class LostClaim {
   private LostClaim() {}
 
   /**
@@ -30,7 +30,7 @@ final class LostClaim {
    * @param job as it stands
    * @param code what the contract says a lost claim is for this operation
    */
-  static ApiException explain(Transaction tx, HolderCall call, JobRow job, ErrorCode code) {
+  public static ApiException explain(Transaction tx, HolderCall call, JobRow job, ErrorCode code) {
     ApiException lost = of(call, job.status(), code);
     if (lost != null || call.token().isGiven()) {
       return lost;
@@ -63,7 +63,7 @@ final class LostClaim {
   }
 
   /** Nothing is why any more: the job was somebody else's when the call came, and is the caller's now. */
-  static ApiException justClaimedAgain(HolderCall call, ErrorCode code) {
+  public static ApiException justClaimedAgain(HolderCall call, ErrorCode code) {
     return lost(call, code, NOT_HOLDER, "it was just claimed again");
   }
 
@@ -78,7 +78,7 @@ final class LostClaim {
   }
 
   /** Of a job that there is none of, or that is hidden from the caller. */
-  static ApiException unknown(Transaction tx, String jobId) {
+  public static ApiException unknown(Transaction tx, String jobId) {
     return Removed.JOB.isAsOld(tx, jobId)
         ? new ApiException(NOT_FOUND, "job " + jobId + " is no longer kept: retention deletes finished jobs of this age").because(REMOVED)
         : new ApiException(NOT_FOUND, "no job has the id " + jobId).because(UNKNOWN_JOB);

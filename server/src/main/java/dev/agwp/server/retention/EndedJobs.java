@@ -174,16 +174,18 @@ public final class EndedJobs implements AutoCloseable {
     List<Shelf> shelvesBefore = List.copyOf(shelves);
     long lastSeqBefore = lastSeq;
     List<Old> written = new ArrayList<>();
-    try (ArchiveFile file = archive.begin(now)) {
+    try (ArchiveFile file = archive.begin(now); ArchivedLogs logs = new ArchivedLogs(database, archive, now)) {
       long bytes = 0;
       while (!shelves.isEmpty() && file.lines() < JOBS_A_FILE && bytes < Portion.BYTES_A_FILE) {
         for (Old old : findSome()) {
           turn.keep();
           ArchivedJobs.write(database, file, old.seqs());
+          logs.write(old.seqs());
           written.add(old);
           bytes += old.jobs().bytes();
         }
       }
+      logs.keep();
       if (file.lines() > 0) {
         file.keepAs(ArchivedJobs.fileName("jobs", now));
       }

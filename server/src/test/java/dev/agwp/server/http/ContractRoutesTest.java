@@ -6,6 +6,7 @@ import dev.agwp.server.audit.AuditResource;
 import dev.agwp.server.event.EventResource;
 import dev.agwp.server.job.JobResource;
 import dev.agwp.server.job.bulk.JobChangeResource;
+import dev.agwp.server.job.log.LogResource;
 import dev.agwp.server.lease.LeaseResource;
 import dev.agwp.server.lease.integration.IntegrationResource;
 import dev.agwp.server.problem.ErrorCode;
@@ -41,13 +42,14 @@ final class ContractRoutesTest {
 
     Set<String> served = Stream.of(
         JobResource.class, QueueResource.class, AuditResource.class, LeaseResource.class, IntegrationResource.class, WorkerResource.class,
+        LogResource.class,
         ScheduleResource.class, JobChangeResource.class, EventResource.class, WebhookResource.class)
         .flatMap(resource -> Arrays.stream(resource.getInterfaces()))
         .flatMap(contract -> Arrays.stream(contract.getMethods()))
         .map(ContractRoutesTest::route)
         .collect(Collectors.toSet());
 
-    assertThat(served).isEqualTo(promised).hasSize(40);
+    assertThat(served).isEqualTo(promised).hasSize(45);
   }
 
   @Test

@@ -14,7 +14,8 @@ final class RequestClassifierTest {
 
   @ParameterizedTest
   @CsvSource({"/v1/jobs/heartbeat, HOLDER_CALL", "/v1/leases/7/renew, HOLDER_CALL", "http://agwp.example/v1/jobs/7/complete, HOLDER_CALL",
-      "/v1/jobs/claim, ORDINARY", "/v1/queues/release, ORDINARY", "/v1/schedules/renew, ORDINARY", "/readyz, HEALTH_CHECK", "/metrics, METRICS"})
+      "/v1/jobs/claim, ORDINARY", "/v1/queues/release, ORDINARY", "/v1/schedules/renew, ORDINARY", "/readyz, HEALTH_CHECK", "/metrics, METRICS",
+      "/v1/jobs/7/log, ORDINARY"})
   void request_is_classified_by_its_path(String target, Kind kind) {
     assertThat(CLASSIFIER.classify(target)).isEqualTo(kind);
   }

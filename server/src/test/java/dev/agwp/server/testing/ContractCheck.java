@@ -76,6 +76,9 @@ final class ContractCheck {
         return "it is without the header " + header.getKey();
       }
     }
+    if (type.startsWith("text/plain") && response.path("content").has("text/plain")) {
+      return null;
+    }
     JsonNode content = response.path("content").path(type);
     if (content.isMissingNode()) {
       return "it has no such Content-Type: " + type;

@@ -199,6 +199,12 @@ public final class TestDatabase implements AutoCloseable {
     return serve(CallLimits.DEFAULT, Destinations.NONE, true, AllowedOrigins.NONE);
   }
 
+  /** As {@link #serve}, with {@code --job-log-max-mib}. */
+  public Api serveKeepingLogBytes(long bytesMax) {
+    return start(new ServerOptions("127.0.0.1", 0, url, false, AccessOptions.DEFAULTS, ANY_NUMBER, CallLimits.DEFAULT, null, AuditOptions.NONE,
+        Retention.FOR_EVER, Destinations.NONE, false, null, AllowedOrigins.NONE, bytesMax));
+  }
+
   private Api serve(CallLimits calls, Destinations webhooks, boolean compress, AllowedOrigins origins) {
     return start(new ServerOptions("127.0.0.1", 0, url, false, AccessOptions.DEFAULTS, ANY_NUMBER, calls, null, AuditOptions.NONE,
         Retention.FOR_EVER, webhooks, compress, null, origins));
@@ -286,6 +292,8 @@ public final class TestDatabase implements AutoCloseable {
         "integration_path order by repo, path, sequence")) {
       all.addAll(rows("select * from " + table));
     }
+    all.addAll(rows("select seq, attempt, start_offset, octet_length(data) from job_log_chunk order by seq, attempt, start_offset"));
+    all.addAll(rows("select * from job_attempt_error order by seq, attempt"));
     all.addAll(rows("select name, url, secret, queue, kinds, paused from webhook order by name"));
     // Without the end of its life, which the server of who waits moves on all the time.
     all.addAll(rows("select seq, repo, holder from lease_ticket order by seq"));

@@ -15,6 +15,8 @@ import java.io.IOException;
 public final class Answer implements ContainerResponseFilter, WriterInterceptor {
   private static final String STATUS = "agwp.status";
   private static final String MEDIA_TYPE = "agwp.mediaType";
+  private static final String TEXT = "agwp.text";
+  private static final MediaType TEXT_TYPE = MediaType.TEXT_PLAIN_TYPE.withCharset("utf-8");
   private static final int OK = 200;
 
   public static void status(RequestContext context, int status) {
@@ -23,6 +25,11 @@ public final class Answer implements ContainerResponseFilter, WriterInterceptor 
 
   public static void mediaType(RequestContext context, String mediaType) {
     context.http().setProperty(MEDIA_TYPE, mediaType);
+  }
+
+  /** Sends these bytes as {@code text/plain} instead of the message that the operation returns. */
+  public static void plainText(RequestContext context, byte[] text) {
+    context.http().setProperty(TEXT, text);
   }
 
   /** Jersey counts only what fits its buffer, and Grizzly sends all else in chunks, also in HTTP/1.0, which has none (RFC 9112, 6.1). */
@@ -37,6 +44,10 @@ public final class Answer implements ContainerResponseFilter, WriterInterceptor 
     }
     if (request.getProperty(STATUS) instanceof Integer status) {
       response.setStatus(status);
+    }
+    if (request.getProperty(TEXT) instanceof byte[] text) {
+      request.removeProperty(TEXT);
+      response.setEntity(text, response.getEntityAnnotations(), TEXT_TYPE);
     }
     if (request.getProperty(MEDIA_TYPE) instanceof String mediaType) {
       response.getHeaders().putSingle(HttpHeaders.CONTENT_TYPE, MediaType.valueOf(mediaType));

@@ -13,6 +13,8 @@ import jakarta.ws.rs.core.MediaType;
 import java.text.ParseException;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Chooses the format of the answer: by Accept, else as the request, else JSON.
@@ -23,6 +25,8 @@ import java.util.Objects;
 @PreMatching
 public final class Negotiation implements ContainerRequestFilter {
   private static final String BASE_PATH = "v1/";
+  private static final Pattern JOB_LOG_PATH = Pattern.compile("v1/jobs/[^/]+/log/?");
+  private static final String PLAIN_TEXT = "agwp.plainText";
 
   @Override
   public void filter(ContainerRequestContext request) {
@@ -40,11 +44,36 @@ public final class Negotiation implements ContainerRequestFilter {
       answerIn(chosen(request.getHeaderString(HttpHeaders.ACCEPT), asked), request, MediaType.WILDCARD);
       return;
     }
+    if (isLogRead(request) && prefersPlainText(request.getHeaderString(HttpHeaders.ACCEPT))) {
+      // Errors are still messages.
+      request.setProperty(PLAIN_TEXT, true);
+      answerIn(asked, request, asked.mediaType().toString());
+      return;
+    }
     Format format = chosen(request.getHeaderString(HttpHeaders.ACCEPT), asked);
     if (format == null) {
       throw new ApiException(NOT_ACCEPTABLE, "Accept must allow application/json or application/x-protobuf");
     }
     answerIn(format, request, format.mediaType().toString());
+  }
+
+  /** Whether the operation must respond with {@link Answer#plainText}. */
+  public static boolean wantsPlainText(ContainerRequestContext request) {
+    return request.getProperty(PLAIN_TEXT) != null;
+  }
+
+  private static boolean isLogRead(ContainerRequestContext request) {
+    return !request.getMethod().equals("POST") && JOB_LOG_PATH.matcher(request.getUriInfo().getPath(false)).matches();
+  }
+
+  /** Generated clients list every media type of the operation, with JSON first. */
+  private static boolean prefersPlainText(String accept) {
+    return accepted(accept).stream()
+        .filter(range -> !isExcluded(range))
+        .filter(range -> Stream.of(MediaType.TEXT_PLAIN_TYPE, Format.JSON.mediaType(), Format.PROTOBUF.mediaType()).anyMatch(range::isCompatible))
+        .findFirst()
+        .filter(range -> range.getType().equalsIgnoreCase("text"))
+        .isPresent();
   }
 
   /** For a refusal that is answered before this filter is asked. Either header may be null; JSON where they are malformed. */

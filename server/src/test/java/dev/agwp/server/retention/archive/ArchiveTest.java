@@ -12,6 +12,7 @@ import dev.agwp.server.archive.Archive;
 import dev.agwp.server.archive.ArchiveLines;
 import dev.agwp.server.audit.AuditMapper;
 import dev.agwp.server.cli.AuditOptions;
+import dev.agwp.server.job.log.LogCalls;
 import dev.agwp.server.retention.Retention;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.AgwpCommand.Ran;
@@ -81,6 +82,31 @@ public final class ArchiveTest {
     Path file = Archive.toRead(archive).files("jobs-").get(0);
     assertThat(file.resolveSibling("SHA256SUMS")).content()
         .isEqualTo(Sha256.hex(Files.readAllBytes(file)) + "  " + file.getFileName() + "\n");
+  }
+
+  @EveryDatabase
+  void logs_and_attempt_errors_are_archived_and_deleted_with_their_job(TestDatabase database) throws IOException {
+    Api api = database.serve();
+    LogCalls log = LogCalls.ofClaimedJob(api);
+    log.append(0, "start").ok();
+    log.append(100, "end").ok();
+    api.call("release", log.jobId(), "w").ok();
+    api.claim("w");
+    api.call("fail", log.jobId(), "w", "\"terminal\": true, \"message\": \"no output\"").ok();
+    List<String> pages = Stream.of("attempt=1", "attempt=1&offset=5", "attempt=2").map(query -> log.read(query).toString()).toList();
+    LogCalls running = LogCalls.ofClaimedJob(api);
+    running.append(0, "kept").ok();
+    await().until(() -> database.number("select max(finished_at) from job") < now(database) - MOMENT.toMillis());
+
+    assertThat(here("archive", "--db", database.url(), archive.toString()).status()).isZero();
+    assertThat(lines("logs-v1-")).extracting(JsonNode::toString).containsExactlyInAnyOrderElementsOf(pages);
+    database.serve(new Retention(null, MOMENT, null, null, null, null, null, archive));
+
+    await().until(() -> database.number("select count(*) from job") == 1);
+    assertThat(lines("logs-v1-")).extracting(JsonNode::toString)
+        .containsExactlyInAnyOrderElementsOf(Stream.concat(pages.stream(), pages.stream()).toList());
+    assertThat(database.rows("select octet_length(data) from job_log_chunk")).containsExactly("4");
+    assertThat(database.rows("select * from job_attempt_error")).isEmpty();
   }
 
   @EveryDatabase
