@@ -28,7 +28,7 @@ info:
     **Formats.** Every operation supports `application/json` and `application/x-protobuf`, with the same messages. `Content-Type` selects
     the request format. `Accept` selects the response format, which defaults to the request format and then to JSON. Protobuf field numbers
     are pinned here (`x-protobuf-index`) and are never changed or reused. `agwp.proto` is generated from this document and served at
-    `/agwp.proto`.
+    `/agwp.proto`. A UTF-8 byte order mark before a JSON body is ignored (since 1.9.0).
 
     **Compatibility.** Receivers ignore unknown fields in both formats, except for changeJobs in JSON. Enums that only the server sends
     (`x-extensible-enum`) may gain values, and clients preserve unknown values. Responses omit optional fields that have no value and never
@@ -42,7 +42,8 @@ info:
     is currently deprecated.
 
     **Time.** Leases, delays and ordering use only the database clock. Timestamps are RFC 3339 in UTC with milliseconds in JSON, and
-    `google.protobuf.Timestamp` in Protobuf. Durations are integer seconds in fields named `*_seconds`.
+    `google.protobuf.Timestamp` in Protobuf. Durations are integer seconds in fields named `*_seconds`. Since 1.9.0, a time in a request
+    may have a space instead of `T` and an offset such as `+0200`.
 
     **Errors.** An error is a `Problem` (RFC 9457, `application/problem+json`), or an `Error` message if the response format is Protobuf.
     Branch on `code`, and on `reason` when it is present (since 1.2.0). A request that cannot be parsed (a body over 4 MiB, excessive
@@ -1390,12 +1391,15 @@ paths:
       x-since: 1.9.0
       x-repeat: {never: true}
       summary: Run a schedule now
-      description: Enqueues the schedule's job immediately, even if the schedule is paused. The next scheduled time does not change.
+      description: |
+        Enqueues the schedule's job immediately in the caller's name, even if the schedule is paused. A stored job becomes the schedule's
+        `last_job_id`. The next scheduled time does not change.
       x-error-codes:
         unauthenticated: The credential is invalid, or a required credential is missing.
         permission_denied: The credential lacks the `enqueue` scope.
         invalid_argument: The `schedule` in the path is malformed.
         not_found: The schedule does not exist, or the credential has no access to its queue.
+        failed_precondition: The stored job template cannot be read and must be set again.
       parameters:
         - $ref: '#/components/parameters/ScheduleName'
       responses:
@@ -2206,6 +2210,15 @@ components:
       schema:
         type: string
       example: 7f3f8f0e-5f0c-4a53-8f3b-0d8f7d0b8a11
+    Agwp-Ignored-Fields:
+      description: |
+        The unknown fields and query parameters that the server ignored, separated by a comma and a space. Every operation can send this
+        header (since 1.9.0); it is absent if nothing was ignored. Protobuf fields are named by number. Null fields and the contents of
+        `payload` and `result` are never reported. Names are percent-encoded and truncated to 64 characters. The list ends with `...` if it
+        would exceed 20 names or 1024 characters.
+      schema:
+        type: string
+      example: depends_on, jobs[0].timezone
     Retry-After:
       description: Seconds to wait before retrying. Sent with `resource_exhausted` and `unavailable`.
       schema:
@@ -2224,6 +2237,8 @@ components:
       headers:
         X-Request-Id:
           $ref: '#/components/headers/X-Request-Id'
+        Agwp-Ignored-Fields:
+          $ref: '#/components/headers/Agwp-Ignored-Fields'
       content:
         application/json:
           schema:
@@ -2236,6 +2251,8 @@ components:
       headers:
         X-Request-Id:
           $ref: '#/components/headers/X-Request-Id'
+        Agwp-Ignored-Fields:
+          $ref: '#/components/headers/Agwp-Ignored-Fields'
       content:
         application/json:
           schema:
@@ -2248,6 +2265,8 @@ components:
       headers:
         X-Request-Id:
           $ref: '#/components/headers/X-Request-Id'
+        Agwp-Ignored-Fields:
+          $ref: '#/components/headers/Agwp-Ignored-Fields'
       content:
         application/json:
           schema:
@@ -2260,6 +2279,8 @@ components:
       headers:
         X-Request-Id:
           $ref: '#/components/headers/X-Request-Id'
+        Agwp-Ignored-Fields:
+          $ref: '#/components/headers/Agwp-Ignored-Fields'
       content:
         application/json:
           schema:
@@ -2272,6 +2293,8 @@ components:
       headers:
         X-Request-Id:
           $ref: '#/components/headers/X-Request-Id'
+        Agwp-Ignored-Fields:
+          $ref: '#/components/headers/Agwp-Ignored-Fields'
       content:
         application/json:
           schema:
@@ -2284,6 +2307,8 @@ components:
       headers:
         X-Request-Id:
           $ref: '#/components/headers/X-Request-Id'
+        Agwp-Ignored-Fields:
+          $ref: '#/components/headers/Agwp-Ignored-Fields'
       content:
         application/json:
           schema:
@@ -2296,6 +2321,8 @@ components:
       headers:
         X-Request-Id:
           $ref: '#/components/headers/X-Request-Id'
+        Agwp-Ignored-Fields:
+          $ref: '#/components/headers/Agwp-Ignored-Fields'
       content:
         application/json:
           schema:
@@ -2312,6 +2339,8 @@ components:
       headers:
         X-Request-Id:
           $ref: '#/components/headers/X-Request-Id'
+        Agwp-Ignored-Fields:
+          $ref: '#/components/headers/Agwp-Ignored-Fields'
         Retry-After:
           $ref: '#/components/headers/Retry-After'
         WWW-Authenticate:
@@ -4874,6 +4903,11 @@ components:
             A cron expression of 1 to 256 characters: minute, hour, day of month, month and day of week, for example `30 2 * * 1-5`. If both
             day fields are restricted, a date needs to match only one of them. A day field is unrestricted only if it is `*`, alone or with
             a step of 1. Required for a new schedule; otherwise unchanged if omitted.
+
+            Since 1.9.0, the macros `@hourly`, `@daily`, `@midnight`, `@weekly`, `@monthly`, `@yearly` and `@annually`, `?` in a day field,
+            and ranges that wrap, such as `FRI-MON`, are accepted and returned as plain cron. The day of month can be `L` (the last day) or
+            `L-2` (two days earlier). The day of week can be `1#2` (the second Monday) or `5L` (the last Friday). Older replicas do not run
+            a schedule with `L` or `#`.
           x-protobuf-index: 1
           x-since: 1.7.0
         time_zone:
@@ -4884,6 +4918,7 @@ components:
             The IANA time zone for `cron`, 1 to 64 characters, for example `Europe/Berlin`. If a daylight saving change skips a run time,
             the job is enqueued right after the change. If the change repeats a time, a job with a fixed hour is enqueued once. With `*` as
             the hour, a job is enqueued whenever the local time matches. Defaults to `UTC`. For an existing schedule, unchanged if omitted.
+            Since 1.9.0, the name is accepted in any case and returned in its IANA spelling.
           x-server-default: UTC
           x-protobuf-index: 2
           x-since: 1.7.0

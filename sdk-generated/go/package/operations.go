@@ -1273,7 +1273,8 @@ func (c *Client) RemoveSchedule(ctx context.Context, schedule string) (*Schedule
 /*
 RunSchedule: Run a schedule now.
 
-Enqueues the schedule's job immediately, even if the schedule is paused. The next scheduled time does not change.
+Enqueues the schedule's job immediately in the caller's name, even if the schedule is paused. A stored job becomes the schedule's
+`last_job_id`. The next scheduled time does not change.
 
 schedule: The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
 
@@ -1285,6 +1286,7 @@ or one of these:
   - permission_denied: The credential lacks the `enqueue` scope.
   - invalid_argument: The `schedule` in the path is malformed.
   - not_found: The schedule does not exist, or the credential has no access to its queue.
+  - failed_precondition: The stored job template cannot be read and must be set again.
 */
 func (c *Client) RunSchedule(ctx context.Context, schedule string) (*Job, error) {
 	return call[Job](ctx, c.transport, operation{

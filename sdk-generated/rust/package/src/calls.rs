@@ -986,7 +986,9 @@ most 3 seconds, and a claim request that takes longer may still receive jobs (si
 
     /// Run a schedule now.
     ///
-    #[doc = r##"Enqueues the schedule's job immediately, even if the schedule is paused. The next scheduled time does not change."##]
+    #[doc = r##"Enqueues the schedule's job immediately in the caller's name, even if the schedule is paused. A stored job becomes the schedule's
+`last_job_id`. The next scheduled time does not change.
+"##]
     ///
     /// `schedule`: The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
     ///
@@ -1002,6 +1004,7 @@ most 3 seconds, and a claim request that takes longer may still receive jobs (si
     #[doc = r##"- `permission_denied`: The credential lacks the `enqueue` scope."##]
     #[doc = r##"- `invalid_argument`: The `schedule` in the path is malformed."##]
     #[doc = r##"- `not_found`: The schedule does not exist, or the credential has no access to its queue."##]
+    #[doc = r##"- `failed_precondition`: The stored job template cannot be read and must be set again."##]
     pub fn run_schedule(&self, schedule: impl AsRef<str>) -> RunSchedule {
         RunSchedule(Call::new(self, Method::POST, "/v1/schedules/{schedule}/run", &[schedule.as_ref()]).repeat(Repeat::Never))
     }

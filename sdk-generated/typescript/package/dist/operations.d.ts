@@ -815,7 +815,9 @@ export declare class Operations {
     /**
      * Run a schedule now.
      *
-     * Enqueues the schedule's job immediately, even if the schedule is paused. The next scheduled time does not change.
+     * Enqueues the schedule's job immediately in the caller's name, even if the schedule is paused. A stored job becomes the schedule's
+     * `last_job_id`. The next scheduled time does not change.
+     *
      *
      * If the response is lost, the request is not retried; read the current state to see whether it took effect.
      *
@@ -828,6 +830,7 @@ export declare class Operations {
      * - `permission_denied`: The credential lacks the `enqueue` scope.
      * - `invalid_argument`: The `schedule` in the path is malformed.
      * - `not_found`: The schedule does not exist, or the credential has no access to its queue.
+     * - `failed_precondition`: The stored job template cannot be read and must be set again.
      */
     runSchedule(schedule: string, options?: CallOptions): Promise<messages.Job>;
     /**

@@ -2445,7 +2445,9 @@ class Operations:
     ) -> agwp.Job:
         r"""Run a schedule now.
 
-        Enqueues the schedule's job immediately, even if the schedule is paused. The next scheduled time does not change.
+        Enqueues the schedule's job immediately in the caller's name, even if the schedule is paused. A stored job becomes the schedule's
+        `last_job_id`. The next scheduled time does not change.
+
 
         If the response is lost, the request is not retried; read the current state to see whether it took effect.
 
@@ -2463,6 +2465,7 @@ class Operations:
                 permission_denied: The credential lacks the `enqueue` scope.
                 invalid_argument: The `schedule` in the path is malformed.
                 not_found: The schedule does not exist, or the credential has no access to its queue.
+                failed_precondition: The stored job template cannot be read and must be set again.
         """
         from agwp._generated import parameters
 
@@ -2528,9 +2531,15 @@ class Operations:
                 day fields are restricted, a date needs to match only one of them. A day field is unrestricted only if it is `*`, alone or with
                 a step of 1. Required for a new schedule; otherwise unchanged if omitted.
 
+                Since 1.9.0, the macros `@hourly`, `@daily`, `@midnight`, `@weekly`, `@monthly`, `@yearly` and `@annually`, `?` in a day field,
+                and ranges that wrap, such as `FRI-MON`, are accepted and returned as plain cron. The day of month can be `L` (the last day) or
+                `L-2` (two days earlier). The day of week can be `1#2` (the second Monday) or `5L` (the last Friday). Older replicas do not run
+                a schedule with `L` or `#`.
+
             time_zone: The IANA time zone for `cron`, 1 to 64 characters, for example `Europe/Berlin`. If a daylight saving change skips a run time,
                 the job is enqueued right after the change. If the change repeats a time, a job with a fixed hour is enqueued once. With `*` as
                 the hour, a job is enqueued whenever the local time matches. Defaults to `UTC`. For an existing schedule, unchanged if omitted.
+                Since 1.9.0, the name is accepted in any case and returned in its IANA spelling.
 
             job: The template for each job, which must not set `run_at`, `name` or `after`. Required for a new schedule; otherwise unchanged if
                 omitted.

@@ -94,12 +94,12 @@ export declare class SchedulesApi extends runtime.BaseAPI {
      */
     runScheduleRequestOpts(requestParameters: RunScheduleRequest): Promise<runtime.RequestOpts>;
     /**
-     * Enqueues the schedule\'s job immediately, even if the schedule is paused. The next scheduled time does not change.
+     * Enqueues the schedule\'s job immediately in the caller\'s name, even if the schedule is paused. A stored job becomes the schedule\'s `last_job_id`. The next scheduled time does not change.
      * Run a schedule now
      */
     runScheduleRaw(requestParameters: RunScheduleRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Job>>;
     /**
-     * Enqueues the schedule\'s job immediately, even if the schedule is paused. The next scheduled time does not change.
+     * Enqueues the schedule\'s job immediately in the caller\'s name, even if the schedule is paused. A stored job becomes the schedule\'s `last_job_id`. The next scheduled time does not change.
      * Run a schedule now
      */
     runSchedule(requestParameters: RunScheduleRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Job>;

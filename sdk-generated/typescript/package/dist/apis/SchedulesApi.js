@@ -165,7 +165,7 @@ export class SchedulesApi extends runtime.BaseAPI {
         };
     }
     /**
-     * Enqueues the schedule\'s job immediately, even if the schedule is paused. The next scheduled time does not change.
+     * Enqueues the schedule\'s job immediately in the caller\'s name, even if the schedule is paused. A stored job becomes the schedule\'s `last_job_id`. The next scheduled time does not change.
      * Run a schedule now
      */
     async runScheduleRaw(requestParameters, initOverrides) {
@@ -174,7 +174,7 @@ export class SchedulesApi extends runtime.BaseAPI {
         return new runtime.JSONApiResponse(response, (jsonValue) => JobFromJSON(jsonValue));
     }
     /**
-     * Enqueues the schedule\'s job immediately, even if the schedule is paused. The next scheduled time does not change.
+     * Enqueues the schedule\'s job immediately in the caller\'s name, even if the schedule is paused. A stored job becomes the schedule\'s `last_job_id`. The next scheduled time does not change.
      * Run a schedule now
      */
     async runSchedule(requestParameters, initOverrides) {

@@ -279,7 +279,7 @@ export class SchedulesApi extends runtime.BaseAPI {
     }
 
     /**
-     * Enqueues the schedule\'s job immediately, even if the schedule is paused. The next scheduled time does not change.
+     * Enqueues the schedule\'s job immediately in the caller\'s name, even if the schedule is paused. A stored job becomes the schedule\'s `last_job_id`. The next scheduled time does not change.
      * Run a schedule now
      */
     async runScheduleRaw(requestParameters: RunScheduleRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Job>> {
@@ -290,7 +290,7 @@ export class SchedulesApi extends runtime.BaseAPI {
     }
 
     /**
-     * Enqueues the schedule\'s job immediately, even if the schedule is paused. The next scheduled time does not change.
+     * Enqueues the schedule\'s job immediately in the caller\'s name, even if the schedule is paused. A stored job becomes the schedule\'s `last_job_id`. The next scheduled time does not change.
      * Run a schedule now
      */
     async runSchedule(requestParameters: RunScheduleRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Job> {

@@ -17,8 +17,8 @@ import java.util.Map;
 
 /** Labels may contain any character except commas, double quotes, backslashes and control characters. */
 final class LabelCharactersTest {
-  private static final List<String> LABELS = List.of("actor=dependabot[bot]", "pr=#12", "branch=feature/über", "branch=feature/Über", "a%", "a_", "ab",
-      "ab ", "good first issue", "it's {x}; $1 & <b>?", "12", "null", "c++", "🚀".repeat(128));
+  private static final List<String> LABELS = List.of("actor=dependabot[bot]", "pr=#12", "branch=feature/über", "branch=feature/Über", "a%", "a_",
+      "ab", "ab ", "good first issue", "it's {x}; $1 & <b>?", "12", "null", "c++", "🚀".repeat(128));
   private static final String ALL_LABELS = LABELS.stream().collect(joining("\", \"", "\"labels\": [\"", "\"]"));
 
   @EveryDatabase

@@ -1012,7 +1012,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * Run a schedule now.
    *
-   * Enqueues the schedule's job immediately, even if the schedule is paused. The next scheduled time does not change.
+   * Enqueues the schedule's job immediately in the caller's name, even if the schedule is paused. A stored job becomes the schedule's `last_job_id`. The next scheduled time does not change.
    *
    * If the response is lost, the request is not retried; read the current state to see whether it took effect.
    *
@@ -1025,6 +1025,7 @@ open class Operations internal constructor(internal val transport: Transport) {
    * - `permission_denied`:
    * - `invalid_argument`:
    * - `not_found`:
+   * - `failed_precondition`:
    */
   suspend fun runSchedule(schedule: String, ): Job =
     transport.carry(Call(Job::class.java, "POST", "/v1/schedules/{schedule}/run", schedule))
@@ -1039,8 +1040,8 @@ open class Operations internal constructor(internal val transport: Transport) {
    * Requires server 1.7.0 or later.
    *
    * @param schedule The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
-   * @param cron A cron expression of 1 to 256 characters: minute, hour, day of month, month and day of week, for example `30 2 * * 1-5`. If both day fields are restricted, a date needs to match only one of them. A day field is unrestricted only if it is `*`, alone or with a step of 1. Required for a new schedule; otherwise unchanged if omitted.
-   * @param timeZone The IANA time zone for `cron`, 1 to 64 characters, for example `Europe/Berlin`. If a daylight saving change skips a run time, the job is enqueued right after the change. If the change repeats a time, a job with a fixed hour is enqueued once. With `*` as the hour, a job is enqueued whenever the local time matches. Defaults to `UTC`. For an existing schedule, unchanged if omitted.
+   * @param cron A cron expression of 1 to 256 characters: minute, hour, day of month, month and day of week, for example `30 2 * * 1-5`. If both day fields are restricted, a date needs to match only one of them. A day field is unrestricted only if it is `*`, alone or with a step of 1. Required for a new schedule; otherwise unchanged if omitted.  Since 1.9.0, the macros `@hourly`, `@daily`, `@midnight`, `@weekly`, `@monthly`, `@yearly` and `@annually`, `?` in a day field, and ranges that wrap, such as `FRI-MON`, are accepted and returned as plain cron. The day of month can be `L` (the last day) or `L-2` (two days earlier). The day of week can be `1#2` (the second Monday) or `5L` (the last Friday). Older replicas do not run a schedule with `L` or `#`.
+   * @param timeZone The IANA time zone for `cron`, 1 to 64 characters, for example `Europe/Berlin`. If a daylight saving change skips a run time, the job is enqueued right after the change. If the change repeats a time, a job with a fixed hour is enqueued once. With `*` as the hour, a job is enqueued whenever the local time matches. Defaults to `UTC`. For an existing schedule, unchanged if omitted. Since 1.9.0, the name is accepted in any case and returned in its IANA spelling.
    * @param job The template for each job, which must not set `run_at`, `name` or `after`. Required for a new schedule; otherwise unchanged if omitted.
    * @param missedRuns The policy for runs that are over a minute late because no server was running. `skip` drops them. `one` enqueues a single job for all of them. `all` enqueues a job for each run missed in the last 24 hours, and at least one. Even with `all`, runs missed before a change to `cron` or `time_zone` produce a single job. Defaults to `one`. For an existing schedule, unchanged if omitted.
    * @param paused True pauses the schedule, and false resumes it at the next scheduled time. Defaults to false. For an existing schedule, unchanged if omitted.

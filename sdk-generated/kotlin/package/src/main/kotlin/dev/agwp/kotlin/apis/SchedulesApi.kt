@@ -55,7 +55,7 @@ interface SchedulesApi {
     /**
      * POST v1/schedules/{schedule}/run
      * Run a schedule now
-     * Enqueues the schedule&#39;s job immediately, even if the schedule is paused. The next scheduled time does not change.
+     * Enqueues the schedule&#39;s job immediately in the caller&#39;s name, even if the schedule is paused. A stored job becomes the schedule&#39;s &#x60;last_job_id&#x60;. The next scheduled time does not change.
      * Responses:
      *  - 200: The existing unfinished job with the template's `unique_key`.
      *  - 201: The job was stored.
