@@ -65,3 +65,38 @@
   place: body\.version
   is: '"1.'
   justification: It tells the version of the server.
+
+- releases: [1.0.0, 1.1.0, 1.2.0, 1.3.0, 1.4.0, 1.5.0, 1.6.0, 1.7.0, 1.8.0]
+  exchanges: json\.enqueueJobs?\.(jobs\.)?run_at/2099-12-01 10:00:00Z
+  place: status
+  was: "400"
+  is: "201"
+  justification: A time may have a space instead of the T, as RFC 3339 permits. Every time that was accepted keeps its meaning.
+
+- releases: [1.7.0, 1.8.0]
+  exchanges: (json|protobuf)\.(listJobs\.|countJobs\.|changeJobs)\.(created_after|created_before)/2099-12-01 10:00:00Z
+  place: status
+  was: "400"
+  is: "20"
+  justification: The same applies to times in searches and bulk operations.
+
+- releases: [1.7.0, 1.8.0]
+  exchanges: json\.changeJobs\.run_at/2099-12-01 10:00:00Z
+  place: body\.errors\[0]\.field
+  was: '"run_at"'
+  is: '"change"'
+  justification: The time is valid now. The request is still rejected with 400, because only the change `move` accepts run_at.
+
+- releases: [1.7.0, 1.8.0]
+  exchanges: (json|protobuf)\.updateSchedule\.job\.after/one-beyond
+  place: body\.errors\[0]\.field
+  was: '"job.after"'
+  is: '"job"'
+  justification: A list of 101 dependencies is within the limit now. The request is still rejected with 400, because a template must not set `after`.
+
+- releases: [1.7.0, 1.8.0]
+  exchanges: (json|protobuf)\.(listJobs|countJobs)\.\.labels/(a\|b|é☃𝄞|with-a-space)
+  place: status
+  was: "400"
+  is: "200"
+  justification: Labels may contain any character except commas, double quotes, backslashes and control characters, so filters accept them too.

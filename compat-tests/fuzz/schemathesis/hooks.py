@@ -111,6 +111,12 @@ def job_after(verb, body):
     return prepare
 
 
+def read_first_attempt(case):
+    job_after("log", {"worker": "w", "offset": 0, "data": "YQ=="})(case)
+    if (case.query or {}).get("attempt"):
+        case.query["attempt"] = 1
+
+
 def watch_from_the_start(case):
     case.query = {**(case.query or {}), "job_id": a_job_held_by({"worker": "w"}), "after": 0}
 
@@ -161,12 +167,15 @@ PREPARED = {
     "completeJob": hold_job,
     "failJob": hold_job,
     "releaseJob": hold_job,
+    "appendJobLog": hold_job,
     "heartbeatJobs": hold_first_job("heartbeat"),
     "completeJobs": hold_first_job("completion"),
     "failJobs": hold_first_job("failure"),
     "getJob": job_after("heartbeat", {"worker": "w"}),
     "cancelJob": job_after("heartbeat", {"worker": "w"}),
     "retryJob": job_after("fail", {"worker": "w", "terminal": True}),
+    "rerunJob": job_after("fail", {"worker": "w", "terminal": True}),
+    "getJobLog": read_first_attempt,
     "getAttestation": job_after("complete", {"worker": "w", "outcome": "passed", "attestation": {"media_type": "a/b", "body": "YQ=="}}),
     "watchEvents": watch_from_the_start,
     "renewLease": hold_lease,
@@ -178,6 +187,7 @@ PREPARED = {
     "getQueue": make("queue", {"require_fencing": True}),
     "getSchedule": make("schedule", SCHEDULE),
     "updateSchedule": make("schedule", SCHEDULE),
+    "runSchedule": make("schedule", SCHEDULE),
     "removeSchedule": make("schedule", SCHEDULE),
     "getWebhook": make("webhook", WEBHOOK),
     "updateWebhook": make_webhook_to_change,

@@ -77,7 +77,9 @@ final class Kept {
   }
 
   private void compare(String name, String message, JsonNode sent, JsonNode told) {
-    JsonNode wanted = reading.known(message, reading.contract().document().objectNode().set(name, sent)).path(name);
+    JsonNode knownToClient = reading.known(message, reading.contract().document().objectNode().set(name, sent));
+    // An older server also drops the fields that it does not know inside a nested message.
+    JsonNode wanted = new Reading(server).known(message, knownToClient).path(name);
     JsonNode got = reading.known(message, told).path(name);
     // A holder is answered with its principal before it, and a word of TomorrowServer with what makes it new.
     if (!got.equals(wanted) && !got.asText().endsWith("|" + wanted.asText()) && !got.asText().equals("tomorrow_" + wanted.asText())) {

@@ -125,6 +125,9 @@ public final class Scenario {
     if (call.body() != null) {
       counts[4] += new Kept(reading, server).check(operation.request(), call.body(), operation.answer(), answer);
     }
+    if (operation.id().equals("appendJobLog")) {
+      checkAppended(call, answer);
+    }
     Set<String> shown = reading.shape(operation.answer(), answer);
     Set<String> expected = new TreeSet<>(shapes.get(operation.id()));
     if (told.get("body").isArray()) {
@@ -134,6 +137,15 @@ public final class Scenario {
       throw new AssertionError("the client was told " + difference(shown, expected));
     }
     return 0;
+  }
+
+  /** The response to an append repeats no field of the request, so the bytes are read back. */
+  private void checkAppended(Operation.Call call, JsonNode answer) {
+    JsonNode log = plain.get(call.address() + "?offset=" + call.body().get("offset"));
+    if (!log.path("data").equals(call.body().get("data")) || log.get("offset").asLong() != call.body().get("offset").asLong()
+        || log.get("size").asLong() != answer.path("size").asLong()) {
+      throw new AssertionError("the client sent " + call.body() + " and received " + answer + ", but the log is " + log);
+    }
   }
 
   static String difference(Set<String> shown, Set<String> expected) {

@@ -10,6 +10,7 @@ import dev.agwp.sdk.testing.HostedServer;
 import dev.agwp.spec.Contract;
 import dev.agwp.spec.Fixtures;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -42,6 +43,7 @@ final class Stage {
   /** As many as the lists of {@link Fixtures} are long. */
   private static final int JOBS = 2;
 
+  private static final byte[] NOT_UTF_8 = {'o', 'k', '\n', 0, (byte) 0xfb, (byte) 0xff, (byte) 0xfe};
   private static final int EVENTS = 5;
   private static final Set<String> OF_QUEUES = Set.of("queue", "queues", "claim_next", "after");
   private static final Set<String> OF_LEASES = Set.of("repo", "lease_id", "integration_id");
@@ -50,6 +52,7 @@ final class Stage {
   private final Plain plain;
   private final boolean isToRead;
   private final boolean isServed;
+  private final boolean readsLog;
   private final Map<String, JsonNode> values = new LinkedHashMap<>();
   private final List<Map<String, JsonNode>> jobs = new ArrayList<>();
 
@@ -61,6 +64,7 @@ final class Stage {
     this.plain = plain;
     this.isToRead = operation.isRead();
     this.isServed = served.contains(operation.id());
+    this.readsLog = operation.id().equals("getJobLog");
     Set<String> needs = isServed ? needs(operation, contract) : Set.of();
     String name = UUID.randomUUID().toString();
     String queue = "q-" + name;
@@ -104,7 +108,7 @@ final class Stage {
     }
   }
 
-  /** What came with 1.7.0: labels and dependencies of jobs, a schedule, a webhook, a change of many jobs. */
+  /** What came with 1.7.0 and later: labels and dependencies of jobs, a schedule, a webhook, a bulk operation, a log, workers. */
   private void ofQueue(Operation operation, String queue) {
     ObjectNode job = NODES.objectNode().put("queue", queue);
     if (!isToRead) {
@@ -120,8 +124,23 @@ final class Stage {
           .put("paused", true).put("after", 1));
     } else if (operation.pathParameters().contains("job_change_id")) {
       values.put("job_change_id", changed(job.put("change", "retry")));
+    } else if (readsLog) {
+      values.put("attempt", NODES.numberNode(1));
+      values.put("offset", NODES.numberNode(2));
+    } else if (operation.id().equals("listWorkers")) {
+      workers(queue);
     }
     values.put("ChangeJobsRequest.state", NODES.textNode("queued"));
+  }
+
+  /** Two workers that sort before the shared {@link #WORKER}, so the first page of one does not change while other clients run. */
+  private void workers(String queue) {
+    for (String worker : List.of("a-" + queue, "b-" + queue)) {
+      ObjectNode claim = NODES.objectNode().put("worker", worker).put("lease_seconds", LONG_SECONDS);
+      plain.post("/v1/jobs/claim", claim.set("queues", NODES.arrayNode().add(queue)));
+    }
+    Awaitility.await("the workers are listed").atMost(Duration.ofSeconds(30))
+        .until(() -> plain.get("/v1/workers?queue=" + queue).findValuesAsText("worker").containsAll(List.of("a-" + queue, "b-" + queue)));
   }
 
   private void make(String kind, String name, ObjectNode settings) {
@@ -155,6 +174,9 @@ final class Stage {
     }
     String address = "/v1/jobs/" + job.get("job_id").asText();
     JsonNode claimed = claim(queue);
+    if (readsLog) {
+      plain.post(address + "/log", ofWorker().put("offset", 0).put("data", NOT_UTF_8));
+    }
     if (isToRead) {
       // Without a token, which the queue shows, and so that the job shows an error.
       plain.post(address + "/fail", ofWorker().put("reason", "first").put("message", "first ☃").put("retry_delay_seconds", 0));

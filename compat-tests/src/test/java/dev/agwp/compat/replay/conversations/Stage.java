@@ -55,7 +55,7 @@ final class Stage {
 
   /** The paths of the schedules or webhooks that the calls are about. Those for a list are the first by their names, whatever others leave. */
   private Stream<String> named(int uses) {
-    return path.contains("{") ? IntStream.range(0, uses).mapToObj(use -> path(use).replace("/remove", "")).distinct()
+    return path.contains("{") ? IntStream.range(0, uses).mapToObj(use -> path(use).replaceFirst("/(remove|run)$", "")).distinct()
         : Stream.of(path + "/0", path + "/1", path + "/2");
   }
 
@@ -82,7 +82,7 @@ final class Stage {
     for (int i = 0; i < uses; i++) {
       if (attested) {
         script.complete("job" + i);
-      } else if (path.endsWith("/retry")) {
+      } else if (path.endsWith("/retry") || path.endsWith("/rerun")) {
         script.cancel("job" + i);
       }
     }
@@ -110,6 +110,7 @@ final class Stage {
     values.put("fencing_token", NODES.textNode(Template.NUMBER + "token" + use));
     values.put("fencing_tokens", NODES.arrayNode().add(Template.NUMBER + "token" + use));
     values.put("body", NODES.textNode(Template.BASE64 + "evidence"));
+    values.put("data", NODES.textNode("b3V0cHV0"));
     return new Given(values, Map.of(
         // Else a failed job would be claimable again at a moment that chance decides.
         "terminal", Map.of("retry_delay_seconds", NODES.numberNode(Script.LEASE_SECONDS)),

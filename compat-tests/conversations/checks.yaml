@@ -1,0 +1,56 @@
+# Timeouts, logs and reruns. The format is that of jobs.yaml.
+- conversation: check.timeout
+  since: 1.9.0
+  calls:
+    - {is: enqueued, operation: enqueueJob, keep: {job: /job_id}, body: {queue: "${name}", timeout_seconds: 30, max_attempts: 1}}
+    - {is: claimed until the deadline, operation: claimJob, body: {queues: ["${name}"], worker: w, lease_seconds: 3600}}
+    - {is: not extended, operation: heartbeatJob, in_path: {job_id: "${job}"}, body: {worker: w, fencing_token: 1, lease_seconds: 3600}}
+    - {is: completed in time, operation: completeJob, in_path: {job_id: "${job}"}, body: {worker: w, fencing_token: 1, outcome: passed}}
+- conversation: check.timed-out
+  since: 1.9.0
+  calls:
+    - {is: default set, operation: updateQueue, in_path: {queue: "${name}"}, body: {timeout_seconds: 1}}
+    - {is: enqueued, operation: enqueueJob, keep: {job: /job_id}, body: {queue: "${name}", max_attempts: 1}}
+    - {is: claimed, operation: claimJob, body: {queues: ["${name}"], worker: w, lease_seconds: 3600}}
+    - {is: dead, operation: getJob, in_path: {job_id: "${job}"}, query: "wait_seconds=20"}
+    - {is: heartbeat rejected, operation: heartbeatJob, in_path: {job_id: "${job}"}, body: {worker: w, fencing_token: 1}}
+    - {is: error of the attempt, operation: getJobLog, in_path: {job_id: "${job}"}}
+- conversation: check.log
+  since: 1.9.0
+  calls:
+    - {is: enqueued, operation: enqueueJob, keep: {job: /job_id}, body: {queue: "${name}"}}
+    - {is: empty before a claim, operation: getJobLog, in_path: {job_id: "${job}"}}
+    - {is: claimed, operation: claimJob, body: {queues: ["${name}"], worker: w, lease_seconds: 3600}}
+    - {is: appended, operation: appendJobLog, in_path: {job_id: "${job}"}, body: {worker: w, fencing_token: 1, offset: 0, data: b25lCg==}}
+    - {is: retried with more, operation: appendJobLog, in_path: {job_id: "${job}"}, body: {worker: w, fencing_token: 1, offset: 0, data: b25lCnR3bwo=}}
+    - {is: appended after a gap, operation: appendJobLog, in_path: {job_id: "${job}"}, body: {worker: w, fencing_token: 1, offset: 100, data: ZW5kCg==}}
+    - {is: read up to the gap, operation: getJobLog, in_path: {job_id: "${job}"}}
+    - {is: read after the gap, operation: getJobLog, in_path: {job_id: "${job}"}, query: "offset=8"}
+    - {is: read as text, operation: getJobLog, in_path: {job_id: "${job}"}, headers: {Accept: text/plain}}
+    - {is: failed, operation: failJob, in_path: {job_id: "${job}"}, body: {worker: w, fencing_token: 1, reason: flaky, message: again, retry_delay_seconds: 0}}
+    - {is: claimed again, operation: claimJob, body: {queues: ["${name}"], worker: w, lease_seconds: 3600}}
+    - {is: stale append rejected, operation: appendJobLog, in_path: {job_id: "${job}"}, body: {worker: w, fencing_token: 1, offset: 0, data: b2xkCg==}}
+    - {is: latest attempt, operation: getJobLog, in_path: {job_id: "${job}"}}
+    - {is: first attempt with its error, operation: getJobLog, in_path: {job_id: "${job}"}, query: "attempt=1&offset=100&wait_seconds=20"}
+    - {is: unknown attempt, operation: getJobLog, in_path: {job_id: "${job}"}, query: "attempt=3"}
+- conversation: check.rerun
+  since: 1.9.0
+  calls:
+    - {is: enqueued, operation: enqueueJob, keep: {job: /job_id}, body: {queue: "${name}", unique_key: k, labels: ["pr=#12"], payload: {n: 1}, timeout_seconds: 3600}}
+    - {is: rejected while queued, operation: rerunJob, in_path: {job_id: "${job}"}}
+    - {is: claimed, operation: claimJob, body: {queues: ["${name}"], worker: w, lease_seconds: 3600}}
+    - {is: completed as failed, operation: completeJob, in_path: {job_id: "${job}"}, body: {worker: w, fencing_token: 1, outcome: failed}}
+    - {is: copied, operation: rerunJob, in_path: {job_id: "${job}"}}
+    - {is: rejected while the copy has the key, operation: rerunJob, in_path: {job_id: "${job}"}}
+    - {is: original unchanged, operation: getJob, in_path: {job_id: "${job}"}}
+    - {is: copy claimed, operation: claimJob, body: {queues: ["${name}"], worker: w, lease_seconds: 3600}}
+- conversation: check.rerun-dependency
+  since: 1.9.0
+  calls:
+    - {is: enqueued, operation: enqueueJobs, keep: {build: /jobs/0/job_id}, body: {jobs: [{queue: "${name}", name: build}, {queue: "${name}", after: [build]}]}}
+    - {is: claimed, operation: claimJob, body: {queues: ["${name}"], worker: w}}
+    - {is: completed as failed, operation: completeJob, in_path: {job_id: "${build}"}, body: {worker: w, fencing_token: 1, outcome: failed}}
+    - {is: copied, operation: rerunJob, keep: {copy: /job_id}, in_path: {job_id: "${build}"}}
+    - {is: only the copy, operation: claimJob, body: {queues: ["${name}"], worker: w, max_jobs: 2}}
+    - {is: completed as passed, operation: completeJob, in_path: {job_id: "${copy}"}, body: {worker: w, fencing_token: 1, outcome: passed}}
+    - {is: then the dependent, operation: claimJob, body: {queues: ["${name}"], worker: w, wait_seconds: 20, lease_seconds: 3600}}
