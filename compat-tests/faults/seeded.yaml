@@ -111,12 +111,10 @@
             priority, attempts, max_attempts, claimed_by, lease_expires_at,
       to: |2-
         end as payload,
-            priority, attempts, max_attempts, claimed_by, now_ms + lease_ms as lease_expires_at,
+            priority, attempts, max_attempts, claimed_by, least(now_ms + lease_ms, claimed_at + timeout_seconds * 1000) as lease_expires_at,
     - file: dev/agwp/server/job/store/HolderMapper.xml
-      from: |2-
-                   lease_expires_at = now_ms + lease_ms,
-      to: |2-
-                   lease_expires_at = lease_expires_at,
+      from: lease_expires_at = case when
+      to: lease_expires_at = case when true then lease_expires_at when
 
 - fault: a failed job comes back before its delay is over
   patches:
@@ -181,6 +179,24 @@
         (state = 'queued' and run_at &lt;=
       to: |-
         (state in ('queued', 'cancelled') and run_at &lt;=
+
+- fault: a heartbeat extends a lease past the timeout
+  patches:
+    - file: dev/agwp/server/job/store/HolderMapper.xml
+      from: lease_expires_at = case when
+      to: lease_expires_at = case when false and
+
+- fault: a stale worker appends to the log of its successor
+  patches:
+    - file: dev/agwp/server/job/log/LogResource.java
+      from: if (!held) {
+      to: if (!held && !(attempt.jobState().equals("claimed") && call.token().isGiven() && call.token().attempts() < attempt.number())) {
+
+- fault: an unfinished job can be rerun
+  patches:
+    - file: dev/agwp/server/job/RerunJob.java
+      from: original.finishedAt() == null
+      to: 'false'
 
 - fault: a claim takes a job without locking it
   on: postgresql

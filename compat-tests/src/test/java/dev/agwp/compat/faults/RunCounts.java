@@ -57,7 +57,9 @@ public record RunCounts(long seed, boolean onPostgres, List<String> languages, i
     long[] answers = calls.stream().filter(Call::wasAnswered).mapToLong(Call::endedNanos).sorted().distinct().toArray();
     long[] unanswered = calls.stream().filter(call -> call.answer() == Answer.UNKNOWN).mapToLong(Call::beganNanos).distinct().toArray();
     List<Call> fenced = calls.stream()
-        .filter(call -> call.wasAnswered() && call.token() != null && call.action() != Action.CLAIM && call.action() != Action.ACQUIRE).toList();
+        .filter(call -> call.wasAnswered() && call.token() != null && call.action() != Action.CLAIM && call.action() != Action.ACQUIRE
+            && call.action() != Action.READ_LOG)
+        .toList();
     long[] fencedAnswers = fenced.stream().mapToLong(Call::endedNanos).toArray();
     Map<Fault.Kind, Meanwhile> kinds = new TreeMap<>();
     Meanwhile troubled = Meanwhile.NEVER;

@@ -27,6 +27,8 @@ public final class JobCalls {
   public static final int LEASE_SECONDS = 1;
   private static final int NAMES = 3;
   private static final int FEW_ATTEMPTS = 2;
+  /** Timeouts are one or two leases long, so some cap every heartbeat and others only the later ones. */
+  private static final int MAX_TIMEOUT_LEASES = 2;
   public static final int MANY_ATTEMPTS = 1_000;
   /** What a call is named in a request for many. */
   private static final Map<Action, String> ONE_OF_MANY = Map.of(Action.HEARTBEAT, "heartbeat", Action.COMPLETE, "completion", Action.FAIL, "failure");
@@ -38,6 +40,7 @@ public final class JobCalls {
   private final Recent<Claim> claims = new Recent<>(12);
   /** These get heartbeats for a while and nothing else, so that leases run out however fast all other claims end. */
   private final Recent<Claim> keptAlive = new Recent<>(4);
+  private final LogCalls logs = new LogCalls();
 
   /** @param run no other run on the same cluster has the number */
   public JobCalls(long run) {
@@ -51,7 +54,7 @@ public final class JobCalls {
   private record Asked(Call call, ObjectNode body) {}
 
   public void step(Session caller) {
-    int dice = caller.random.nextInt(100);
+    int dice = caller.random.nextInt(115);
     Claim claim = claims.any(caller.random);
     if (dice < 8 || claim == null && dice < 50) {
       enqueue(caller);
@@ -61,14 +64,39 @@ public final class JobCalls {
       ofOperator(caller, (caller.random.nextInt(5) == 0 ? olderJobs : jobs).any(caller.random), dice);
     } else if (dice < 49) {
       ofHolder(caller, Objects.requireNonNullElse(keptAlive.any(caller.random), claim), Action.HEARTBEAT);
-    } else {
+    } else if (dice < 100) {
       ofHolder(caller, claim, dice < 62 ? Action.HEARTBEAT : dice < 78 ? Action.COMPLETE : dice < 92 ? Action.FAIL : Action.RELEASE);
+    } else if (dice < 113) {
+      useLog(caller, caller.random.nextBoolean() ? claim : Objects.requireNonNullElse(keptAlive.any(caller.random), claim), dice < 110);
+    } else {
+      rerun(caller, Objects.requireNonNullElse((caller.random.nextInt(5) == 0 ? olderJobs : jobs).any(caller.random), claim.jobId()));
     }
   }
 
   private void enqueue(Session caller) {
     int attempts = caller.random.nextInt(3) == 0 ? FEW_ATTEMPTS : MANY_ATTEMPTS;
-    Call call = caller.post("/v1/jobs", Session.body().put("queue", queue).put("max_attempts", attempts), null, Action.ENQUEUE, null, null, null);
+    ObjectNode body = Session.body().put("queue", queue).put("max_attempts", attempts);
+    if (caller.random.nextInt(3) == 0) {
+      body.put("timeout_seconds", LEASE_SECONDS * (1 + caller.random.nextInt(MAX_TIMEOUT_LEASES)));
+    }
+    enqueued(caller, caller.post("/v1/jobs", body, null, Action.ENQUEUE, null, null, null));
+  }
+
+  /** The history has an accepted rerun twice: as a call on the original, and as the enqueue of the copy. */
+  private void rerun(Session caller, String jobId) {
+    enqueued(caller, caller.keep(caller.post("/v1/jobs/" + jobId + "/rerun", Session.body(), jobId, Action.RERUN, null, null, null)));
+  }
+
+  private void useLog(Session caller, Claim claim, boolean append) {
+    if (append) {
+      Asked asked = ask(caller.random, Action.APPEND_LOG, claim);
+      logs.append(caller, asked.call(), asked.body());
+    } else {
+      caller.keep(caller.readLog(claim.jobId(), claim.token(), 0));
+    }
+  }
+
+  private void enqueued(Session caller, Call call) {
     if (call.isOk()) {
       jobs.add(call.told("job_id"));
       olderJobs.add(call.told("job_id"));

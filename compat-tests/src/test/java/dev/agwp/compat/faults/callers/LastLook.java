@@ -13,11 +13,13 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reads every job and its attestation once more when no caller is left, from a server or else from the archive: what was acknowledged has
+ * Reads every job, its logs and its attestation once more when no caller is left, from a server or else from the archive: what was acknowledged has
  * to be there, and nothing else.
  */
 public final class LastLook {
@@ -36,8 +38,11 @@ public final class LastLook {
   public List<String> faults() throws IOException {
     List<String> jobIds =
         history.calls().stream().filter(call -> call.action().isOfJob()).map(Call::subject).filter(Objects::nonNull).distinct().toList();
+    Map<String, Set<Long>> logs = LogCalls.attemptsToRead(history);
     List<String> gone = new ArrayList<>();
     for (String jobId : jobIds) {
+      // Before the job, so that a log that is removed meanwhile is found in the archive.
+      logs.getOrDefault(jobId, Set.of()).forEach(attempt -> LogCalls.readAll(caller, jobId, attempt));
       if (!isOnServer(jobId)) {
         gone.add(jobId);
       }
@@ -45,6 +50,7 @@ public final class LastLook {
     archive.readNewFiles();
     for (String jobId : gone) {
       lookInArchive(jobId);
+      logs.getOrDefault(jobId, Set.of()).forEach(attempt -> LogCalls.readArchived(history, jobId, attempt, archive.logPages(jobId, attempt)));
     }
     return faults;
   }

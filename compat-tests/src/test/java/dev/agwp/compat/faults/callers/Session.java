@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import okhttp3.ConnectionPool;
 import okhttp3.MediaType;
@@ -83,10 +84,20 @@ public final class Session implements AutoCloseable {
     return ask(new Request.Builder(), path, new Call(subject, Action.GET, null, null, null, null, 0, 0, null, null));
   }
 
+  /** Reads one part of an attempt's log. */
+  Call readLog(String jobId, long attempt, long offset) {
+    return ask(new Request.Builder(), "/v1/jobs/" + jobId + "/log?attempt=" + attempt + "&offset=" + offset,
+        new Call(jobId, Action.READ_LOG, null, attempt, null, String.valueOf(offset), 0, 0, null, null));
+  }
+
   /** As {@link #get}, until there is an answer: replicas may still be finding their database again. */
   public Call answered(String path) {
-    return Awaitility.await("an answer to " + path).atMost(FOUND_AGAIN_WITHIN).pollInterval(Duration.ofMillis(100)).pollDelay(Duration.ZERO)
-        .pollInSameThread().until(() -> get(path, null), call -> call.answer() != Answer.UNKNOWN);
+    return answered(path, () -> get(path, null));
+  }
+
+  static Call answered(String what, Callable<Call> read) {
+    return Awaitility.await("an answer to " + what).atMost(FOUND_AGAIN_WITHIN).pollInterval(Duration.ofMillis(100)).pollDelay(Duration.ZERO)
+        .pollInSameThread().until(read, call -> call.answer() != Answer.UNKNOWN);
   }
 
   private Call ask(Request.Builder request, String path, Call asked) {

@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -28,6 +29,7 @@ public final class ArchivedJobs {
   private final Path folder;
   private final Set<String> readSums = new HashSet<>();
   private final Map<String, JsonNode> jobs = new HashMap<>();
+  private final Map<String, List<JsonNode>> logPages = new HashMap<>();
 
   ArchivedJobs(Path folder) {
     this.folder = folder;
@@ -38,6 +40,11 @@ public final class ArchivedJobs {
     return jobs.get(jobId);
   }
 
+  /** The pages of an attempt's log as of {@link #readNewFiles}, in any order. A job that was archived twice has duplicates. */
+  public List<JsonNode> logPages(String jobId, long attempt) {
+    return logPages.getOrDefault(jobId, List.of()).stream().filter(page -> page.get("attempt").asLong() == attempt).toList();
+  }
+
   public void readNewFiles() throws IOException {
     List<Path> days;
     try (Stream<Path> all = Files.list(folder)) {
@@ -46,7 +53,7 @@ public final class ArchivedJobs {
     for (Path day : days) {
       for (String sum : Files.readAllLines(day.resolve("SHA256SUMS"))) {
         String[] digestAndName = sum.split("  ");
-        if (readSums.add(sum) && digestAndName.length == 2 && digestAndName[1].matches("jobs-v1-.*\\.jsonl\\.gz")) {
+        if (readSums.add(sum) && digestAndName.length == 2 && digestAndName[1].matches("(jobs|logs)-v1-.*\\.jsonl\\.gz")) {
           read(day.resolve(digestAndName[1]), "sha256:" + digestAndName[0]);
         }
       }
@@ -59,7 +66,13 @@ public final class ArchivedJobs {
       return;
     }
     try (InputStream lines = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
-      History.JSON.readerFor(JsonNode.class).<JsonNode>readValues(lines).forEachRemaining(job -> jobs.merge(job.get("job_id").asText(), job, LATER));
+      History.JSON.readerFor(JsonNode.class).<JsonNode>readValues(lines).forEachRemaining(line -> {
+        if (file.getFileName().toString().startsWith("logs-")) {
+          logPages.computeIfAbsent(line.get("job_id").asText(), jobId -> new ArrayList<>()).add(line);
+        } else {
+          jobs.merge(line.get("job_id").asText(), line, LATER);
+        }
+      });
     }
   }
 }

@@ -2,6 +2,8 @@ package dev.agwp.compat.faults.history;
 
 import static java.util.Map.entry;
 import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toSet;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -82,6 +84,9 @@ public final class AuditCheck {
         String jobId = event.path("job_id").asText();
         String kind = event.get("kind").asText();
         events.merge(subject(event) + " " + kind, 1L, Long::sum);
+        if (kind.equals("job_lease_expired") && event.path("reason").asText().equals(JobState.TIMEOUT)) {
+          events.merge(jobId + " " + JobState.TIMEOUT, 1L, Long::sum);
+        }
         if (kind.equals("job_claimed") && events.merge(jobId + " claim " + event.get("attempts"), 1L, Long::sum) > 1) {
           faults.add("two claims are on record: " + event);
         }
@@ -95,6 +100,7 @@ public final class AuditCheck {
       }
     }
     check(history, endNanos, events, faults);
+    checkTimeouts(history, endNanos, events, faults);
     return faults;
   }
 
@@ -122,6 +128,17 @@ public final class AuditCheck {
           if (there < fewest(calls.stream().filter(call -> call.endedNanos() <= endNanos).toList()) || there > most(calls)) {
             faults.add(there + " events " + key + " for " + count(calls, Answer.OK) + " answered and " + count(calls, Answer.UNKNOWN)
                 + " unanswered calls");
+          }
+        });
+  }
+
+  /** Each timeout that a response shows must have left an event. */
+  private static void checkTimeouts(History history, long endNanos, Map<String, Long> events, List<String> faults) {
+    history.calls().stream().filter(call -> call.isOk() && call.showsTimeout() && call.endedNanos() <= endNanos)
+        .collect(groupingBy(call -> call.told("job_id"), mapping(call -> call.told().get("last_error"), toSet()))).forEach((jobId, errors) -> {
+          long recorded = events.getOrDefault(jobId + " " + JobState.TIMEOUT, 0L);
+          if (recorded < errors.size()) {
+            faults.add(recorded + " events for the " + errors.size() + " timeouts of " + jobId);
           }
         });
   }

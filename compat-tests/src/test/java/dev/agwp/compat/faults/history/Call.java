@@ -24,7 +24,7 @@ public record Call(String subject, Action action, String by, Long token, String 
   private static final Set<String> NOBODY_KNOWS = Set.of("unavailable", "internal");
 
   public enum Action {
-    ENQUEUE, CLAIM, HEARTBEAT, COMPLETE, FAIL, RELEASE, CANCEL, RETRY, GET,
+    ENQUEUE, CLAIM, HEARTBEAT, COMPLETE, FAIL, RELEASE, CANCEL, RETRY, GET, APPEND_LOG, READ_LOG, RERUN,
     /** What retention does, as the archive tells of it. */
     REMOVE, ACQUIRE, RENEW, GIVE_BACK, INTEGRATE;
 
@@ -52,7 +52,7 @@ public record Call(String subject, Action action, String by, Long token, String 
 
   /** Whether it was a caller's, and done or refused. */
   public boolean wasAnswered() {
-    return answer != Answer.UNKNOWN && action != Action.REMOVE;
+    return answer != Answer.UNKNOWN && action != Action.REMOVE && !LogRules.ARCHIVE.equals(by);
   }
 
   /** The answer to a call that has to succeed. */
@@ -90,6 +90,16 @@ public record Call(String subject, Action action, String by, Long token, String 
   /** A time of the answer, by the database's clock; 0 when it was not told. */
   public long toldMs(String field) {
     return told.has(field) ? Instant.parse(told.get(field).asText()).toEpochMilli() : 0;
+  }
+
+  /** The deadline of the attempt of the job in the response; 0 if the job has no timeout. */
+  long deadlineMs() {
+    return told.has("timeout_seconds") ? toldMs("claimed_at") + toldNumber("timeout_seconds") * 1_000 : 0;
+  }
+
+  /** Whether the last failed attempt of the job in the response timed out. */
+  boolean showsTimeout() {
+    return told.at("/last_error/reason").asText().equals(JobState.TIMEOUT);
   }
 
   public Call of(String otherSubject, Action otherAction, Long otherToken, JsonNode otherTold) {

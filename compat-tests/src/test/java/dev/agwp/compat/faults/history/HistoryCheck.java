@@ -49,6 +49,8 @@ public final class HistoryCheck {
         faults.add(each.getKey() + ": " + fault);
       }
     });
+    faults.addAll(LogRules.faults(mayCount));
+    faults.addAll(RerunCheck.faults(mayCount));
     long unanswered = mayCount.stream().filter(call -> call.action() == Action.CLAIM && call.answer() == Answer.UNKNOWN).count();
     if (lostClaims.get() > unanswered) {
       faults.add(lostClaims + " claims that nobody was told of, and " + unanswered + " without an answer");
@@ -63,13 +65,15 @@ public final class HistoryCheck {
       return false;
     }
     long sinceMs = untilMs - LEASE_MS;
-    return sinceMs < TimeUnit.NANOSECONDS.toMillis(call.beganNanos()) - CLOCK_MS
+    boolean isCapped = call.action() == Action.HEARTBEAT && untilMs == call.deadlineMs();
+    return !isCapped && sinceMs < TimeUnit.NANOSECONDS.toMillis(call.beganNanos()) - CLOCK_MS
         || sinceMs > TimeUnit.NANOSECONDS.toMillis(call.endedNanos()) + CLOCK_MS;
   }
 
   /** @param calls the last of which tell how the job stands in the end */
   private String ofJob(List<Call> calls) {
-    Call one = calls.stream().filter(call -> call.isOk() && call.told().has("max_attempts")).findFirst().orElse(null);
+    Call one = calls.stream().filter(call -> call.isOk() && call.action() != Action.RERUN && call.told().has("max_attempts")).findFirst()
+        .orElse(null);
     if (one == null) {
       return calls.stream().anyMatch(Call::isOk) ? "was there, and is gone" : null;
     }
@@ -79,8 +83,17 @@ public final class HistoryCheck {
       lostClaims.addAndGet(lost.size());
     }
     boolean isEnqueued = calls.stream().anyMatch(call -> call.action() == Action.ENQUEUE);
-    JobRules rules = new JobRules(isEnqueued, one.toldNumber("max_attempts"), LEASE_MS);
-    return new Linearization<>(rules, Stream.concat(calls.stream(), lost.stream()).toList()).fault();
+    JobRules rules = new JobRules(isEnqueued, one.toldNumber("max_attempts"), LEASE_MS, one.told().has("timeout_seconds"));
+    return new Linearization<>(rules, Stream.concat(calls.stream().filter(HistoryCheck::constrainsJob), lost.stream()).toList()).fault();
+  }
+
+  /** Appends and reruns never change the job, so they matter only through their responses. */
+  private static boolean constrainsJob(Call call) {
+    return switch (call.action()) {
+      case READ_LOG -> false;
+      case APPEND_LOG, RERUN -> call.wasAnswered();
+      default -> true;
+    };
   }
 
   /** A claim for each token that nobody was given: its answer was lost. */

@@ -2,20 +2,26 @@ package dev.agwp.compat.faults.history;
 
 import dev.agwp.compat.faults.history.JobState.Phase;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The contract of one job, for callers that always send their token. */
 public final class JobRules implements Rules<JobState> {
   public static final String TERMINAL = "terminal";
+  /** The default retry policy doubles this delay with each used attempt, and its jitter subtracts up to half. */
+  private static final long BASE_RETRY_DELAY_MS = 500;
+  private static final long MAX_RETRY_DELAY_MS = 3_600_000;
 
   private final JobState first;
   private final long leaseMs;
+  private final boolean hasTimeout;
 
   /** @param isEnqueued whether its history begins with the call that made it */
-  JobRules(boolean isEnqueued, long usedMax, long leaseMs) {
+  JobRules(boolean isEnqueued, long usedMax, long leaseMs, boolean hasTimeout) {
     JobState queued = JobState.queued(usedMax);
     this.first = isEnqueued ? queued.ended(Phase.ABSENT) : queued;
     this.leaseMs = leaseMs;
+    this.hasTimeout = hasTimeout;
   }
 
   @Override
@@ -30,11 +36,11 @@ public final class JobRules implements Rules<JobState> {
     }
     return switch (call.action()) {
       case ENQUEUE -> before.is(Phase.ABSENT) ? Stream.of(JobState.queued(before.usedMax())) : Stream.empty();
-      case CLAIM -> claimed(before, call);
-      case GET -> call.isRefused() ? Stream.empty() : byItself(before).filter(state -> !call.isOk() || agrees(state, call));
-      case REMOVE -> byItself(before).filter(state -> state.hasEnded() && agrees(state, call)).map(state -> state.ended(Phase.REMOVED));
+      case CLAIM -> byItself(before, call).flatMap(state -> claimed(state, call));
+      case GET -> call.isRefused() ? Stream.empty() : byItself(before, call).filter(state -> !call.isOk() || agrees(state, call));
+      case REMOVE -> byItself(before, call).filter(state -> state.hasEnded() && agrees(state, call)).map(state -> state.ended(Phase.REMOVED));
       // A refusal changes nothing, and is only right where the call could not be applied.
-      default -> byItself(before).flatMap(state -> !call.isRefused() ? applied(state, call)
+      default -> byItself(before, call).flatMap(state -> !call.isRefused() ? applied(state, call)
           : applied(state, call.unanswered()).findAny().isEmpty() ? Stream.of(state) : Stream.empty());
     };
   }
@@ -49,10 +55,11 @@ public final class JobRules implements Rules<JobState> {
       return Stream.empty();
     }
     if (!call.isOk()) {
-      return before.canBeClaimedAt(Long.MAX_VALUE) ? Stream.of(before.claimed(null, before.freeAtMs())) : Stream.empty();
+      return before.canBeClaimedAt(Long.MAX_VALUE) ? Stream.of(before.claimed(null, before.freeAtMs(), 0)) : Stream.empty();
     }
     long untilMs = call.toldMs("lease_expires_at");
-    return before.canBeClaimedAt(untilMs == 0 ? Long.MAX_VALUE : untilMs - leaseMs) ? Stream.of(before.claimed(call.by(), untilMs)) : Stream.empty();
+    return before.canBeClaimedAt(untilMs == 0 ? Long.MAX_VALUE : untilMs - leaseMs)
+        ? Stream.of(before.claimed(call.by(), untilMs, call.deadlineMs())).filter(JobState::isWithinDeadline) : Stream.empty();
   }
 
   /** What a call does that is applied; nothing where it cannot be. */
@@ -60,7 +67,10 @@ public final class JobRules implements Rules<JobState> {
     boolean held = before.isHeldBy(call);
     boolean live = before.is(Phase.QUEUED) || before.is(Phase.CLAIMED);
     return switch (call.action()) {
-      case HEARTBEAT -> held ? Stream.of(call.isOk() ? before.until(call.toldMs("lease_expires_at")) : before) : Stream.empty();
+      case HEARTBEAT -> held ? Stream.of(call.isOk() ? before.until(call.toldMs("lease_expires_at")) : before).filter(JobState::isWithinDeadline)
+          : Stream.empty();
+      case APPEND_LOG -> held ? Stream.of(before) : Stream.empty();
+      case RERUN -> before.hasEnded() ? Stream.of(before) : Stream.empty();
       case COMPLETE -> held ? Stream.of(before.succeeded(call)) : before.wasEndedBy(call) ? Stream.of(before) : Stream.empty();
       case FAIL -> held ? failed(before, call) : Stream.empty();
       case RELEASE -> held ? Stream.of(before.queuedAgain(before.used() - 1, before.usedMax(), 0)) : Stream.empty();
@@ -80,14 +90,24 @@ public final class JobRules implements Rules<JobState> {
         : before.queuedAgain(before.used(), before.usedMax(), call.isOk() ? call.toldMs("run_at") : 0));
   }
 
-  /** The job as it is, and as it may have become by itself: dead, when the lease of its last attempt ran out. */
-  private static Stream<JobState> byItself(JobState state) {
-    return state.is(Phase.CLAIMED) && state.used() >= state.usedMax() ? Stream.of(state, state.ended(Phase.DEAD)) : Stream.of(state);
+  /** The states that the job can reach without a call, before this call ends: unchanged, dead after its last lease expired, or timed out. */
+  private Stream<JobState> byItself(JobState state, Call call) {
+    Stream.Builder<JobState> states = Stream.<JobState>builder().add(state);
+    if (state.is(Phase.CLAIMED) && state.used() >= state.usedMax() && state.canExpire()) {
+      states.add(state.ended(Phase.DEAD));
+    }
+    if (state.is(Phase.CLAIMED) && hasTimeout && state.deadlineMs() <= TimeUnit.NANOSECONDS.toMillis(call.endedNanos()) + HistoryCheck.CLOCK_MS) {
+      states.add(state.timedOut((long) Math.min(BASE_RETRY_DELAY_MS * Math.pow(2, state.used()), MAX_RETRY_DELAY_MS) / 2));
+    }
+    return states.build();
   }
 
   private static boolean agrees(JobState state, Call call) {
     if (!state.phase().name().toLowerCase(Locale.ROOT).equals(call.told("state")) || state.attempts() != call.toldNumber("attempts")) {
       return false;
+    }
+    if (JobState.TIMEOUT.equals(state.result())) {
+      return call.showsTimeout() && call.toldMs(state.is(Phase.DEAD) ? "finished_at" : "run_at") >= state.freeAtMs();
     }
     return switch (state.phase()) {
       case SUCCEEDED -> state.result().equals(call.told("outcome") + " " + call.told("attestation_digest"));
