@@ -63,9 +63,10 @@ public final class JavaDriver {
   private void obey(JsonNode order) {
     switch (order.get("do").asText()) {
       case "start" -> start(order);
-      case "finish", "burn" -> runningOf(order).ifPresent(handler -> handler.orders().add(order));
+      case "finish", "postpone", "burn" -> runningOf(order).ifPresent(handler -> handler.orders().add(order));
       case "progress" -> runningOf(order)
           .ifPresent(handler -> handler.job().progress(order.get("percent").asInt(), order.path("message").asText(null)));
+      case "log" -> runningOf(order).ifPresent(handler -> handler.job().log().print(order.get("text").asText()));
       case "close" -> close().thenRun(() -> tell(event("closed")));
       case "clock" -> tell(event("clock").put("id", order.path("id").asInt()).put("now_ms", System.currentTimeMillis()));
       case "call" -> tell(Calls.answer(order).put("id", order.path("id").asInt()));
@@ -118,7 +119,7 @@ public final class JavaDriver {
       for (; order.get("do").asText().equals("burn"); order = next(mine, start)) {
         burn(job, Path.of(order.get("until").asText()));
       }
-      return outcome(order);
+      return order.get("do").asText().equals("postpone") ? Outcome.postpone(Duration.ofSeconds(order.get("delay_seconds").asInt())) : outcome(order);
     } finally {
       running.remove(job.id(), mine);
     }

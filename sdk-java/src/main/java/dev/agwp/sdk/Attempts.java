@@ -38,6 +38,9 @@ final class Attempts {
     if (outcome == null) {
       return null;
     }
+    if (outcome.postponement() != null) {
+      return claims.releaseEnding(claim, outcome.postponement()) ? outcome : null;
+    }
     Reports.Report report = report(claim, outcome, null);
     return report.result() == Reports.Result.TAKEN ? report.outcome() : null;
   }
@@ -47,6 +50,10 @@ final class Attempts {
     Claim claim = first;
     while (claim != null) {
       Outcome outcome = work(claim);
+      if (outcome != null && outcome.postponement() != null) {
+        claims.releaseEnding(claim, outcome.postponement());
+        return;
+      }
       claim = outcome == null ? null : reportAndClaim(claim, outcome);
     }
   }
@@ -107,9 +114,10 @@ final class Attempts {
       return null;
     }
     if (!claim.beginEnd()) {
-      listener.lost(claim.job(), claim.whyLost());
+      claims.lost(claim, claim.whyLost());
       return null;
     }
+    claim.log().finish();
     return outcome;
   }
 
@@ -122,7 +130,7 @@ final class Attempts {
     }
     switch (report.result()) {
       case TAKEN -> listener.reported(claim.job(), report.outcome());
-      case LOST -> listener.lost(claim.job(), "the server refused its outcome: the claim was lost before");
+      case LOST -> claims.lost(claim, "the server refused its outcome: the claim was lost before");
       case UNKNOWN -> listener.unknown(claim.job(), report.outcome());
     }
     return report;

@@ -26,7 +26,11 @@ final class Claim {
   private final long leaseNanos;
   private final Heartbeats heartbeats;
   private final LeaseWatch watch = new LeaseWatch(this::runOut);
+  private final long receivedNanos = System.nanoTime();
+  private final LogUploader log;
   private State state = State.HELD;
+  private boolean cancelled;
+  private Future<?> timeout;
   private String whyLost;
   private Thread runner;
   private long leaseEndsNanos;
@@ -41,12 +45,40 @@ final class Claim {
     this.label = label;
     this.leaseNanos = TimeUnit.SECONDS.toNanos(leaseSeconds);
     this.heartbeats = heartbeats;
-    this.leaseEndsNanos = System.nanoTime() + leaseNanos;
+    this.leaseEndsNanos = receivedNanos + leaseNanos;
+    this.log = new LogUploader(client, job, label, this::nanosUntilTimeout);
   }
 
   /** @param atOnce when the claim may be older than its answer, because that came late */
   synchronized void start(boolean atOnce) {
     schedule(atOnce ? 0 : leaseNanos / 3);
+    if (job.getTimeoutSeconds() != null) {
+      try {
+        timeout = heartbeats.runIn(nanosUntilTimeout(), () -> lose("it exceeded its timeout of " + job.getTimeoutSeconds() + " s"));
+      } catch (RejectedExecutionException workerClosed) {
+        LOG.debug("job {}: no timeout is set, the worker is closed", job.getJobId());
+      }
+    }
+  }
+
+  /** Counted from the arrival of the claim, so the server ends the attempt first. {@code Long.MAX_VALUE} if the job has no timeout. */
+  private long nanosUntilTimeout() {
+    Integer seconds = job.getTimeoutSeconds();
+    return seconds == null ? Long.MAX_VALUE : TimeUnit.SECONDS.toNanos(seconds) - (System.nanoTime() - receivedNanos);
+  }
+
+  LogUploader log() {
+    return log;
+  }
+
+  /** Records the reason for which the server rejected a call on this claim. The reason may be null. */
+  synchronized void rejected(String reason) {
+    cancelled |= "job_cancelled".equals(reason);
+  }
+
+  /** Whether the job was cancelled, and its queue may keep the job's concurrency key until this worker has stopped. */
+  synchronized boolean mayKeepConcurrencyKey() {
+    return cancelled && job.getConcurrencyKey() != null;
   }
 
   /** Names the thread of the handler, to be interrupted should the claim be lost; null once the handler has returned. */
@@ -106,7 +138,15 @@ final class Claim {
     state = State.ENDED;
     cancelHeartbeat();
     watch.end();
+    stopBackgroundWork();
+  }
+
+  private void stopBackgroundWork() {
     heartbeats.forget(this);
+    log.stop();
+    if (timeout != null) {
+      timeout.cancel(false);
+    }
   }
 
   /** There is none before the first, and none for a claim that came when the worker had closed. */
@@ -147,6 +187,7 @@ final class Claim {
         client.once(Duration.ofNanos(timeoutNanos())).heartbeatJob(job.getJobId(), heartbeat);
         kept(sentNanos);
       } catch (LostClaimException lost) {
+        rejected(lost.reason());
         lose(lost.getMessage());
       } catch (AgwpException unknown) {
         unanswered(unknown);
@@ -187,7 +228,7 @@ final class Claim {
       }
       state = State.LOST;
       whyLost = why;
-      heartbeats.forget(this);
+      stopBackgroundWork();
       stopRunner();
     }
   }

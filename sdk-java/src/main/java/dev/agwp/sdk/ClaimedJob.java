@@ -3,6 +3,8 @@ package dev.agwp.sdk;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /** A job this worker holds. */
@@ -10,6 +12,7 @@ import java.util.Map;
 public final class ClaimedJob {
   private final Job job;
   private final Claim claim;
+  private @Nullable PrintStream log;
 
   ClaimedJob(Job job, Claim claim) {
     this.job = job;
@@ -59,6 +62,23 @@ public final class ClaimedJob {
     }
     // The server would refuse each heartbeat, and the claim would be lost by it.
     claim.progress(percent, message == null ? null : Outcome.inCharacters(message));
+  }
+
+  /**
+   * The log of this attempt, which encodes text as UTF-8. Writes never fail and never wait for the network. The worker uploads the output within a
+   * second, and waits up to 5 seconds for the rest before it reports the outcome. If output outruns the upload, the first 5 MiB and the newest 5 MiB
+   * are kept. Output is discarded once the handler has returned or the claim is lost. Threads may share the stream, and closing it has no effect.
+   */
+  public synchronized PrintStream log() {
+    if (log == null) {
+      log = new PrintStream(claim.log(), false, StandardCharsets.UTF_8) {
+        @Override
+        public void close() {
+          // The worker ends the log. A handler that closes a writer around this stream can still log afterwards.
+        }
+      };
+    }
+    return log;
   }
 
   /** True once somebody else may work on the job: stop, and touch nothing outside any more. */

@@ -4,6 +4,7 @@ import dev.agwp.sdk.model.ClaimJobRequest;
 import dev.agwp.sdk.model.ClaimJobResponse;
 import dev.agwp.sdk.model.ClaimNext;
 import dev.agwp.sdk.model.Job;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
@@ -138,19 +139,32 @@ final class Claims {
 
   void release(Claim claim) {
     if (!claim.beginEnd()) {
-      listener.lost(claim.job(), claim.whyLost());
+      lost(claim, claim.whyLost());
       return;
     }
-    Reports.Result result = reports.release(claim);
+    claim.log().finish();
+    releaseEnding(claim, Duration.ZERO);
+  }
+
+  /** Ends a lost claim whose handler has returned. */
+  void lost(Claim claim, String why) {
+    reports.freeConcurrencyKey(claim);
+    listener.lost(claim.job(), why);
+  }
+
+  /** Releases a claim after {@link Claim#beginEnd}, and returns whether the server accepted the release. */
+  boolean releaseEnding(Claim claim, Duration delay) {
+    Reports.Result result = reports.release(claim, delay);
     if (result == Reports.Result.UNKNOWN && Thread.interrupted()) {
       // close() interrupts the threads of handlers once, whatever they do.
-      result = reports.release(claim);
+      result = reports.release(claim, delay);
     }
     switch (result) {
       case TAKEN -> listener.released(claim.job());
       case LOST -> listener.lost(claim.job(), "the server refused the release: the claim was lost before");
       case UNKNOWN -> LOG.warn("job {}: no answer to its release, its lease will run out", claim.job().getJobId());
     }
+    return result == Reports.Result.TAKEN;
   }
 
   private static boolean pause(long askedMs) {

@@ -54,6 +54,11 @@ final class Heartbeats implements AutoCloseable {
     return clock.schedule(() -> due(claim), Math.max(0, nanos), TimeUnit.NANOSECONDS);
   }
 
+  /** Runs a task that does not block after the given time. @throws RejectedExecutionException once closed */
+  Future<?> runIn(long nanos, Runnable task) {
+    return clock.schedule(task, nanos, TimeUnit.NANOSECONDS);
+  }
+
   void forget(Claim claim) {
     kept.remove(claim);
     waiting.remove(claim);
@@ -115,6 +120,7 @@ final class Heartbeats implements AutoCloseable {
     if (error == null) {
       claim.kept(sentNanos);
     } else if (LostClaimException.isToldBy(error)) {
+      claim.rejected(error.getReason());
       claim.lose(error.getDetail());
     } else {
       claim.unanswered(AgwpException.of(error));

@@ -13,19 +13,29 @@ import java.util.Objects;
 
 /**
  * How an attempt ended: with a verdict ({@link #passed}, {@link #failed}), which completes the job, or without one
- * ({@link #retry}, {@link #giveUp}), which fails the attempt.
+ * ({@link #retry}, {@link #giveUp}), which fails the attempt. {@link #postpone} requeues the job without using an attempt.
  */
 @NullMarked
 public final class Outcome {
   /** The longest summary or message the contract takes, in characters. */
   public static final int TEXT_CHARS_MAX = 4096;
 
+  private static final Duration POSTPONEMENT_MAX = Duration.ofDays(30);
+
   private final @Nullable CompleteJobRequest completion;
   private final @Nullable FailJobRequest failure;
+  private final @Nullable Duration postponement;
 
   private Outcome(@Nullable CompleteJobRequest completion, @Nullable FailJobRequest failure) {
     this.completion = completion;
     this.failure = failure;
+    this.postponement = null;
+  }
+
+  private Outcome(Duration postponement) {
+    this.completion = null;
+    this.failure = null;
+    this.postponement = postponement;
   }
 
   /** The validation ran to its end and found nothing wrong. @param summary for people, at most 4096 characters; may be null */
@@ -53,6 +63,20 @@ public final class Outcome {
   /** There is no verdict and there never will be one: the job ends dead. The parameters as for {@link #retry}. */
   public static Outcome giveUp(String reason, @Nullable String message) {
     return new Outcome(null, new FailJobRequest().reason(reason).message(message).terminal(true));
+  }
+
+  /**
+   * Releases the claim and requeues the job after a delay. The attempt does not count against {@code max_attempts}, and the listener receives
+   * {@link WorkerListener#released}. A server before 1.9.0 ignores the delay.
+   *
+   * @param delay 0 to 30 days, rounded up to whole seconds
+   * @throws IllegalArgumentException if the delay is out of range
+   */
+  public static Outcome postpone(Duration delay) {
+    if (delay.isNegative() || delay.compareTo(POSTPONEMENT_MAX) > 0) {
+      throw new IllegalArgumentException("delay must be 0 to 30 days, got " + delay);
+    }
+    return new Outcome(Duration.ofSeconds(delay.plusSeconds(1).minusNanos(1).toSeconds()));
   }
 
   /**
@@ -100,10 +124,18 @@ public final class Outcome {
 
   /** What is said of it, for people; null when nothing is. */
   public @Nullable String text() {
-    return completion == null ? failure.getMessage() : completion.getSummary();
+    if (failure != null) {
+      return failure.getMessage();
+    }
+    return completion == null ? null : completion.getSummary();
   }
 
-  /** The word for programs of {@link #retry} and {@link #giveUp}; null with a verdict. */
+  /** The delay of {@link #postpone}; null for every other outcome. */
+  public @Nullable Duration postponement() {
+    return postponement;
+  }
+
+  /** The word for programs of {@link #retry} and {@link #giveUp}; null for every other outcome. */
   public @Nullable String reason() {
     return failure == null ? null : failure.getReason();
   }
@@ -116,7 +148,8 @@ public final class Outcome {
   /** Whether it reports the same. */
   @Override
   public boolean equals(@Nullable Object other) {
-    return other instanceof Outcome that && Objects.equals(completion, that.completion) && Objects.equals(failure, that.failure);
+    return other instanceof Outcome that && Objects.equals(completion, that.completion) && Objects.equals(failure, that.failure)
+        && Objects.equals(postponement, that.postponement);
   }
 
   @Override
@@ -127,6 +160,9 @@ public final class Outcome {
 
   @Override
   public String toString() {
+    if (postponement != null) {
+      return "Outcome[postpone " + postponement.toSeconds() + " s]";
+    }
     String kind = failure == null ? verdictWord() : (givesUp() ? "giveUp " : "retry ") + reason();
     return "Outcome[" + kind + (text() == null ? "" : ": " + text()) + "]";
   }

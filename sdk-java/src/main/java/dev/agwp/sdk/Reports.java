@@ -12,6 +12,7 @@ import dev.agwp.sdk.model.JobFailure;
 import dev.agwp.sdk.model.ReleaseJobRequest;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
@@ -32,6 +33,7 @@ final class Reports {
   /** No new try begins after so long, since whoever stops a worker loses patience. One that is under way is waited for: it may bring a next job. */
   private static final long CLOSING_SECONDS = 5;
   private static final long PAUSE_MS_MAX = 2_000;
+  private static final Duration FREE_KEY_TIMEOUT = Duration.ofSeconds(5);
   /** A report with more evidence than this makes no others wait for it; 100 with less fit in a call. */
   private static final int SHARED_BYTES_MAX = 16 * 1024;
   private static final ObjectMapper JSON = ApiClient.createDefaultObjectMapper();
@@ -115,8 +117,24 @@ final class Reports {
             && now.getLastError() != null && request.getReason().equals(now.getLastError().getReason()));
   }
 
-  Result release(Claim claim) {
-    ReleaseJobRequest request = new ReleaseJobRequest().worker(claim.label()).fencingToken(claim.fencingToken());
+  /** Sends one release for a cancelled job. The server rejects it, but frees the job's concurrency key if the queue has kept that. */
+  void freeConcurrencyKey(Claim claim) {
+    if (!claim.mayKeepConcurrencyKey()) {
+      return;
+    }
+    try {
+      client.once(FREE_KEY_TIMEOUT).releaseJob(claim.job().getJobId(), releaseRequest(claim));
+    } catch (AgwpException expected) {
+      LOG.debug("job {}: the release after its cancellation returned: {}", claim.job().getJobId(), expected.getMessage());
+    }
+  }
+
+  private static ReleaseJobRequest releaseRequest(Claim claim) {
+    return new ReleaseJobRequest().worker(claim.label()).fencingToken(claim.fencingToken());
+  }
+
+  Result release(Claim claim, Duration delay) {
+    ReleaseJobRequest request = releaseRequest(claim).delaySeconds(delay.isZero() ? null : Math.toIntExact(delay.toSeconds()));
     try {
       return untilKnown(claim, tryForSeconds(), () -> client.releaseJob(claim.job().getJobId(), request),
           now -> JobState.QUEUED.equals(now.getState()) && now.getAttempts().equals(claim.job().getAttempts())).result();
@@ -144,6 +162,7 @@ final class Reports {
       try {
         return new Known(Result.TAKEN, report.get());
       } catch (LostClaimException lost) {
+        claim.rejected(lost.reason());
         // An earlier try may have been taken, and a server of 1.0.0 refuses the repeat.
         return new Known(Boolean.TRUE.equals(lookUp(claim, wasTaken)) ? Result.TAKEN : Result.LOST, null);
       } catch (AccessRefusedException refused) {

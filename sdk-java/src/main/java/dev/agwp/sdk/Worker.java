@@ -17,9 +17,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Claims jobs and runs a handler for each, heartbeats meanwhile and reports how it ended.
  *
- * <p>When the server says that a claim is lost, or its lease has run out while the server could not be reached, the handler is
- * interrupted and nothing is reported. A worker that is closed claims no more, gives its handlers a grace time, then interrupts them
- * and hands their claims back.
+ * <p>When the server says that a claim is lost, or its lease has run out while the server could not be reached, or the job exceeds its
+ * {@code timeout_seconds}, the handler is interrupted and nothing is reported. A worker that is closed claims no more, gives its handlers a grace
+ * time, then interrupts them and hands their claims back.
  */
 @NullMarked
 public final class Worker implements AutoCloseable {
@@ -71,6 +71,7 @@ public final class Worker implements AutoCloseable {
     private int waitSeconds = WAIT_SECONDS_DEFAULT;
     private int concurrency = 1;
     private Duration grace = Duration.ofSeconds(10);
+    private Duration cleanupTimeout = Duration.ofSeconds(RELEASE_WITHIN_SECONDS);
     private boolean requireFencing;
     private WorkerListener listener = new WorkerListener() {};
 
@@ -105,6 +106,15 @@ public final class Worker implements AutoCloseable {
     }
 
     /**
+     * How long {@link Worker#close()} waits for interrupted handlers to return and release their claims. After that time, the remaining leases are
+     * left to expire. 0 or more. Defaults to 30 seconds.
+     */
+    public Builder cleanupTimeout(Duration time) {
+      cleanupTimeout = time;
+      return this;
+    }
+
+    /**
      * Works only on servers that say they check fencing tokens, which they do from release 1.2.0 on: on another the worker hands back
      * what it was given and ends with {@link UnfencedServerException}. Not required by default: the token is sent anyhow.
      */
@@ -122,7 +132,7 @@ public final class Worker implements AutoCloseable {
     /** @throws IllegalArgumentException when an option is out of its range; the message says which */
     public Worker handler(JobHandler handler) {
       return new Worker(client,
-          new WorkerOptions(label, queues, leaseSeconds, waitSeconds, concurrency, grace, requireFencing), handler, listener);
+          new WorkerOptions(label, queues, leaseSeconds, waitSeconds, concurrency, grace, cleanupTimeout, requireFencing), handler, listener);
     }
   }
 
@@ -290,7 +300,7 @@ public final class Worker implements AutoCloseable {
     try {
       if (!handlers.awaitTermination(TimeUnit.MILLISECONDS.convert(grace), TimeUnit.MILLISECONDS)) {
         drain();
-        handlers.awaitTermination(RELEASE_WITHIN_SECONDS, TimeUnit.SECONDS);
+        handlers.awaitTermination(TimeUnit.MILLISECONDS.convert(options.cleanupTimeout()), TimeUnit.MILLISECONDS);
       }
       ended.await(RELEASE_WITHIN_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException impatient) {

@@ -12,10 +12,10 @@ public interface WorkerListener {
   /** The server has taken the outcome: the handler's, or the failure that was reported because it refused that. */
   default void reported(Job job, Outcome outcome) {}
 
-  /** The claim went back unused, since the worker drains. */
+  /** The claim went back unused, since the worker drains or the handler postponed the job. */
   default void released(Job job) {}
 
-  /** The claim was lost, so the handler was stopped and nothing is reported. @param why in words */
+  /** The claim was lost or the job timed out, so the handler was stopped and nothing is reported. @param why in words */
   default void lost(Job job, String why) {}
 
   /** No answer to the outcome, so whether the server has it is not known; the lease will tell. */

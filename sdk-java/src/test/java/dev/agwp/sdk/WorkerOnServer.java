@@ -60,6 +60,10 @@ abstract class WorkerOnServer {
     return IntStream.range(0, jobs).mapToObj(i -> producer.enqueueJob(new EnqueueJobRequest().queue(queue)).getJobId()).toList();
   }
 
+  String enqueue(EnqueueJobRequest request) {
+    return producer.enqueueJob(request.queue(queue)).getJobId();
+  }
+
   Worker.Builder builder(int leaseSeconds) {
     return Worker.builder(client, "w1", List.of(queue)).leaseSeconds(leaseSeconds).waitSeconds(20).grace(Duration.ZERO)
         .listener(new Heard());

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -41,11 +42,13 @@ import picocli.CommandLine.Spec;
             + "AGWP_SUBJECT_DIGEST and TRACEPARENT (when the job has them). AGWP_PAYLOAD is the payload, and AGWP_PAYLOAD_<KEY> is each "
             + "top-level string, number or boolean: commit-sha becomes AGWP_PAYLOAD_COMMIT_SHA. A variable holds up to 128 KiB. "
             + "AGWP_OMITTED_FIELDS is set if a field has no variable, and lists those keys as a JSON array.",
-        "The exit status of COMMAND sets the outcome: 0 is passed and 1 is failed. After any other status or a signal, the job has no outcome and is "
-            + "retried. The last 4,096 characters of output become the summary.",
+        "The exit status of COMMAND sets the outcome: 0 is passed and 1 is failed; see --failed-exit-codes. After any other status or a signal, the "
+            + "job has no outcome and is retried. Standard output and standard error are uploaded as the job's log, and their last 4,096 characters "
+            + "become the summary.",
         "A job with a subject_digest is completed with an in-toto Statement about that digest, which --key signs.",
-        "COMMAND and its child processes are killed when COMMAND exits, when the claim is lost, and on SIGTERM or SIGINT, which also release the "
-            + "claim. If ag-worker itself is killed or suspended, COMMAND keeps running, and another worker may claim the job.",
+        "COMMAND and its child processes are killed when COMMAND exits, when the job times out, when the claim is lost, and on SIGTERM or SIGINT, "
+            + "which also release the claim. If ag-worker itself is killed or suspended, COMMAND keeps running, and another worker may claim "
+            + "the job.",
         ""},
     footer = {
         "",
@@ -60,8 +63,9 @@ final class AgWorker implements Callable<Integer> {
   private static final int FAILED = 1;
   private static final int NO_VERDICT = 3;
   private static final int REFUSED = 4;
-  /** A command that was told to end gets a moment to do so before it is killed. */
-  private static final Duration GRACE = Duration.ZERO;
+  private static final int EXIT_STATUS_MAX = 255;
+  /** The time to kill a command, upload the rest of its log and release its claim. */
+  private static final Duration RELEASE_WITHIN = Duration.ofSeconds(28);
 
   @Mixin
   private ServerOptions server;
@@ -90,6 +94,22 @@ final class AgWorker implements Callable<Integer> {
       description = "Sign attestations with this Ed25519 or ECDSA P-256 private key, a PEM file (BEGIN PRIVATE KEY). Register the public key with "
           + "agwp-server key add (default: unsigned).")
   private Path keyFile;
+
+  @Option(names = "--failed-exit-codes", paramLabel = "STATUS", split = ",", defaultValue = "1",
+      description = "Exit statuses of COMMAND that mean failed, each 1..255. Use 1,2 for make (default: ${DEFAULT-VALUE}).")
+  private Set<Integer> failedStatuses;
+
+  @Option(names = "--drain", paramLabel = "DURATION", converter = DurationOption.class, defaultValue = "0s",
+      description = "On SIGTERM or SIGINT, stop claiming and let running commands finish for up to this time, such as 10m (default: "
+          + "${DEFAULT-VALUE}).")
+  private Duration drain;
+
+  @Option(names = "--kill-grace", paramLabel = "DURATION", converter = DurationOption.class, defaultValue = "2s",
+      description = "Time between SIGTERM and SIGKILL when COMMAND or its child processes are stopped (default: ${DEFAULT-VALUE}).")
+  private Duration killGrace;
+
+  @Mixin
+  private OutputOptions output;
 
   @Option(names = "--once", description = "Wait for one job, run it and exit.")
   private boolean once;
@@ -193,15 +213,22 @@ final class AgWorker implements Callable<Integer> {
 
   private Worker worker(AgwpClient client, ProgressLines progress) {
     try {
+      output.validate();
+      for (int status : failedStatuses) {
+        if (status < 1 || status > EXIT_STATUS_MAX) {
+          throw new IllegalArgumentException("--failed-exit-codes must be 1.." + EXIT_STATUS_MAX + ", got " + status);
+        }
+      }
       Worker.Builder worker = Worker.builder(client, label(), queues)
           .leaseSeconds(leaseSeconds)
           .concurrency(concurrency)
-          .grace(GRACE)
+          .grace(drain)
+          .cleanupTimeout(killGrace.plus(RELEASE_WITHIN))
           .listener(progress);
       if (requireFencing) {
         worker.requireFencing();
       }
-      return worker.handler(new CommandHandler(commandLine, key(), progress));
+      return worker.handler(new CommandHandler(commandLine, failedStatuses, killGrace, output, server::tokens, key(), progress));
     } catch (IllegalArgumentException wrong) {
       throw new ParameterException(command.commandLine(), wrong.getMessage(), wrong);
     }

@@ -9,31 +9,46 @@ import dev.agwp.sdk.ClaimedJob;
 import dev.agwp.sdk.JobHandler;
 import dev.agwp.sdk.Outcome;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** Runs the command for one job and reads its verdict from the exit status. */
 final class CommandHandler implements JobHandler {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int PASSED = 0;
-  private static final int FAILED = 1;
   private static final int SIGNALS = 128;
   /** SIGHUP, SIGINT and SIGTERM. */
   private static final Set<Integer> ASKED_TO_STOP = Set.of(1, 2, 15);
   private static final int STOP_COMES_WITHIN_SECONDS = 2;
   private static final int REASON_CHARS_MAX = 256;
+  private static final int READ_BYTES_MAX = 64 * 1024;
+  /** A process that escaped may keep the output open for ever. */
+  private static final long READ_TO_END_MS = 5_000;
 
   private final List<String> command;
+  private final Set<Integer> failedStatuses;
+  private final Duration killGrace;
+  private final OutputOptions output;
+  private final Supplier<List<String>> tokens;
   private final SigningKey key;
   private final ProgressLines progress;
 
   /** @param key signs what is attested; null for an unsigned statement */
-  CommandHandler(List<String> command, SigningKey key, ProgressLines progress) {
+  CommandHandler(List<String> command, Set<Integer> failedStatuses, Duration killGrace, OutputOptions output, Supplier<List<String>> tokens,
+      SigningKey key, ProgressLines progress) {
     this.command = List.copyOf(command);
+    this.failedStatuses = Set.copyOf(failedStatuses);
+    this.killGrace = killGrace;
+    this.output = output;
+    this.tokens = tokens;
     this.key = key;
     this.progress = progress;
   }
@@ -44,26 +59,48 @@ final class CommandHandler implements JobHandler {
     PayloadVariables variables = PayloadVariables.of(job.payload());
     progress.omittedVariables(job.job(), variables);
     Utf8Environment utf8 = new Utf8Environment(variables.values());
+    OutputTail tail = new OutputTail();
+    OutputStream sink = output.open(job, variables.values(), tokens, tail);
     Instant startedAt = Instant.now();
     ProcessTree process;
     try {
-      process = ProcessTree.start(utf8.launcher(), command, builder -> describe(job, variables, builder.environment()));
+      process = ProcessTree.start(utf8.launcher(), command, killGrace, builder -> describe(job, variables, builder.environment()));
     } catch (IOException notStarted) {
-      return Outcome.retry("command_not_started", OutputTail.cut("cannot run " + command.get(0) + ": " + notStarted.getMessage()), null);
+      try (sink) {
+        sink.write(("cannot run " + command.get(0) + ": " + notStarted.getMessage() + "\n").getBytes(StandardCharsets.UTF_8));
+      }
+      return Outcome.retry("command_not_started", tail.text(), null);
     }
+    Thread reader = new Thread(() -> copy(process.stdout(), sink), "ag-worker-stdout");
+    reader.setDaemon(true);
+    int status;
+    Instant finishedAt;
     try (process) {
       Thread input = new Thread(() -> feed(process.stdin(), utf8.launcherInput(), payload), "ag-worker-stdin");
       input.setDaemon(true);
       input.start();
-      OutputTail tail = new OutputTail(process.stdout());
-      int status = process.waitFor();
+      reader.start();
+      status = process.waitFor();
       if (ASKED_TO_STOP.contains(status - SIGNALS)) {
         // A supervisor that signals all processes may come to this one later. Then the job is handed back, and has lost no attempt.
         TimeUnit.SECONDS.sleep(STOP_COMES_WITHIN_SECONDS);
       }
-      // Children it left behind may hold its output open; they go before the output is read to its end.
-      process.close();
-      return outcome(job, new Run(command, startedAt, Instant.now(), status), tail.text());
+    } finally {
+      finishedAt = Instant.now();
+      // The processes that held the output open are gone. What a command prints while it is stopped belongs in its log too.
+      reader.join(READ_TO_END_MS);
+    }
+    return outcome(job, new Run(command, startedAt, finishedAt, status), tail.text());
+  }
+
+  private static void copy(InputStream stdout, OutputStream sink) {
+    byte[] buffer = new byte[READ_BYTES_MAX];
+    try (stdout; sink) {
+      for (int count = stdout.read(buffer); count >= 0; count = stdout.read(buffer)) {
+        sink.write(buffer, 0, count);
+      }
+    } catch (IOException killed) {
+      // The output ends here.
     }
   }
 
@@ -74,13 +111,13 @@ final class CommandHandler implements JobHandler {
     }
   }
 
-  private Outcome outcome(ClaimedJob job, Run run, String output) {
+  private Outcome outcome(ClaimedJob job, Run run, String summary) {
     int status = run.status();
-    if (status != PASSED && status != FAILED) {
+    if (status != PASSED && !failedStatuses.contains(status)) {
       String how = status > SIGNALS ? "killed_by_signal_" + (status - SIGNALS) : "exit_status_" + status;
-      return Outcome.retry(how.substring(0, Math.min(how.length(), REASON_CHARS_MAX)), output, null);
+      return Outcome.retry(how.substring(0, Math.min(how.length(), REASON_CHARS_MAX)), summary, null);
     }
-    Outcome verdict = run.passed() ? Outcome.passed(output) : Outcome.failed(output);
+    Outcome verdict = run.passed() ? Outcome.passed(summary) : Outcome.failed(summary);
     if (job.job().getSubjectDigest() == null) {
       progress.noAttestation(job.job());
       return verdict;

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -39,11 +40,13 @@ final class ProcessTree implements AutoCloseable {
 
   private final Process process;
   private final String mark;
+  private final Duration killGrace;
   private boolean killed;
 
-  private ProcessTree(Process process, String mark) {
+  private ProcessTree(Process process, String mark, Duration killGrace) {
     this.process = process;
     this.mark = mark;
+    this.killGrace = killGrace;
   }
 
   /**
@@ -52,11 +55,14 @@ final class ProcessTree implements AutoCloseable {
    * @throws IOException when it cannot be started
    */
   static ProcessTree start(List<String> command, Consumer<ProcessBuilder> prepare) throws IOException {
-    return start(List.of(), command, prepare);
+    return start(List.of(), command, Duration.ofMillis(TERM_MS), prepare);
   }
 
-  /** @param launcher a program, with its arguments, that replaces itself with the command; may be empty */
-  static ProcessTree start(List<String> launcher, List<String> command, Consumer<ProcessBuilder> prepare) throws IOException {
+  /**
+   * @param launcher a program, with its arguments, that replaces itself with the command; may be empty
+   * @param killGrace the time between SIGTERM and SIGKILL
+   */
+  static ProcessTree start(List<String> launcher, List<String> command, Duration killGrace, Consumer<ProcessBuilder> prepare) throws IOException {
     List<String> line = new ArrayList<>(launcher);
     line.addAll(command);
     if (File.separatorChar == '/') {
@@ -72,7 +78,7 @@ final class ProcessTree implements AutoCloseable {
     // Beside the marks of trees that this process is in: what it starts belongs to those too.
     builder.environment().put(MARK, (System.getenv().getOrDefault(MARK, "") + " " + mark).strip());
     try {
-      return new ProcessTree(builder.start(), mark);
+      return new ProcessTree(builder.start(), mark, killGrace);
     } catch (OutOfMemoryError noThread) {
       // Java starts the thread that waits for a process after that process, which would run on unseen.
       ProcessHandle.allProcesses().filter(each -> environment(each).orElse("").contains(mark)).forEach(ProcessHandle::destroyForcibly);
@@ -108,7 +114,7 @@ final class ProcessTree implements AutoCloseable {
       return;
     }
     found.stream().filter(each -> !isAsked || ALL_ARE_SEEN && !isLed(each, STAT_GROUP)).forEach(ProcessHandle::destroy);
-    waitUntilGone(found, after(TERM_MS));
+    waitUntilGone(found, after(killGrace.toMillis()));
     groupSignalled("KILL");
     found.forEach(ProcessHandle::destroyForcibly);
     // They may start others until the last moment.

@@ -3,7 +3,9 @@ package dev.agwp.sdk.worker;
 import dev.agwp.sdk.AgwpClient;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -35,6 +37,8 @@ final class ServerOptions {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
 
+  private TokenFile tokenInFile;
+
   URI uri() {
     return server != null ? server : variable("AGWP_SERVER").map(URI::create)
         .orElseThrow(() -> new ParameterException(command.commandLine(), "A server is required: specify --server URL or set AGWP_SERVER."));
@@ -55,7 +59,8 @@ final class ServerOptions {
     try {
       Optional.ofNullable(caFile).or(() -> variable("AGWP_CA_FILE").map(Path::of)).ifPresent(client::caFile);
       if (tokenFile != null) {
-        client.token(new TokenFile(tokenFile));
+        tokenInFile = new TokenFile(tokenFile);
+        client.token(tokenInFile);
       } else if (fromEnvironment != null && !fromEnvironment.isBlank()) {
         client.token(fromEnvironment.strip());
       }
@@ -63,6 +68,11 @@ final class ServerOptions {
     } catch (IllegalArgumentException wrong) {
       throw new ParameterException(command.commandLine(), wrong.getMessage(), wrong);
     }
+  }
+
+  /** The tokens that this process has at the moment, including one in the environment that {@code --token-file} overrides. Call after client(). */
+  List<String> tokens() {
+    return Stream.concat(variable(TOKEN_VARIABLE).stream(), Stream.ofNullable(tokenInFile).map(TokenFile::get)).toList();
   }
 
   /** A blank variable counts as unset. */

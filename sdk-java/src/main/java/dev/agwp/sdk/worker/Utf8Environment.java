@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * replaces itself with the command, which reads the rest of the input.
  */
 final class Utf8Environment {
-  private static final Charset LOCALE_CHARSET =
+  static final Charset LOCALE_CHARSET =
       Runtime.version().feature() == 17 ? Charset.defaultCharset() : Charset.forName(System.getProperty("sun.jnu.encoding"));
   /** 70 is neither "passed" nor "failed". The first argument is a line break, which the line itself cannot contain. */
   private static final String SCRIPT = "IFS= read -r agwp_line && eval \"$agwp_line\" || exit 70; shift; exec \"$@\"";

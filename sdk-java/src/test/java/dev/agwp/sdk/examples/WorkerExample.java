@@ -20,6 +20,7 @@ final class WorkerExample {
         .handler(job -> {
           Path file = Path.of(String.valueOf(job.payload().get("path")));
           job.progress(50, "reading " + file);
+          job.log().println("checking " + file);
           long lines = Files.readAllLines(file).size();
           return lines > 0 ? Outcome.passed(lines + " lines") : Outcome.failed("the file is empty");
         });

@@ -1,6 +1,7 @@
 package dev.agwp.kotlin
 
 import dev.agwp.kotlin.models.Job
+import java.io.PrintStream
 
 /** A job that this worker holds. */
 class ClaimedJob internal constructor(private val claim: dev.agwp.sdk.ClaimedJob) {
@@ -21,6 +22,13 @@ class ClaimedJob internal constructor(private val claim: dev.agwp.sdk.ClaimedJob
 
   /** The job as it was when claimed. */
   val job: Job by lazy { claim.job().inKotlin() }
+
+  /**
+   * The log of this attempt, which encodes text as UTF-8. Writes never fail and never wait for the network, so any dispatcher may write. The worker
+   * uploads the output within a second, and waits up to 5 seconds for the rest before it reports the outcome. If output outruns the upload, the
+   * first 5 MiB and the newest 5 MiB are kept.
+   */
+  val log: PrintStream get() = claim.log()
 
   /** True once somebody else may work on the job. The handler is cancelled then; this tells a loss from a shutdown. */
   val isLost: Boolean get() = claim.isLost

@@ -47,14 +47,34 @@ sealed interface Outcome {
 
   /** There is no verdict and there never will be one: the job ends dead. The properties as for [Retry]. */
   data class GiveUp(val reason: String, val message: String? = null) : Outcome
+
+  /** Creates the outcomes that have no class of their own. */
+  companion object {
+    /**
+     * Releases the claim and requeues the job after [delay], which is 0 to 30 days and rounded up to whole seconds. The attempt does not count
+     * against `max_attempts`, and the listener receives [WorkerListener.released]. A server before 1.9.0 ignores the delay.
+     *
+     * The result is a [Retry] with the reserved reason `agwp:postponed`, because another subclass would break every exhaustive `when`.
+     */
+    fun postpone(delay: Duration): Outcome = Retry(POSTPONED, delay = delay)
+  }
 }
+
+private const val POSTPONED = "agwp:postponed"
 
 internal fun Outcome.inJava(): dev.agwp.sdk.Outcome =
   when (this) {
     is Outcome.Passed -> dev.agwp.sdk.Outcome.passed(summary).withAllOf(this)
     is Outcome.Failed -> dev.agwp.sdk.Outcome.failed(summary).withAllOf(this)
-    is Outcome.Retry -> dev.agwp.sdk.Outcome.retry(reason, message, delay?.inJava())
+    is Outcome.Retry -> retryInJava()
     is Outcome.GiveUp -> dev.agwp.sdk.Outcome.giveUp(reason, message)
+  }
+
+private fun Outcome.Retry.retryInJava() =
+  if (reason == POSTPONED && delay != null) {
+    dev.agwp.sdk.Outcome.postpone(delay.inJava())
+  } else {
+    dev.agwp.sdk.Outcome.retry(reason, message, delay?.inJava())
   }
 
 private fun dev.agwp.sdk.Outcome.withAllOf(verdict: Outcome.Verdict) = apply {

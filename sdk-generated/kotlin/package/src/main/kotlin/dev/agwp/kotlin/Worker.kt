@@ -28,8 +28,9 @@ import kotlinx.coroutines.withContext
 /**
  * Claims jobs and runs a coroutine for each, heartbeats meanwhile and reports how it ended.
  *
- * Handlers are children of [run], with its dispatcher and context. One is cancelled when its claim is lost, and nothing is reported then.
- * Claims, heartbeats and reports are those of the worker for Java, on threads of their own, so a busy dispatcher costs no lease (ADR-0055).
+ * Handlers are children of [run], with its dispatcher and context. One is cancelled when its claim is lost or its job times out, and nothing is
+ * reported then. Claims, heartbeats and reports are those of the worker for Java, on threads of their own, so a busy dispatcher costs no lease
+ * (ADR-0055).
  *
  * @param label names this worker beside others of the same principal, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`; two that run at once
  *   need different ones

@@ -8,10 +8,10 @@ interface WorkerListener {
   /** The server has taken the outcome: the handler's, or one without a verdict that says what it threw, or why the server refused its own. */
   fun reported(jobId: String, outcome: Outcome) {}
 
-  /** The claim went back unused, since the worker ends. */
+  /** The claim went back unused, since the worker ends or the handler postponed the job. */
   fun released(jobId: String) {}
 
-  /** The claim was lost, so the handler was cancelled and nothing is reported; [why] says it in words. */
+  /** The claim was lost or the job timed out, so the handler was cancelled and nothing is reported; [why] says it in words. */
   fun lost(jobId: String, why: String) {}
 
   /** No answer to the outcome, so whether the server has it is not known; the lease will tell. */

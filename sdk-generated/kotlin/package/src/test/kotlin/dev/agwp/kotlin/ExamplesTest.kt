@@ -45,6 +45,7 @@ class ExamplesTest {
   suspend fun checkFile(job: ClaimedJob): Outcome {
     val file = File(job.payload["path"] as String)
     job.progress(50, "reading $file")
+    job.log.println("checking $file")
     val lines = withContext(Dispatchers.IO) { file.readLines().size }
     return if (lines > 0) Outcome.Passed("$lines lines") else Outcome.Failed("the file is empty")
   }

@@ -6,6 +6,7 @@ import java.util.concurrent.CountDownLatch
 import java.util.concurrent.Executors
 import java.util.concurrent.TimeUnit
 import kotlin.time.Duration
+import kotlin.time.Duration.Companion.hours
 import kotlin.time.Duration.Companion.milliseconds
 import kotlinx.coroutines.CompletableDeferred
 import kotlinx.coroutines.NonCancellable
@@ -45,6 +46,31 @@ class WorkerTest {
     val job = client.getJob(jobId)
     assertEquals(listOf("failed", "$queue true", mapOf("n" to 1), "https://logs.example/1"), listOf(job.outcome, job.summary, job.result, job.logUrl))
     assertArrayEquals(evidence.body, client.getAttestation(jobId))
+  }
+
+  @Test
+  fun a_postponed_job_keeps_its_log_and_its_attempt() = inTime {
+    val jobId = client.enqueueJob(queue, maxAttempts = 1).jobId
+
+    val outcome = aWorker { job ->
+      job.log.print("später")
+      Outcome.postpone(1.hours)
+    }.runOne()
+
+    assertEquals(Outcome.postpone(1.hours), outcome)
+    assertEquals(listOf("queued", null), client.getJob(jobId).run { listOf(state, lastError) })
+    assertEquals(emptyList<Any>(), client.claimJob(queues = listOf(queue), worker = "other").jobs)
+    assertEquals("später", client.getJobLog(jobId).data?.decodeToString())
+  }
+
+  @Test
+  fun a_handler_is_cancelled_when_its_job_times_out() = inTime {
+    client.enqueueJob(queue, timeoutSeconds = 1)
+    var lost = false
+
+    assertNull(aWorker(leaseSeconds = 3600) { job -> untilCancelled { lost = job.isLost } }.runOne())
+
+    assertTrue(lost)
   }
 
   @Test

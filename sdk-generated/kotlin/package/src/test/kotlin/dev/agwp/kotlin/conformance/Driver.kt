@@ -55,8 +55,9 @@ private class Driver(private val scope: CoroutineScope) {
     val handler = running[order.path("job_id").asText()]
     when (order["do"].asText()) {
       "start" -> start(order)
-      "finish", "burn" -> handler?.orders?.trySend(order)
+      "finish", "postpone", "burn" -> handler?.orders?.trySend(order)
       "progress" -> handler?.job?.progress(order["percent"].asInt(), order.path("message").textValue())
+      "log" -> handler?.job?.log?.print(order["text"].asText())
       "close" -> close().invokeOnCompletion { tell("closed") }
       "clock" -> tell("clock", "id" to order["id"], "now_ms" to System.currentTimeMillis())
       "call" -> runBlocking { call(order) }
@@ -107,6 +108,7 @@ private class Driver(private val scope: CoroutineScope) {
     while (true) {
       val order = handler.orders.receive()
       if (order["do"].asText() == "finish") return outcome(order)
+      if (order["do"].asText() == "postpone") return Outcome.postpone(order["delay_seconds"].asInt().seconds)
       burn(handler.job, File(order["until"].asText()))
     }
   }

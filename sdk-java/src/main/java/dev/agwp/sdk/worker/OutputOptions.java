@@ -1,0 +1,59 @@
+package dev.agwp.sdk.worker;
+
+import dev.agwp.sdk.ClaimedJob;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+
+/** Where the output of a command goes, and which secrets are masked in it. */
+final class OutputOptions {
+  /** Not {@code System.err}: a full pipe would then block the threads that log, including those that send heartbeats. */
+  private static final PrintStream STANDARD_ERROR = new PrintStream(new FileOutputStream(FileDescriptor.err));
+
+  @Option(names = "--no-log", description = "Do not upload the output of COMMAND as the job's log. The end of the output is still the summary.")
+  private boolean noLog;
+
+  @Option(names = "--print-output", description = "Also print the output of COMMAND, with secrets masked, on standard error.")
+  private boolean printOutput;
+
+  @Option(names = "--redact", paramLabel = "VARIABLE", split = ",",
+      description = "Mask the values of these environment variables in the log, the summary and the error message. Repeatable. The worker's token is "
+          + "always masked.")
+  private List<String> redacted = new ArrayList<>();
+
+  /** Throws {@link IllegalArgumentException} if a variable cannot be masked, because a misspelled name would otherwise leak its secret. */
+  void validate() {
+    for (String name : redacted) {
+      String value = System.getenv(name);
+      if (value == null && !name.startsWith(PayloadVariables.WHOLE_PAYLOAD)) {
+        // The argument is not repeated: it may be the secret itself, expanded by the shell.
+        throw new IllegalArgumentException("--redact: variable " + (redacted.indexOf(name) + 1) + " of " + redacted.size()
+            + " is not set; specify the name of an exported environment variable, without $");
+      }
+      if (value != null && value.contains("\uFFFD")) {
+        throw new IllegalArgumentException("--redact: the value of " + name + " is not valid in this locale; set LC_ALL=C.UTF-8");
+      }
+    }
+  }
+
+  /** Returns the stream for one job's output, which masks secrets and copies the result to the tail and the selected destinations. */
+  OutputStream open(ClaimedJob job, Map<String, String> jobVariables, Supplier<List<String>> tokens, OutputTail tail) {
+    List<OutputStream> sinks = new ArrayList<>(List.of(tail));
+    if (!noLog) {
+      sinks.add(job.log());
+    }
+    if (printOutput) {
+      sinks.add(STANDARD_ERROR);
+    }
+    List<String> values = redacted.stream().flatMap(name -> Stream.of(System.getenv(name), jobVariables.get(name))).filter(Objects::nonNull).toList();
+    return new RedactingStream(() -> Stream.concat(values.stream(), tokens.get().stream()).toList(), sinks);
+  }
+}
