@@ -27,6 +27,7 @@ if TYPE_CHECKING:
     from agwp._states import JobState as JobState
     from agwp._worker.asynchronous import AsyncWorker as AsyncWorker
     from agwp._worker.claim import ClaimedJob as ClaimedJob
+    from agwp._worker.log import LogWriter as LogWriter
     from agwp._worker.threaded import Worker as Worker, WorkerListener as WorkerListener
 
 __version__: str = "1.9.0.dev0"
@@ -45,6 +46,7 @@ _HOMES = {
     "JobResult": "_results",
     "JobResults": "_results",
     "JobState": "_states",
+    "LogWriter": "_worker.log",
     "LostClaim": "_errors",
     "NoAnswer": "_errors",
     "Outcome": "_outcome",

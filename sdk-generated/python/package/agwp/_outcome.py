@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from typing import Any, Dict, Optional, Union
 
-from agwp._generated.messages import Attestation, CompleteJobRequest, FailJobRequest, JobOutcome
+from agwp._generated.messages import Attestation, CompleteJobRequest, FailJobRequest, JobOutcome, ReleaseJobRequest
 
 TEXT_CHARS_MAX = 4096
 
@@ -25,8 +25,11 @@ def cut(text: str) -> str:
 
 class Outcome:
     """How an attempt ended: with a verdict (:meth:`passed`, :meth:`failed`), which completes the job, or without one (:meth:`retry`,
-    :meth:`dead`), which fails the attempt. Each raises ``ValueError`` when an argument is out of its range. Two that report the same are equal.
+    :meth:`dead`), which fails the attempt. :meth:`postpone` releases the job instead. Each raises ``ValueError`` when an argument is out of its
+    range. Two that report the same are equal.
     """
+
+    _release: Optional[ReleaseJobRequest] = None
 
     def __init__(self, completion: Optional[CompleteJobRequest], failure: Optional[FailJobRequest]) -> None:
         self._completion = completion
@@ -81,6 +84,17 @@ class Outcome:
         return cls(None, FailJobRequest(worker=_ANY_LABEL, reason=reason, message=message, terminal=True))
 
     @classmethod
+    def postpone(cls, delay_seconds: int) -> "Outcome":
+        """Releases the job without using up an attempt. The listener receives ``released``.
+
+        Args:
+            delay_seconds: until the job can be claimed again, 0 to 2592000 (30 days). A server before 1.9.0 ignores the delay.
+        """
+        outcome = cls(None, None)
+        outcome._release = ReleaseJobRequest(worker=_ANY_LABEL, delay_seconds=delay_seconds)
+        return outcome
+
+    @classmethod
     def _verdict(
         cls,
         outcome: JobOutcome,
@@ -120,14 +134,16 @@ class Outcome:
         return hash((self.verdict, self.reason, self.text))
 
     def __repr__(self) -> str:
+        if self._release is not None:
+            return f"Outcome(postpone, {self._release.delay_seconds})"
         if self._failure is None:
             return f"Outcome({self.verdict}, {self.text!r})"
         return f"Outcome({'dead' if self._failure.terminal else 'retry'}, {self.reason!r}, {self.text!r})"
 
 
-def request_of(outcome: Outcome) -> Union[CompleteJobRequest, FailJobRequest]:
+def request_of(outcome: Outcome) -> Union[CompleteJobRequest, FailJobRequest, ReleaseJobRequest]:
     """What reports it, but for the fields of the claim."""
-    request = outcome._completion or outcome._failure  # pyright: ignore[reportPrivateUsage]  # Hidden from users, not from its own module.
+    request = outcome._completion or outcome._failure or outcome._release  # pyright: ignore[reportPrivateUsage]  # Private only to users.
     assert request is not None
     return request
 

@@ -85,6 +85,8 @@ class Handler:
             return None
         if order["do"] == "finish":
             return _outcome(order)
+        if order["do"] == "postpone":
+            return agwp.Outcome.postpone(order["delay_seconds"])
         for _ in range(1, os.cpu_count() or 1):
             threading.Thread(target=_spin, args=(order["until"],), daemon=True).start()
         tell("burning", job_id=self.job.id)
@@ -205,10 +207,12 @@ def main() -> None:
             if order["server"] not in clients:
                 clients[order["server"]] = agwp.Client(order["server"])
             workers.append(Driven(order, clients[order["server"]], "--asyncio" in sys.argv[1:]))
-        elif do in ("finish", "burn") and handler is not None:
+        elif do in ("finish", "postpone", "burn") and handler is not None:
             handler.orders.put(order)
         elif do == "progress" and handler is not None:
             handler.job.progress(order["percent"], order.get("message"))
+        elif do == "log" and handler is not None:
+            handler.job.log.write(order["text"])
         elif do == "close":
             # Beside the reading of orders: a handler may be told to finish within the grace.
             threading.Thread(target=close, args=(workers, clients)).start()

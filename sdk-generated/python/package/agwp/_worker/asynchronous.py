@@ -26,7 +26,8 @@ _T = TypeVar("_T")
 class AsyncWorker:
     """As :class:`Worker`, with handlers that are coroutines on the event loop :meth:`run` is awaited on.
 
-    A handler is cancelled (``asyncio.CancelledError`` is raised in it) when its claim is lost and when the grace of :meth:`close` is over.
+    A handler is cancelled (``asyncio.CancelledError`` is raised in it) when its claim is lost, when its job times out and when the grace of
+    :meth:`close` is over.
     When all tasks are cancelled, as at the end of ``asyncio.run``, the worker stops and hands the claims of its handlers back.
     Claims, heartbeats and reports run on threads, so a handler that blocks the loop does not lose its claim. Use it in an ``async with``
     statement, which closes it. The listener is called on the worker's threads, not on the loop. Arguments and errors as for

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import enum
 import logging
+import math
 import re
 import threading
 import time
@@ -15,6 +16,7 @@ from agwp._errors import AgwpError, LostClaim, retry_after
 from agwp._generated.messages import HeartbeatJobRequest, Job
 from agwp._outcome import TEXT_CHARS_MAX, text_chars
 from agwp._worker.heartbeats import Heartbeats
+from agwp._worker.log import LogUploader, LogWriter
 
 _log = logging.getLogger("agwp")
 _AGAIN_SECONDS_MIN = 0.2
@@ -43,13 +45,17 @@ class Claim:
         # The number of this claim: a later claim of the job, though by a worker of the same label, has a larger one.
         self.fencing_token: int = job.attempts
         self.why_lost: str = ""
+        self.was_cancelled = False
         self.stopped: threading.Event = threading.Event()
         # When the next heartbeat is to be sent.
         self.due: float = 0.0
         self._client = client
         self._lease = lease_seconds
         self._lease_ends = time.monotonic() + lease_seconds
+        self._deadline = time.monotonic() + (job.timeout_seconds or math.inf)
+        self.log = LogUploader(client, job, label, self._deadline)
         self._heartbeats = heartbeats
+        self._timeout = Alarm(_nothing)
         self._next = Alarm(_nothing)
         self._watch = Alarm(_nothing)
         self._lock = threading.RLock()
@@ -60,6 +66,8 @@ class Claim:
 
     def start(self, at_once: bool) -> None:
         """``at_once`` when the claim may be older than its answer, because that came late."""
+        if self.job.timeout_seconds:
+            self._timeout = transport_of(self._client).alarms.at(self._deadline, self._time_out)
         self._schedule(0.0 if at_once else self._lease / 3)
 
     def progress(self, percent: int, message: Optional[str]) -> None:
@@ -102,6 +110,8 @@ class Claim:
             self._state = _State.ENDED
             self._next.cancel()
             self._watch.cancel()
+            self._timeout.cancel()
+        self.log.stop()
         self._heartbeats.forget(self)
 
     def begin_beat(self) -> Optional[HeartbeatJobRequest]:
@@ -145,7 +155,7 @@ class Claim:
             self._lease_ends = sent + self._lease
             self._schedule(self._lease / 3 - (time.monotonic() - sent))
         elif isinstance(error, LostClaim):
-            self._lose(str(error))
+            self._lose(str(error), error.reason)
         else:
             _log.warning("job %s: no heartbeat got through, trying again: %s", self.job.job_id, error)
             left = self._lease_ends - time.monotonic()
@@ -168,16 +178,22 @@ class Claim:
     def _run_out(self) -> None:
         self._lose("its lease ran out while the server could not be reached")
 
+    def _time_out(self) -> None:
+        self._lose(f"its timeout of {self.job.timeout_seconds} s expired")
+
     def __reduce__(self) -> NoReturn:
         raise TypeError("a claim cannot be copied or go to another process: pass job.payload or job.job, which can")
 
-    def _lose(self, why: str) -> None:
+    def _lose(self, why: str, reason: Optional[str] = None) -> None:
         with self._lock:
             # A heartbeat that was under way when the claim ended finds it ended: that is no loss.
             if self._state is not _State.HELD:
                 return
             self._state = _State.LOST
             self.why_lost = why
+            self.was_cancelled = reason == "job_cancelled"
+            self._timeout.cancel()
+        self.log.stop()
         self.stop_handler()
 
 
@@ -186,6 +202,7 @@ class ClaimedJob:
 
     def __init__(self, claim: Claim) -> None:
         self._claim = claim
+        self._log = LogWriter(claim.log)
 
     def __repr__(self) -> str:
         return f"ClaimedJob({self.id!r}, fencing_token={self.fencing_token})"
@@ -219,15 +236,20 @@ class ClaimedJob:
         return self._claim.fencing_token
 
     @property
+    def log(self) -> LogWriter:
+        """The log of this attempt, which the worker uploads to the server."""
+        return self._log
+
+    @property
     def is_lost(self) -> bool:
         """True once somebody else may work on the job: stop, and touch nothing outside any more."""
         return self._claim.is_lost
 
     @property
     def stopped(self) -> threading.Event:
-        """Set when the handler is to return at once: the claim is lost, or the worker was closed and its grace is over. Nothing that is
-        returned then is reported. A thread cannot be interrupted from outside, so look here between steps, or wait with
-        ``job.stopped.wait(seconds)`` instead of ``time.sleep``. The handler of an :class:`AsyncWorker` is cancelled besides.
+        """Set when the handler is to return at once: the claim is lost, the job's timeout has expired, or the worker was closed and its
+        grace is over. Nothing that is returned then is reported. A thread cannot be interrupted from outside, so look here between steps,
+        or wait with ``job.stopped.wait(seconds)`` instead of ``time.sleep``. The handler of an :class:`AsyncWorker` is cancelled besides.
         """
         return self._claim.stopped
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import base64
+import contextlib
 import enum
 import hashlib
 import logging
@@ -33,6 +34,7 @@ from agwp._worker.shared import SharedCalls
 _log = logging.getLogger("agwp")
 _TRY_FOR_SECONDS_MIN = 60.0
 _PAUSE_SECONDS_MAX = 2.0
+_FREE_KEY_SECONDS = 5.0
 # A report with more evidence than this makes no others wait for it; 100 with less fit in a call.
 _SHARED_CHARS_MAX = 16 * 1024
 
@@ -106,6 +108,7 @@ class Reports:
     def _send(self, claim: Claim, outcome: Outcome, claim_next: Optional[ClaimNext]) -> Report:
         own = {"worker": claim.label, "fencing_token": claim.fencing_token, "claim_next": claim_next}
         request = request_of(outcome).model_copy(update=own)
+        assert not isinstance(request, ReleaseJobRequest)
         result, answer = self._complete(claim, request) if isinstance(request, CompleteJobRequest) else self._fail(claim, request)
         return Report(result, outcome, answer)
 
@@ -137,8 +140,13 @@ class Reports:
 
         return self._until_known(claim, lambda: self._failures.send(claim.job.job_id, request), taken)
 
-    def release(self, claim: Claim) -> Result:
-        request = ReleaseJobRequest(worker=claim.label, fencing_token=claim.fencing_token)
+    def free_key(self, claim: Claim) -> None:
+        """Reports that the handler of a cancelled job has stopped. The server rejects the call, but frees a key that the queue has kept."""
+        with contextlib.suppress(AgwpError):
+            self._client.release_job(claim.job.job_id, worker=claim.label, fencing_token=claim.fencing_token, timeout=_FREE_KEY_SECONDS, tries_max=1)
+
+    def release(self, claim: Claim, delay_seconds: Optional[int]) -> Result:
+        request = ReleaseJobRequest(worker=claim.label, fencing_token=claim.fencing_token, delay_seconds=delay_seconds)
 
         def taken(now: Job) -> bool:
             return now.state == JobState.QUEUED and now.attempts == claim.job.attempts

@@ -18,8 +18,8 @@ from typing import Any, Callable, Dict, List, NoReturn, Optional, Sequence, Set,
 from agwp._client import BreakableCalls, Client
 from agwp._connection import Breaker
 from agwp._errors import AgwpError, UnfencedServer, is_page_of_proxy, may_pass, retry_after
-from agwp._generated.messages import ClaimJobRequest, ClaimNext, Job
-from agwp._outcome import Outcome, cut
+from agwp._generated.messages import ClaimJobRequest, ClaimNext, Job, ReleaseJobRequest
+from agwp._outcome import Outcome, cut, request_of
 from agwp._worker.claim import Claim, ClaimedJob
 from agwp._worker.heartbeats import Heartbeats
 from agwp._worker.last_words import tell_apart
@@ -58,10 +58,10 @@ class WorkerListener:
         """The server has taken the outcome: the handler's, or ``outcome_refused`` when it did not take that."""
 
     def released(self, job: Job) -> None:
-        """The claim went back unused, since the worker drains."""
+        """The claim went back unused, since the worker drains or the handler postponed the job."""
 
     def lost(self, job: Job, why: str) -> None:
-        """The claim was lost, so the handler was stopped and nothing is reported; ``why`` in words."""
+        """The claim was lost or the job timed out, so the handler was stopped and nothing is reported; ``why`` in words."""
 
     def unknown(self, job: Job, outcome: Outcome) -> None:
         """No answer to the outcome, so whether the server has it is not known; the lease will tell.
@@ -366,19 +366,22 @@ class Worker:
         outcome = None if self._draining else self._outcome(claim)
         if outcome is None or self._draining:
             self._release(claim)
+        elif isinstance(request := request_of(outcome), ReleaseJobRequest):
+            self._release(claim, request.delay_seconds)
         elif not claim.begin_end():
-            self._tell("lost", claim.job, claim.why_lost)
+            self._end_lost(claim)
         else:
             return self._report(claim, outcome)
         return None
 
     def _report(self, claim: Claim, outcome: Outcome) -> Optional[Claim]:
+        with self._changed:
+            self._unanswered[claim] = outcome
+        claim.log.close()
         claim_next = None
         if not self._closing:
             claim_next = ClaimNext(queues=self._queues, lease_seconds=self._lease, request_id=str(uuid.uuid4()))
         sent = time.monotonic()
-        with self._changed:
-            self._unanswered[claim] = outcome
         report = self._reports.report(claim, outcome, claim_next)
         with self._changed:
             was_told = self._unanswered.pop(claim, None) is None
@@ -426,11 +429,17 @@ class Worker:
                 _log.warning("job %s: the handler failed", claim.job.job_id, exc_info=True)
             return Outcome.retry("handler_failed", cut(f"{type(raised).__name__}: {_words_of(raised)}"))
 
-    def _release(self, claim: Claim) -> None:
+    def _end_lost(self, claim: Claim) -> None:
+        self._tell("lost", claim.job, claim.why_lost)
+        if claim.was_cancelled and claim.job.concurrency_key is not None:
+            self._reports.free_key(claim)
+
+    def _release(self, claim: Claim, delay_seconds: Optional[int] = None) -> None:
         if not claim.begin_end():
-            self._tell("lost", claim.job, claim.why_lost)
+            self._end_lost(claim)
             return
-        result = self._reports.release(claim)
+        claim.log.close()
+        result = self._reports.release(claim, delay_seconds)
         if result is Result.TAKEN:
             self._tell("released", claim.job)
         elif result is Result.LOST:
@@ -447,7 +456,8 @@ class Worker:
 
 def _import_what_jobs_need() -> None:
     """Not at its first use: by then a handler may have taken all file descriptors, or a deployment have removed the files."""
-    for module in ("agwp._generated.parameters", "agwp._generated.models.heartbeat_jobs_request", "encodings.utf_16_le"):
+    models = ("agwp._generated.models.heartbeat_jobs_request", "agwp._generated.models.append_job_log_response")
+    for module in ("agwp._generated.parameters", *models, "encodings.utf_16_le"):
         import_module(module)
 
 
