@@ -49,6 +49,9 @@ function burn(job: ClaimedJob, until: string): void {
 }
 
 function outcomeOf(line: Line): Outcome {
+  if (line['do'] === 'postpone') {
+    return Outcome.postpone(line['delay_seconds']);
+  }
   if (line['outcome'] === 'retry') {
     return Outcome.retry('asked_to_retry', line['summary'], line['retry_delay_seconds']);
   }
@@ -162,11 +165,15 @@ lines.on('line', (text) => {
       start(line);
       break;
     case 'finish':
+    case 'postpone':
     case 'burn':
       running.get(line['job_id'])?.obey(line);
       break;
     case 'progress':
       running.get(line['job_id'])?.job.progress(line['percent'], line['message']);
+      break;
+    case 'log':
+      running.get(line['job_id'])?.job.log.write(line['text']);
       break;
     case 'close':
       void close().then(() => tell({ event: 'closed' }));

@@ -9,4 +9,4 @@ export * from './portable.js';
 export { UnfencedServer } from './errors.js';
 export { Outcome } from './worker/outcome.js';
 export { ClaimedJob, Worker } from './worker/worker.js';
-export type { JobHandler, WorkerListener, WorkerOptions } from './worker/worker.js';
+export type { JobHandler, LogWriter, WorkerListener, WorkerOptions } from './worker/worker.js';

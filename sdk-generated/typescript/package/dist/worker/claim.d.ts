@@ -3,6 +3,7 @@
 import type { HeartbeatJobRequest } from '../models/HeartbeatJobRequest.js';
 import type { Job } from '../models/Job.js';
 import type { Heartbeats } from './heartbeats.js';
+import { LogUploader } from './log.js';
 export declare const RAN_OUT = "its lease ran out while the server could not be reached";
 /** When a heartbeat that did not get through is sent again. A server that asks for time gets half of what is left at most. */
 export declare function againInMs(leaseMs: number, leftMs: number, problem: unknown): number;
@@ -24,6 +25,12 @@ export declare class Claim {
     /** For a handler that asks, and may have blocked the event loop with no thread to stand in: then no timer has looked at the lease. */
     checkLease(): void;
     get whyLost(): string;
+    get wasCancelled(): boolean;
+    /** Infinity if the job has no timeout. */
+    untilTimeoutMs(): number;
+    writeLog(data: Uint8Array): void;
+    /** Undefined if the handler wrote nothing. */
+    get log(): LogUploader | undefined;
     progress(percent: number, message: string | undefined): void;
     /** Stops the handler of a claim that is still held. */
     cancel(why: string): void;
@@ -44,5 +51,5 @@ export declare class Claim {
     /** Hears what came of a heartbeat. @param problem undefined when the claim was kept */
     told(sentMs: number, problem: unknown): void;
     renewed(sentMs: number): void;
-    lose(why: string): void;
+    lose(why: string, reason?: string): void;
 }

@@ -8,7 +8,7 @@ export type Completion = Omit<CompleteJobRequest, 'worker' | 'fencingToken'>;
 export type Failure = Omit<FailJobRequest, 'worker' | 'fencingToken'>;
 /**
  * How an attempt ended: with a verdict (`passed`, `failed`), which completes the job, or without one (`retry`, `dead`), which fails the
- * attempt. Two that report the same are deeply equal.
+ * attempt. `postpone` releases the job instead. Two that report the same are deeply equal.
  */
 export declare class Outcome {
     #private;
@@ -29,6 +29,13 @@ export declare class Outcome {
     static retry(reason: string, message?: string, delaySeconds?: number): Outcome;
     /** There is no verdict and there never will be one: the job ends dead. The parameters as for `retry`. */
     static dead(reason: string, message?: string): Outcome;
+    /**
+     * Releases the job without using up an attempt. The listener receives `released`.
+     *
+     * @param delaySeconds until the job can be claimed again, whole seconds 0..2592000 (30 days). A server before 1.9.0 ignores the delay
+     * @throws RangeError when the delay is out of its range
+     */
+    static postpone(delaySeconds: number): Outcome;
     /**
      * The same outcome with the evidence.
      *

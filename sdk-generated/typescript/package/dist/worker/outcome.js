@@ -3,11 +3,13 @@
 var _a;
 import { Buffer } from 'node:buffer';
 import { types } from 'node:util';
+import { integer } from '../check.js';
 /** The longest summary or message the contract takes, in characters. */
 export const TEXT_CHARS_MAX = 4096;
+const POSTPONE_SECONDS_MAX = 2_592_000;
 /**
  * How an attempt ended: with a verdict (`passed`, `failed`), which completes the job, or without one (`retry`, `dead`), which fails the
- * attempt. Two that report the same are deeply equal.
+ * attempt. `postpone` releases the job instead. Two that report the same are deeply equal.
  */
 export class Outcome {
     // Not #private: whatever compares or prints objects would find all outcomes alike.
@@ -38,6 +40,15 @@ export class Outcome {
     /** There is no verdict and there never will be one: the job ends dead. The parameters as for `retry`. */
     static dead(reason, message) {
         return new _a(undefined, { reason, message, terminal: true });
+    }
+    /**
+     * Releases the job without using up an attempt. The listener receives `released`.
+     *
+     * @param delaySeconds until the job can be claimed again, whole seconds 0..2592000 (30 days). A server before 1.9.0 ignores the delay
+     * @throws RangeError when the delay is out of its range
+     */
+    static postpone(delaySeconds) {
+        return Object.assign(new _a(), { postponeSeconds: integer('delaySeconds', delaySeconds, 0, POSTPONE_SECONDS_MAX) });
     }
     /**
      * The same outcome with the evidence.

@@ -28,5 +28,7 @@ export declare class Reports {
     constructor(client: AgwpClient, leaseSeconds: number, signal: AbortSignal);
     /** @param claimNext what the worker is ready to do next; undefined for nothing */
     report(claim: Claim, outcome: Outcome, claimNext: ClaimNext | undefined): Promise<Report>;
-    release(claim: Claim): Promise<Report>;
+    /** Reports that the handler of a cancelled job has stopped. The server rejects the call, but frees a key that the queue has kept. */
+    freeKey(claim: Claim): Promise<void>;
+    release(claim: Claim, delaySeconds: number | undefined): Promise<Report>;
 }

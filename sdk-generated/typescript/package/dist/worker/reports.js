@@ -9,6 +9,7 @@ import { clipped, Outcome } from './outcome.js';
 import { CallsForMany, SharedCalls } from './shared.js';
 const TRY_FOR_MS_MIN = 60_000;
 const PAUSE_MS_MAX = 2_000;
+const FREE_KEY_SECONDS = 5;
 /** A report with more evidence than this, in characters, makes no others wait for it; 100 with less fit in a call. */
 const SHARED_CHARS_MAX = 16 * 1024;
 /**
@@ -51,8 +52,13 @@ export class Reports {
             return { ...(await this.#fail(claim, { ...instead.failure(), claimNext })), instead };
         }
     }
-    async release(claim) {
-        const request = { worker: claim.label, fencingToken: claim.fencingToken };
+    /** Reports that the handler of a cancelled job has stopped. The server rejects the call, but frees a key that the queue has kept. */
+    async freeKey(claim) {
+        const options = { signal: this.signal, triesMax: 1, requestTimeoutSeconds: FREE_KEY_SECONDS };
+        await this.client.releaseJob(claim.job.jobId, { worker: claim.label, fencingToken: claim.fencingToken }, options).catch(() => { });
+    }
+    async release(claim, delaySeconds) {
+        const request = { worker: claim.label, fencingToken: claim.fencingToken, delaySeconds };
         return this.#untilKnown(claim, () => this.client.releaseJob(claim.job.jobId, request, { signal: this.signal }), (now) => now.state === 'queued' && now.attempts === claim.job.attempts).finally(() => claim.end());
     }
     #complete(claim, completion) {

@@ -62,7 +62,8 @@ async function beat(id, claim) {
     catch (problem) {
         const leftMs = claim.leaseEndsMs - nowMs();
         if (problem instanceof LostClaim || leftMs <= 0) {
-            port.postMessage({ id, whyLost: problem instanceof LostClaim ? problem.message : RAN_OUT });
+            const loss = problem instanceof LostClaim ? { whyLost: problem.message, reason: problem.reason } : { whyLost: RAN_OUT };
+            port.postMessage({ id, ...loss });
             return;
         }
         claim.againMs = nowMs() + againInMs(leaseMs, leftMs, problem);

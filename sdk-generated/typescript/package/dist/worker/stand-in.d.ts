@@ -33,6 +33,7 @@ export type Found = {
     readonly sentMs: number;
 } | {
     readonly whyLost: string;
+    readonly reason?: string;
 });
 /**
  * A thread that sends the heartbeats while a handler blocks the event loop, and none otherwise. It begins with the first claim. Both sides

@@ -49,7 +49,7 @@ export class StandIn {
         for (let next; (next = this.#running && receiveMessageOnPort(this.#running.port));) {
             const found = next.message;
             if ('whyLost' in found) {
-                this.#claims.get(found.id)?.lose(found.whyLost);
+                this.#claims.get(found.id)?.lose(found.whyLost, found.reason);
             }
             else {
                 this.#claims.get(found.id)?.renewed(found.sentMs);

@@ -20,9 +20,9 @@ export interface WorkerListener {
     handlerFailed?(job: Job, thrown: unknown): void;
     /** The server has taken the outcome: the handler's, or a failure with the reason `outcome_refused` where it refused that. */
     reported?(job: Job, outcome: Outcome): void;
-    /** The claim went back unused, since the worker drains. */
+    /** The claim went back unused, since the worker drains or the handler postponed the job. */
     released?(job: Job): void;
-    /** The claim was lost, so the handler was stopped and nothing is reported. `why` is in words. */
+    /** The claim was lost or the job timed out, so the handler was stopped and nothing is reported. `why` is in words. */
     lost?(job: Job, why: string): void;
     /** No answer to the outcome, or to the release when there is none, so whether the server has it is not known; the lease will tell. */
     unknown?(job: Job, outcome: Outcome | undefined): void;
@@ -56,6 +56,14 @@ export interface WorkerOptions {
     /** Who hears what the worker does. Defaults to nobody. */
     listener?: WorkerListener;
 }
+/** The log of a job's current attempt. */
+export interface LogWriter {
+    /**
+     * Appends bytes, or a string as UTF-8. It never waits for the network, never throws, and needs no `this`. The worker uploads the output
+     * within a second. Output written after the handler has returned or the claim is lost is discarded.
+     */
+    readonly write: (data: string | Uint8Array) => void;
+}
 /** A job this worker holds. It cannot be copied: give another thread its `payload` or `job`, and make the `Outcome` here, of what comes back. */
 export declare class ClaimedJob {
     #private;
@@ -74,7 +82,9 @@ export declare class ClaimedJob {
      * call; give it to every store you write to for the job, so that a paused worker cannot write over what its successor wrote.
      */
     get fencingToken(): number | bigint;
-    /** Aborted when the handler is to stop, because the claim is lost or the worker closes: pass it to whatever the handler waits for. */
+    /** The log of this attempt, which the worker uploads to the server. */
+    get log(): LogWriter;
+    /** Aborted when the handler must stop because the claim is lost, the job times out or the worker closes: pass it to whatever the handler awaits. */
     get signal(): AbortSignal;
     /** True once somebody else may work on the job: stop, and touch nothing outside any more. */
     get isLost(): boolean;

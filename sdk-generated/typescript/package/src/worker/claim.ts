@@ -2,8 +2,11 @@ import { AgwpError, askedMs, LostClaim } from '../errors.js';
 import type { HeartbeatJobRequest } from '../models/HeartbeatJobRequest.js';
 import type { Job } from '../models/Job.js';
 import type { Heartbeats } from './heartbeats.js';
+import { LogUploader } from './log.js';
 
 const AGAIN_MS_MIN = 200;
+/** A timer with a longer delay fires immediately. */
+const TIMER_MS_MAX = 2 ** 31 - 1;
 export const RAN_OUT = 'its lease ran out while the server could not be reached';
 
 /** When a heartbeat that did not get through is sent again. A server that asks for time gets half of what is left at most. */
@@ -21,6 +24,10 @@ export class Claim {
   readonly #stop = new AbortController();
   #state: 'held' | 'ending' | 'ended' | 'lost' = 'held';
   #whyLost = '';
+  #wasCancelled = false;
+  readonly #deadlineMs: number;
+  #timeout: NodeJS.Timeout | undefined;
+  #log: LogUploader | undefined;
   #leaseEndsMs: number;
   #dueMs = 0;
   #next: NodeJS.Timeout | undefined;
@@ -37,8 +44,12 @@ export class Claim {
     this.#heartbeats = heartbeats;
     this.#leaseMs = heartbeats.leaseSeconds * 1000;
     this.#leaseEndsMs = performance.now() + this.#leaseMs;
+    this.#deadlineMs = performance.now() + (job.timeoutSeconds || Infinity) * 1000;
     this.#schedule(atOnce ? 0 : this.#leaseMs / 3);
     this.#tellStandIn();
+    if (job.timeoutSeconds) {
+      this.#watchTimeout();
+    }
   }
 
   /** The number of this claim: a later claim of the job, though by a worker of the same label, has a larger one. */
@@ -53,6 +64,10 @@ export class Claim {
 
   get isLost(): boolean {
     this.#heartbeats.standIn.hear();
+    // No timer fires while a handler blocks the event loop.
+    if (this.untilTimeoutMs() <= 0) {
+      this.lose(`its timeout of ${this.job.timeoutSeconds} s expired`);
+    }
     return this.#state === 'lost';
   }
 
@@ -65,6 +80,27 @@ export class Claim {
 
   get whyLost(): string {
     return this.#whyLost;
+  }
+
+  get wasCancelled(): boolean {
+    return this.#wasCancelled;
+  }
+
+  /** Infinity if the job has no timeout. */
+  untilTimeoutMs(): number {
+    return this.#deadlineMs - performance.now();
+  }
+
+  writeLog(data: Uint8Array): void {
+    if (this.#state === 'held') {
+      this.#log ??= new LogUploader(this.#heartbeats.client, this);
+      this.#log.write(data);
+    }
+  }
+
+  /** Undefined if the handler wrote nothing. */
+  get log(): LogUploader | undefined {
+    return this.#log;
   }
 
   progress(percent: number, message: string | undefined): void {
@@ -97,6 +133,8 @@ export class Claim {
   end(): void {
     this.#state = this.#state === 'lost' ? 'lost' : 'ended';
     clearTimeout(this.#next);
+    clearTimeout(this.#timeout);
+    this.#log?.stop();
     this.#heartbeats.forget(this);
   }
 
@@ -141,7 +179,7 @@ export class Claim {
     }
     const leftMs = this.#leftMs();
     if (problem instanceof LostClaim) {
-      this.lose(problem.message);
+      this.lose(problem.message, problem.reason);
     } else if (leftMs > 0) {
       this.#schedule(againInMs(this.#leaseMs, leftMs, problem));
       if (this.#isKept && problem instanceof AgwpError) {
@@ -157,16 +195,21 @@ export class Claim {
     this.#leaseEndsMs = Math.max(this.#leaseEndsMs, sentMs + this.#leaseMs);
   }
 
-  lose(why: string): void {
+  lose(why: string, reason?: string): void {
     // A heartbeat that was under way when the claim ended finds it ended: that is no loss.
     if (this.#state !== 'held') {
       return;
     }
     this.#state = 'lost';
     this.#whyLost = why;
-    clearTimeout(this.#next);
-    this.#heartbeats.forget(this);
+    this.#wasCancelled = reason === 'job_cancelled';
+    this.end();
     this.#stop.abort(new Error(`the claim is lost: ${why}`));
+  }
+
+  #watchTimeout(): void {
+    const check = () => !this.isLost && this.#state === 'held' && this.#watchTimeout();
+    this.#timeout = setTimeout(check, Math.max(0, Math.min(this.untilTimeoutMs(), TIMER_MS_MAX)));
   }
 
   #leftMs(): number {

@@ -1,22 +1,27 @@
 import { Buffer } from 'node:buffer';
 import { types } from 'node:util';
+import { integer } from '../check.js';
 import type { CompleteJobRequest } from '../models/CompleteJobRequest.js';
 import type { FailJobRequest } from '../models/FailJobRequest.js';
 
 /** The longest summary or message the contract takes, in characters. */
 export const TEXT_CHARS_MAX = 4096;
 
+const POSTPONE_SECONDS_MAX = 2_592_000;
+
 export type Completion = Omit<CompleteJobRequest, 'worker' | 'fencingToken'>;
 export type Failure = Omit<FailJobRequest, 'worker' | 'fencingToken'>;
 
 /**
  * How an attempt ended: with a verdict (`passed`, `failed`), which completes the job, or without one (`retry`, `dead`), which fails the
- * attempt. Two that report the same are deeply equal.
+ * attempt. `postpone` releases the job instead. Two that report the same are deeply equal.
  */
 export class Outcome {
   // Not #private: whatever compares or prints objects would find all outcomes alike.
   private readonly completes: Completion | undefined;
   private readonly fails: Failure | undefined;
+  /** @internal */
+  declare readonly postponeSeconds?: number;
 
   private constructor(completion?: Completion, failure?: Failure) {
     this.completes = completion;
@@ -47,6 +52,16 @@ export class Outcome {
   /** There is no verdict and there never will be one: the job ends dead. The parameters as for `retry`. */
   static dead(reason: string, message?: string): Outcome {
     return new Outcome(undefined, { reason, message, terminal: true });
+  }
+
+  /**
+   * Releases the job without using up an attempt. The listener receives `released`.
+   *
+   * @param delaySeconds until the job can be claimed again, whole seconds 0..2592000 (30 days). A server before 1.9.0 ignores the delay
+   * @throws RangeError when the delay is out of its range
+   */
+  static postpone(delaySeconds: number): Outcome {
+    return Object.assign(new Outcome(), { postponeSeconds: integer('delaySeconds', delaySeconds, 0, POSTPONE_SECONDS_MAX) });
   }
 
   /**

@@ -75,7 +75,8 @@ async function beat(id: number, claim: Kept): Promise<void> {
   } catch (problem) {
     const leftMs = claim.leaseEndsMs - nowMs();
     if (problem instanceof LostClaim || leftMs <= 0) {
-      port.postMessage({ id, whyLost: problem instanceof LostClaim ? problem.message : RAN_OUT } satisfies Found);
+      const loss = problem instanceof LostClaim ? { whyLost: problem.message, reason: problem.reason } : { whyLost: RAN_OUT };
+      port.postMessage({ id, ...loss } satisfies Found);
       return;
     }
     claim.againMs = nowMs() + againInMs(leaseMs, leftMs, problem);

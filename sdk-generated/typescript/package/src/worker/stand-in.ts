@@ -36,7 +36,7 @@ export interface Told {
 }
 
 /** From the thread: a claim was kept by a heartbeat that was sent at `sentMs`, or is lost. */
-export type Found = { readonly id: number } & ({ readonly sentMs: number } | { readonly whyLost: string });
+export type Found = { readonly id: number } & ({ readonly sentMs: number } | { readonly whyLost: string; readonly reason?: string });
 
 /**
  * A thread that sends the heartbeats while a handler blocks the event loop, and none otherwise. It begins with the first claim. Both sides
@@ -83,7 +83,7 @@ export class StandIn {
     for (let next; (next = this.#running && receiveMessageOnPort(this.#running.port)); ) {
       const found = next.message as Found;
       if ('whyLost' in found) {
-        this.#claims.get(found.id)?.lose(found.whyLost);
+        this.#claims.get(found.id)?.lose(found.whyLost, found.reason);
       } else {
         this.#claims.get(found.id)?.renewed(found.sentMs);
       }

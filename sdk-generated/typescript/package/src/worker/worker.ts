@@ -1,6 +1,8 @@
 import { AsyncResource } from 'node:async_hooks';
+import { Buffer } from 'node:buffer';
 import { randomUUID } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
+import { types } from 'node:util';
 import { checked, integer } from '../check.js';
 import type { Message } from '../check.js';
 import { AgwpClient } from '../client.js';
@@ -51,9 +53,9 @@ export interface WorkerListener {
   handlerFailed?(job: Job, thrown: unknown): void;
   /** The server has taken the outcome: the handler's, or a failure with the reason `outcome_refused` where it refused that. */
   reported?(job: Job, outcome: Outcome): void;
-  /** The claim went back unused, since the worker drains. */
+  /** The claim went back unused, since the worker drains or the handler postponed the job. */
   released?(job: Job): void;
-  /** The claim was lost, so the handler was stopped and nothing is reported. `why` is in words. */
+  /** The claim was lost or the job timed out, so the handler was stopped and nothing is reported. `why` is in words. */
   lost?(job: Job, why: string): void;
   /** No answer to the outcome, or to the release when there is none, so whether the server has it is not known; the lease will tell. */
   unknown?(job: Job, outcome: Outcome | undefined): void;
@@ -104,6 +106,15 @@ const OPTIONS: Message<WorkerOptions> = {
   } satisfies Record<keyof WorkerOptions, true>) as (keyof WorkerOptions)[],
 };
 
+/** The log of a job's current attempt. */
+export interface LogWriter {
+  /**
+   * Appends bytes, or a string as UTF-8. It never waits for the network, never throws, and needs no `this`. The worker uploads the output
+   * within a second. Output written after the handler has returned or the claim is lost is discarded.
+   */
+  readonly write: (data: string | Uint8Array) => void;
+}
+
 /** A job this worker holds. It cannot be copied: give another thread its `payload` or `job`, and make the `Outcome` here, of what comes back. */
 export class ClaimedJob {
   readonly #claim: Claim;
@@ -141,7 +152,12 @@ export class ClaimedJob {
     return this.#claim.fencingToken;
   }
 
-  /** Aborted when the handler is to stop, because the claim is lost or the worker closes: pass it to whatever the handler waits for. */
+  /** The log of this attempt, which the worker uploads to the server. */
+  get log(): LogWriter {
+    return { write: (data) => this.#claim.writeLog(types.isUint8Array(data) ? data : Buffer.from(String(data))) };
+  }
+
+  /** Aborted when the handler must stop because the claim is lost, the job times out or the worker closes: pass it to whatever the handler awaits. */
   get signal(): AbortSignal {
     return this.#claim.signal;
   }
@@ -402,13 +418,14 @@ export class Worker {
     this.#hear(() => this.#listener.claimed?.(claim.job));
     const outcome = await this.#outcome(claim);
     if (!claim.beginEnd()) {
-      this.#hear(() => this.#listener.lost?.(claim.job, claim.whyLost));
+      await this.#endLost(claim);
       return undefined;
     }
-    if (this.#draining) {
-      await this.#release(claim);
+    if (this.#draining || outcome.postponeSeconds !== undefined) {
+      await this.#release(claim, this.#draining ? undefined : outcome.postponeSeconds);
       return undefined;
     }
+    await claim.log?.close();
     return this.#report(claim, outcome);
   }
 
@@ -452,12 +469,20 @@ export class Worker {
     }
   }
 
-  async #release(claim: Claim): Promise<void> {
+  async #endLost(claim: Claim): Promise<void> {
+    this.#hear(() => this.#listener.lost?.(claim.job, claim.whyLost));
+    if (claim.wasCancelled && claim.job.concurrencyKey !== undefined) {
+      await this.#reports.freeKey(claim);
+    }
+  }
+
+  async #release(claim: Claim, delaySeconds?: number): Promise<void> {
     if (!claim.beginEnd()) {
-      this.#hear(() => this.#listener.lost?.(claim.job, claim.whyLost));
+      await this.#endLost(claim);
       return;
     }
-    const { result }: Report = await this.#reports.release(claim).catch(() => ({ result: 'unknown' }));
+    await claim.log?.close();
+    const { result }: Report = await this.#reports.release(claim, delaySeconds).catch(() => ({ result: 'unknown' }));
     if (result === 'taken') {
       this.#hear(() => this.#listener.released?.(claim.job));
     } else if (result === 'lost') {

@@ -1,0 +1,139 @@
+import { Buffer } from 'node:buffer';
+import type { AgwpClient } from '../client.js';
+import { askedMs, isOfNoOperation, LostClaim, mayPass } from '../errors.js';
+import { pause, settlesWithin } from '../pause.js';
+import type { Claim } from './claim.js';
+
+const HEAD_BYTES = 5 << 20;
+const TAIL_BYTES = 5 << 20;
+/** Encoded as Base64, a piece still fits the 1 MiB body limit that proxies commonly have. */
+const PIECE_BYTES = 512 << 10;
+const DELAY_MS = 500;
+const FINAL_DELAY_MS = 50;
+const FINAL_MS = 1_000;
+const RETRY_MS = 1_000;
+const FLUSH_MS = 5_000;
+
+/** A first-in, first-out queue of bytes in one buffer, so that many small writes cost no object each. */
+class ByteQueue {
+  #bytes = Buffer.alloc(0);
+  #start = 0;
+  #end = 0;
+
+  get length(): number {
+    return this.#end - this.#start;
+  }
+
+  push(data: Uint8Array): void {
+    if (this.#end + data.length > this.#bytes.length) {
+      const length = this.length;
+      this.#bytes = Buffer.concat([this.#bytes.subarray(this.#start, this.#end)], 2 * (length + data.length));
+      this.#start = 0;
+      this.#end = length;
+    }
+    this.#bytes.set(data, this.#end);
+    this.#end += data.length;
+  }
+
+  /** Removes and returns up to `count` bytes. */
+  shift(count: number): Buffer {
+    const start = this.#start;
+    this.#start = Math.min(this.#end, start + count);
+    return this.#bytes.subarray(start, this.#start);
+  }
+}
+
+/** The output that awaits upload: the start of the log and the newest bytes. */
+class LogBuffer {
+  readonly #head = new ByteQueue();
+  readonly #tail = new ByteQueue();
+  #written = 0;
+
+  get length(): number {
+    return this.#head.length + this.#tail.length;
+  }
+
+  add(data: Uint8Array): void {
+    const room = Math.max(0, HEAD_BYTES - this.#written);
+    this.#head.push(data.subarray(0, room));
+    this.#tail.push(data.subarray(Math.max(room, data.length - TAIL_BYTES)));
+    this.#tail.shift(Math.max(0, this.#tail.length - TAIL_BYTES));
+    this.#written += data.length;
+  }
+
+  /** Removes the next piece and returns it in Base64, with its offset. */
+  take(): { offset: number; data: string } {
+    const [part, end] = this.#head.length > 0 ? [this.#head, Math.min(this.#written, HEAD_BYTES)] : [this.#tail, this.#written];
+    return { offset: end - part.length, data: part.shift(PIECE_BYTES).toString('base64') };
+  }
+}
+
+/** Buffers the output of one attempt and uploads it in the background. */
+export class LogUploader {
+  readonly #client: AgwpClient;
+  readonly #claim: Claim;
+  readonly #closed = new AbortController();
+  readonly #stopped = new AbortController();
+  #buffer = new LogBuffer();
+  #uploading: Promise<void> | undefined;
+
+  constructor(client: AgwpClient, claim: Claim) {
+    this.#client = client;
+    this.#claim = claim;
+  }
+
+  write(data: Uint8Array): void {
+    if (!this.#closed.signal.aborted && data.length > 0) {
+      this.#buffer.add(data);
+      this.#uploading ??= this.#upload();
+    }
+  }
+
+  /** Waits a bounded time for the remaining output to be uploaded. */
+  async close(): Promise<void> {
+    this.#closed.abort();
+    if (this.#uploading !== undefined) {
+      // A stalled upload must leave time to report the outcome before the timeout.
+      await settlesWithin(Math.max(0, Math.min(FLUSH_MS, this.#claim.untilTimeoutMs() / 2)), this.#uploading);
+    }
+    this.stop();
+  }
+
+  /** Discards the remaining output and all later output. */
+  stop(): void {
+    this.#closed.abort();
+    this.#stopped.abort();
+    this.#buffer = new LogBuffer();
+  }
+
+  async #upload(): Promise<void> {
+    while (this.#buffer.length > 0) {
+      if (this.#buffer.length < PIECE_BYTES) {
+        // The server rejects output after the timeout, so the last output is sent almost immediately.
+        await pause(Math.min(DELAY_MS, Math.max(FINAL_DELAY_MS, this.#claim.untilTimeoutMs() - FINAL_MS)), this.#closed.signal);
+      }
+      await this.#send(this.#buffer.take());
+    }
+    this.#uploading = undefined;
+  }
+
+  async #send(piece: { offset: number; data: string }): Promise<void> {
+    const { job, label, fencingToken } = this.#claim;
+    const signal = this.#stopped.signal;
+    while (!signal.aborted) {
+      try {
+        await this.#client.appendJobLog(job.jobId, { worker: label, fencingToken, ...piece }, { signal });
+        return;
+      } catch (problem) {
+        if (mayPass(problem)) {
+          await pause(Math.max(RETRY_MS, askedMs(problem)), signal);
+          continue;
+        }
+        this.stop();
+        if (!(problem instanceof LostClaim || isOfNoOperation(problem))) {
+          process.emitWarning(`the server rejected the log of job ${job.jobId}, so further output is discarded: ${problem}`, 'AgwpWarning');
+        }
+      }
+    }
+  }
+}
