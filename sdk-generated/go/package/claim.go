@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"log/slog"
+	"math"
 	"strings"
 	"sync"
 	"time"
@@ -61,6 +63,13 @@ func (j *ClaimedJob) Progress(percent int, message string) error {
 	return nil
 }
 
+// Log returns the log of this attempt, for example for the Stdout and Stderr of an exec.Cmd. Writes never wait for the network and never
+// fail, and goroutines may share the writer. The worker uploads the output within a second. Output written after the handler has returned
+// or the claim is lost is discarded.
+func (j *ClaimedJob) Log() io.Writer {
+	return j.claim.log
+}
+
 // IsLost is true once somebody else may work on the job: stop, and touch nothing outside any more. The context of the handler is
 // cancelled then, with the cause [ErrClaimLost].
 func (j *ClaimedJob) IsLost() bool {
@@ -88,10 +97,15 @@ type claim struct {
 	heartbeats   *heartbeats
 	// stopHandler cancels the context that the handler runs in.
 	stopHandler context.CancelCauseFunc
+	log         *logUploader
+	// deadline is zero and timeout is nil if the job has no timeout.
+	deadline time.Time
+	timeout  *time.Timer
 
 	mutex     sync.Mutex
 	state     claimState
 	whyLost   string
+	cancelled bool
 	leaseEnds time.Time
 	next      *time.Timer
 	watch     *time.Timer
@@ -101,6 +115,27 @@ type claim struct {
 
 func (c *claim) fencingToken() uint64 {
 	return c.job.Attempts
+}
+
+// startTimeout treats the claim as lost when the job's timeout expires. The server ends the attempt by itself.
+func (c *claim) startTimeout() {
+	if seconds := c.job.TimeoutSeconds; seconds != nil && *seconds > 0 {
+		c.deadline = time.Now().Add(time.Duration(*seconds) * time.Second)
+		c.timeout = time.AfterFunc(c.untilTimeout(), func() { c.lose(fmt.Sprintf("its timeout of %d s expired", *seconds)) })
+	}
+}
+
+func (c *claim) untilTimeout() time.Duration {
+	if c.deadline.IsZero() {
+		return math.MaxInt64
+	}
+	return time.Until(c.deadline)
+}
+
+func (c *claim) wasCancelled() bool {
+	c.mutex.Lock()
+	defer c.mutex.Unlock()
+	return c.cancelled
 }
 
 func (c *claim) progress(percent int32, message string) {
@@ -133,6 +168,10 @@ func (c *claim) end() {
 	}
 	c.next.Stop()
 	c.endWatch()
+	if c.timeout != nil {
+		c.timeout.Stop()
+	}
+	c.log.abort()
 	c.heartbeats.forget(c)
 }
 
@@ -196,6 +235,9 @@ func (c *claim) told(ctx context.Context, sent time.Time, err error) {
 	var lost *LostClaimError
 	switch {
 	case errors.As(err, &lost):
+		c.mutex.Lock()
+		c.cancelled = c.cancelled || lost.refusal.Reason == ReasonJobCancelled
+		c.mutex.Unlock()
 		c.lose(lost.Error())
 	case err == nil:
 		c.mutex.Lock()
@@ -228,6 +270,7 @@ func (c *claim) lose(why string) {
 	if c.state == claimHeld {
 		c.state = claimLost
 		c.whyLost = why
+		c.log.abort()
 		c.stopHandler(ErrClaimLost)
 	}
 }

@@ -99,7 +99,8 @@ func (e *UnfencedServerError) Error() string {
 		"what it gave was handed back. Upgrade the server, or work without WithRequireFencing"
 }
 
-// ErrClaimLost is the cause ([context.Cause]) of a handler's cancelled context when somebody else may work on the job.
+// ErrClaimLost is the cause ([context.Cause]) of a handler's cancelled context when somebody else may work on the job, which
+// includes an expired timeout.
 var ErrClaimLost = errors.New("agwp: the claim was lost")
 
 // ErrWorkerClosed is the cause ([context.Cause]) of a handler's cancelled context when its worker closes.

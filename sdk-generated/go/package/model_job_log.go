@@ -11,7 +11,7 @@ type JobLog struct {
 	// How many bytes of output precede `data`. If this exceeds the requested offset, the bytes in between were not kept.
 	Offset uint64 `json:"offset"`
 	// The output, which need not be valid UTF-8. Base64-encoded in JSON. Absent if there is none at this offset.
-	Data *[]byte `json:"data,omitempty"`
+	Data []byte `json:"data,omitempty"`
 	// How many bytes of output end with `data`. Pass this value as `offset` to read on.
 	NextOffset uint64 `json:"next_offset"`
 	// How many bytes the log has so far, including gaps.
@@ -32,7 +32,7 @@ func (m JobLog) plain() any {
 		JobId      string    `json:"job_id"`
 		Attempt    uint64    `json:"attempt"`
 		Offset     uint64    `json:"offset"`
-		Data       *[]byte   `json:"data,omitempty"`
+		Data       []byte    `json:"data,omitempty"`
 		NextOffset uint64    `json:"next_offset"`
 		Size       uint64    `json:"size"`
 		Complete   bool      `json:"complete"`
@@ -50,7 +50,7 @@ func (m JobLog) plain() any {
 }
 
 func (m JobLog) toSend() JobLog {
-	m.Data = optionalToSend(m.Data)
+	m.Data = toSend(m.Data)
 	m.Error = optionalToSend(m.Error)
 	return m
 }

@@ -10,19 +10,21 @@ import (
 	"unicode/utf16"
 )
 
+const postponeMax = 30 * 24 * time.Hour
+
 // textCharsMax is the longest summary or message that the contract takes, in characters.
 const textCharsMax = 4096
 
 // Outcome is how an attempt ended: with a [Verdict] ([Passed], [Failed]), which completes the job, or without one ([Retry], [RetryAfter],
-// [Dead]), which fails the attempt. Compare two with go-cmp or [reflect.DeepEqual], not with ==. One is printed as it was made:
-// Dead("bad_payload", "no path").
+// [Dead]), which fails the attempt. [Postpone] releases the job instead. Compare two with go-cmp or [reflect.DeepEqual], not with ==.
+// One is printed as it was made: Dead("bad_payload", "no path").
 type Outcome interface {
 	// Word is passed, failed, or none without a verdict.
 	Word() string
 	// Text is what is said of it, for people; empty when nothing is.
 	Text() string
 
-	report() (completion *CompleteJobRequest, failure *FailJobRequest)
+	report() (completion *CompleteJobRequest, failure *FailJobRequest, release *ReleaseJobRequest)
 }
 
 // Verdict is the outcome of a validation that ran to its end.
@@ -88,8 +90,8 @@ func (v Verdict) LogValue() slog.Value {
 	return slog.StringValue(v.String())
 }
 
-func (v Verdict) report() (*CompleteJobRequest, *FailJobRequest) {
-	return &v.request, nil
+func (v Verdict) report() (*CompleteJobRequest, *FailJobRequest, *ReleaseJobRequest) {
+	return &v.request, nil, nil
 }
 
 type noVerdict struct {
@@ -115,7 +117,7 @@ func Dead(reason, message string) Outcome {
 
 // ReasonOf is the word for programs of [Retry], [RetryAfter] and [Dead]; empty for a verdict.
 func ReasonOf(outcome Outcome) string {
-	if _, failure := outcome.report(); failure != nil {
+	if _, failure, _ := outcome.report(); failure != nil {
 		return orEmpty(failure.Reason)
 	}
 	return ""
@@ -147,14 +149,48 @@ func (n noVerdict) LogValue() slog.Value {
 	return slog.StringValue(n.String())
 }
 
-func (n noVerdict) report() (*CompleteJobRequest, *FailJobRequest) {
-	return nil, &n.request
+func (n noVerdict) report() (*CompleteJobRequest, *FailJobRequest, *ReleaseJobRequest) {
+	return nil, &n.request, nil
+}
+
+type postponement struct {
+	delaySeconds int32
+}
+
+// Postpone releases the job without using up an attempt, and the listener receives Released. The job can be claimed again after the delay,
+// which is rounded up to whole seconds and limited to between 0 and 30 days. A server before 1.9.0 ignores the delay.
+func Postpone(delay time.Duration) Outcome {
+	return postponement{int32((min(max(delay, 0), postponeMax) + time.Second - 1) / time.Second)}
+}
+
+func (p postponement) Word() string {
+	return "none"
+}
+
+func (p postponement) Text() string {
+	return ""
+}
+
+func (p postponement) Equal(other Outcome) bool {
+	return reflect.DeepEqual(p, other)
+}
+
+func (p postponement) String() string {
+	return fmt.Sprintf("Postpone(%ds)", p.delaySeconds)
+}
+
+func (p postponement) LogValue() slog.Value {
+	return slog.StringValue(p.String())
+}
+
+func (p postponement) report() (*CompleteJobRequest, *FailJobRequest, *ReleaseJobRequest) {
+	return nil, nil, &ReleaseJobRequest{DelaySeconds: &p.delaySeconds}
 }
 
 // inPlaceOf is what is reported when the server has refused an outcome. A job that was to end dead is not tried again for that.
 func inPlaceOf(outcome Outcome, refusal error) Outcome {
 	why := cut("the outcome was refused: " + refusal.Error())
-	if _, failure := outcome.report(); failure != nil && failure.Terminal != nil {
+	if _, failure, _ := outcome.report(); failure != nil && failure.Terminal != nil {
 		return Dead("outcome_refused", why)
 	}
 	return Retry("outcome_refused", why)

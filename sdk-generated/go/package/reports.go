@@ -17,6 +17,7 @@ const (
 	sharedBytesMax = 16 << 10
 	reportForMin   = 60 * time.Second
 	reportPauseMax = 2 * time.Second
+	freeKeyWithin  = 5 * time.Second
 )
 
 type reportResult int
@@ -82,7 +83,7 @@ func (r *reports) report(ctx context.Context, c *claim, outcome *Outcome, next *
 }
 
 func (r *reports) send(ctx context.Context, c *claim, outcome Outcome, next *ClaimNext) (reportResult, *Job, error) {
-	completion, failure := outcome.report()
+	completion, failure, _ := outcome.report()
 	if completion != nil {
 		return r.complete(ctx, c, *completion, next)
 	}
@@ -120,8 +121,13 @@ func (r *reports) fail(ctx context.Context, c *claim, request FailJobRequest, ne
 	})
 }
 
-func (r *reports) release(ctx context.Context, c *claim) reportResult {
-	request := ReleaseJobRequest{Worker: c.label, FencingToken: Ptr(c.fencingToken())}
+// freeKey reports that the handler of a cancelled job has stopped. The server rejects the call, but frees a key that the queue has kept.
+func (r *reports) freeKey(ctx context.Context, c *claim) {
+	_, _ = r.client.once(freeKeyWithin).ReleaseJob(ctx, c.job.JobId, ReleaseJobRequest{Worker: c.label, FencingToken: Ptr(c.fencingToken())})
+}
+
+func (r *reports) release(ctx context.Context, c *claim, delaySeconds *int32) reportResult {
+	request := ReleaseJobRequest{Worker: c.label, FencingToken: Ptr(c.fencingToken()), DelaySeconds: delaySeconds}
 	result, _, refused := r.untilKnown(ctx, c, func() (*Job, error) {
 		return r.client.ReleaseJob(ctx, c.job.JobId, request)
 	}, func(now *Job) bool {

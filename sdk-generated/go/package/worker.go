@@ -35,9 +35,9 @@ var (
 	queuePattern = regexp.MustCompile(`^[A-Za-z0-9._:-]{1,128}$`)
 )
 
-// Handler does the job and says how that ended. Its context is cancelled when the claim is lost ([ErrClaimLost]) or the worker closes and
-// its grace is over ([ErrWorkerClosed]); what it returns after that is not reported. An error, a panic and a nil outcome each fail the
-// attempt, to be tried again after the server's backoff.
+// Handler does the job and says how that ended. Its context is cancelled when the claim is lost or the job times out ([ErrClaimLost]), or
+// the worker closes and its grace is over ([ErrWorkerClosed]); what it returns after that is not reported. An error, a panic and a nil
+// outcome each fail the attempt, to be tried again after the server's backoff.
 type Handler func(ctx context.Context, job *ClaimedJob) (Outcome, error)
 
 // Listener hears what a worker does, for logs and progress lines. Each function may be nil; they are called on the worker's goroutines: be
@@ -47,9 +47,9 @@ type Listener struct {
 	Claimed func(job Job)
 	// Reported hears that the server has taken the outcome.
 	Reported func(job Job, outcome Outcome)
-	// Released hears that the claim went back unused, since the worker closes.
+	// Released hears that the claim went back unused, since the worker closes or the handler postponed the job.
 	Released func(job Job)
-	// Lost hears that the claim was lost, so the handler was stopped and nothing is reported; why is in words.
+	// Lost hears that the claim was lost or the job timed out, so the handler was stopped and nothing is reported; why is in words.
 	Lost func(job Job, why string)
 	// Unknown hears that no answer came to the outcome, so whether the server has it is not known; the lease will tell.
 	Unknown func(job Job, outcome Outcome)
@@ -351,7 +351,7 @@ func (w *Worker) handBack(run *session, jobs []Job) {
 			defer w.running.Done()
 			c := w.hold(run, received{job: job}, func(error) {})
 			defer c.end()
-			w.release(run, c)
+			w.release(run, c, nil)
 		}()
 	}
 }
@@ -366,6 +366,8 @@ func (w *Worker) hold(run *session, got received, stopHandler context.CancelCaus
 		stopHandler:  stopHandler,
 		leaseEnds:    time.Now().Add(w.reports.lease),
 	}
+	c.log = newLogUploader(run.reporting, w.client, c)
+	c.startTimeout()
 	wait := c.lease / 3
 	if got.late {
 		wait = 0
@@ -396,7 +398,7 @@ func (w *Worker) work(run *session, got received) *received {
 	defer context.AfterFunc(run.reporting, func() { c.lose("its handler did not stop when the worker closed") })()
 	if w.isClosing(run) {
 		// The answer and the closing crossed.
-		w.release(run, c)
+		w.release(run, c, nil)
 		return nil
 	}
 	if w.options.listener.Claimed != nil {
@@ -404,13 +406,18 @@ func (w *Worker) work(run *session, got received) *received {
 	}
 	outcome := w.outcome(handling, c)
 	if w.draining.Load() {
-		w.release(run, c)
+		w.release(run, c, nil)
+		return nil
+	}
+	if _, _, release := outcome.report(); release != nil {
+		w.release(run, c, release.DelaySeconds)
 		return nil
 	}
 	if held, why := c.beginEnd(); !held {
-		w.tellLost(c, why)
+		w.endLost(run, c, why)
 		return nil
 	}
+	c.log.close()
 	return w.report(run, c, outcome)
 }
 
@@ -486,18 +493,26 @@ func (w *Worker) handle(handling context.Context, c *claim) (outcome Outcome) {
 		return Retry("no_outcome", "the handler returned no outcome")
 	}
 	// A result is written by the handler's code too, and may panic: here, and not in a call that it shares. An error is told when it is sent.
-	if completion, _ := outcome.report(); completion != nil && completion.Result != nil {
+	if completion, _, _ := outcome.report(); completion != nil && completion.Result != nil {
 		_, _ = json.Marshal(completion.Result)
 	}
 	return outcome
 }
 
-func (w *Worker) release(run *session, c *claim) {
+func (w *Worker) endLost(run *session, c *claim, why string) {
+	w.tellLost(c, why)
+	if c.wasCancelled() && c.job.ConcurrencyKey != nil {
+		w.reports.freeKey(run.reporting, c)
+	}
+}
+
+func (w *Worker) release(run *session, c *claim, delaySeconds *int32) {
 	if held, why := c.beginEnd(); !held {
-		w.tellLost(c, why)
+		w.endLost(run, c, why)
 		return
 	}
-	switch w.reports.release(run.reporting, c) {
+	c.log.close()
+	switch w.reports.release(run.reporting, c, delaySeconds) {
 	case reportTaken:
 		if w.options.listener.Released != nil {
 			w.options.listener.Released(c.job)

@@ -46,6 +46,8 @@ type command struct {
 	Percent           int      `json:"percent"`
 	Message           string   `json:"message"`
 	Until             string   `json:"until"`
+	Text              string   `json:"text"`
+	DelaySeconds      float64  `json:"delay_seconds"`
 
 	Operation string          `json:"operation"`
 	Token     string          `json:"token"`
@@ -109,7 +111,7 @@ func (d *driver) do(c command) {
 		if err := d.start(c); err != nil {
 			d.tell(event{"event": "invalid", "message": err.Error()})
 		}
-	case "finish", "burn", "progress":
+	case "finish", "postpone", "burn", "progress", "log":
 		if latest, runs := d.handlers.Load(c.JobID); runs {
 			d.pass(c, latest.(*handler))
 		}
@@ -135,7 +137,9 @@ func (d *driver) do(c command) {
 }
 
 func (d *driver) pass(c command, to *handler) {
-	if c.Do != "progress" {
+	if c.Do == "log" {
+		fmt.Fprint(to.job.Log(), c.Text)
+	} else if c.Do != "progress" {
 		to.orders <- c
 	} else if err := to.job.Progress(c.Percent, c.Message); err != nil {
 		d.tell(event{"event": "invalid", "message": err.Error()})
@@ -210,6 +214,9 @@ func (d *driver) handle(ctx context.Context, job *agwp.ClaimedJob, start command
 		case c := <-mine.orders:
 			if c.Do == "finish" {
 				return outcome(c)
+			}
+			if c.Do == "postpone" {
+				return agwp.Postpone(seconds(c.DelaySeconds)), nil
 			}
 			d.burn(c)
 		case <-stop:
