@@ -3,6 +3,7 @@
 mod by_name;
 
 use std::collections::HashMap;
+use std::io::Write;
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
@@ -44,6 +45,8 @@ struct Order {
     percent: u8,
     message: String,
     until: PathBuf,
+    text: String,
+    delay_seconds: u64,
 
     operation: String,
     path: Vec<String>,
@@ -88,7 +91,7 @@ impl Driver {
     fn obey(&mut self, order: Order) -> Result<(), BoxError> {
         match order.what.as_str() {
             "start" => self.start(&order)?,
-            "finish" | "progress" | "burn" => {
+            "finish" | "postpone" | "progress" | "log" | "burn" => {
                 // The handler may have been stopped since the order was given.
                 if let Some(handler) = self.handlers.lock().unwrap().get(&order.job_id) {
                     handler.send(order).ok();
@@ -178,6 +181,8 @@ async fn until_finished(job: ClaimedJob, mut orders: mpsc::UnboundedReceiver<Ord
     while let Some(order) = orders.recv().await {
         match order.what.as_str() {
             "progress" => job.progress(order.percent, order.message)?,
+            "log" => job.log().write_all(order.text.as_bytes())?,
+            "postpone" => return Ok(Outcome::postpone(Duration::from_secs(order.delay_seconds))),
             "burn" => burn(&job, order.until),
             _ => return outcome(order),
         }

@@ -24,7 +24,7 @@ pub use jiff::Timestamp;
 pub use models::{Code, Reason};
 pub use object::Object;
 pub use paged::Paged;
-pub use worker::{Cancellation, ClaimedJob, Event, Outcome, Verdict, Worker, WorkerBuilder};
+pub use worker::{Cancellation, ClaimedJob, Event, LogWriter, Outcome, Verdict, Worker, WorkerBuilder};
 
 /// The release of this crate, which is that of the contract it was made of.
 pub const VERSION: &str = env!("CARGO_PKG_VERSION");

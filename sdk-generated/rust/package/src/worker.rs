@@ -2,6 +2,7 @@
 
 mod claim;
 mod heartbeats;
+mod log;
 mod outcome;
 mod reports;
 mod session;
@@ -18,6 +19,7 @@ use tokio::sync::{mpsc, oneshot, watch};
 use tracing::Instrument;
 
 pub use self::claim::{Cancellation, ClaimedJob};
+pub use self::log::LogWriter;
 pub use self::outcome::{Outcome, Verdict};
 use self::session::{Handler, Phase, Session};
 use crate::error::{causes, in_range};
@@ -29,8 +31,8 @@ use crate::{BoxError, Client, Error};
 /// Each job is a task on the runtime that [`run`](Self::run) is awaited on. Claims, heartbeats and reports have a thread and connections of their
 /// own, so they go on while handlers block or keep every core busy.
 ///
-/// A handler is *cancelled* as futures are: it is dropped where it awaits. That happens when its claim is lost, or when the worker closes and its
-/// grace is over; nothing is reported of it then. Work that does not await asks [`ClaimedJob::is_cancelled`].
+/// A handler is *cancelled* as futures are: it is dropped where it awaits. That happens when its claim is lost or its job times out, or when the
+/// worker closes and its grace is over; nothing is reported of it then. Work that does not await asks [`ClaimedJob::is_cancelled`].
 pub struct Worker(WorkerBuilder);
 
 /// Says how a [`Worker`] works.
@@ -61,9 +63,9 @@ pub enum Event {
     Claimed(Arc<Job>),
     /// The server has taken the outcome: the handler's, or the failure that says why it refused that.
     Reported(Arc<Job>, Outcome),
-    /// The claim went back unused, since the worker closes.
+    /// The claim went back unused, since the worker closes or the handler postponed the job.
     Released(Arc<Job>),
-    /// The claim was lost, so the handler was stopped and nothing is reported; the text says why.
+    /// The claim was lost or the job timed out, so the handler was stopped and nothing is reported; the text says why.
     Lost(Arc<Job>, String),
     /// No answer came to the outcome, so whether the server has it is not known; the lease will tell.
     Unknown(Arc<Job>, Outcome),

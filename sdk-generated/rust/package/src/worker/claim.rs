@@ -3,13 +3,14 @@ use std::time::Duration;
 
 use serde::Deserialize;
 use tokio::sync::watch;
-use tokio::time::Instant;
+use tokio::time::{Instant, sleep_until};
 
 use super::lock;
+use super::log::{Log, LogWriter};
 use super::outcome::{TEXT_CHARS_MAX, cut, unless_empty};
-use crate::Error;
 use crate::error::in_range;
 use crate::models::{HeartbeatJobRequest, Job};
+use crate::{Error, Reason, Refusal};
 
 /// A job that this worker holds. A clone is cheap.
 ///
@@ -26,7 +27,7 @@ pub struct ClaimedJob {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Cancellation {
-    /// Somebody else may work on the job: touch nothing outside any more.
+    /// The claim is lost or the job has timed out. Somebody else may work on the job: touch nothing outside any more.
     ClaimLost,
     /// The worker closes and its grace is over. The claim is handed back once the work has stopped.
     WorkerClosed,
@@ -86,6 +87,12 @@ impl ClaimedJob {
         Ok(())
     }
 
+    /// The log of this attempt, which the worker uploads to the server: `writeln!(job.log(), "building")?`.
+    #[must_use]
+    pub fn log(&self) -> LogWriter {
+        LogWriter(Arc::clone(&self.claim))
+    }
+
     /// Whether the work is to stop. What the handler returns after that is not reported.
     #[must_use]
     pub fn is_cancelled(&self) -> bool {
@@ -112,6 +119,8 @@ impl ClaimedJob {
 #[derive(Debug)]
 pub(super) struct Claim {
     pub(super) job: Arc<Job>,
+    pub(super) log: Log,
+    deadline: Option<Instant>,
     cancellation: watch::Sender<Option<Cancellation>>,
     now: Mutex<Now>,
 }
@@ -119,6 +128,7 @@ pub(super) struct Claim {
 #[derive(Debug)]
 struct Now {
     state: State,
+    was_cancelled: bool,
     lease_ends: Instant,
     heartbeat: HeartbeatJobRequest,
 }
@@ -134,8 +144,9 @@ enum State {
 impl Claim {
     pub(super) fn new(job: Job, label: &str, lease: Duration) -> Self {
         let heartbeat = HeartbeatJobRequest::new(label).fencing_token(job.attempts).lease_seconds(lease.as_secs() as i32).omit_payload(true);
-        let now = Now { state: State::Held, lease_ends: Instant::now() + lease, heartbeat };
-        Self { job: Arc::new(job), cancellation: watch::Sender::new(None), now: Mutex::new(now) }
+        let now = Now { state: State::Held, was_cancelled: false, lease_ends: Instant::now() + lease, heartbeat };
+        let deadline = job.timeout_seconds.filter(|seconds| *seconds > 0).map(|seconds| Instant::now() + Duration::from_secs(seconds as u64));
+        Self { job: Arc::new(job), log: Log::default(), deadline, cancellation: watch::Sender::new(None), now: Mutex::new(now) }
     }
 
     pub(super) fn fencing_token(&self) -> u64 {
@@ -159,6 +170,26 @@ impl Claim {
         lock(&self.now).lease_ends.saturating_duration_since(Instant::now())
     }
 
+    pub(super) fn until_timeout(&self) -> Duration {
+        self.deadline.map_or(Duration::MAX, |deadline| deadline.saturating_duration_since(Instant::now()))
+    }
+
+    /// Treats the claim as lost when the job's timeout expires; the server ends the attempt by itself. Never ends for a job without a timeout.
+    pub(super) async fn time_out(&self) -> Cancellation {
+        let Some((deadline, seconds)) = self.deadline.zip(self.job.timeout_seconds) else { return std::future::pending().await };
+        sleep_until(deadline).await;
+        self.lose(format!("its timeout of {seconds} s expired"));
+        Cancellation::ClaimLost
+    }
+
+    pub(super) fn is_lost(&self) -> bool {
+        matches!(lock(&self.now).state, State::Lost(_))
+    }
+
+    pub(super) fn was_cancelled(&self) -> bool {
+        lock(&self.now).was_cancelled
+    }
+
     pub(super) fn keep_until(&self, lease_ends: Instant) {
         lock(&self.now).lease_ends = lease_ends;
     }
@@ -167,11 +198,17 @@ impl Claim {
         self.cancellation.send_modify(|now| *now = now.filter(|before| *before == Cancellation::ClaimLost).or(Some(why)));
     }
 
+    pub(super) fn rejected(&self, refusal: &Refusal) {
+        lock(&self.now).was_cancelled |= refusal.reason == Some(Reason::JobCancelled);
+        self.lose(refusal.detail.clone());
+    }
+
     pub(super) fn lose(&self, why: String) {
         let mut now = lock(&self.now);
         // A heartbeat that crosses the report finds the claim ended: that is no loss.
         if matches!(now.state, State::Held) {
             now.state = State::Lost(why);
+            self.log.stop();
             self.cancel(Cancellation::ClaimLost);
         }
     }

@@ -145,7 +145,7 @@ impl Heartbeats {
                 claim.keep_until(sent + self.lease);
                 self.send_in((self.lease / 3).saturating_sub(sent.elapsed()), *number);
             }
-            Some(Error::LostClaim(refusal)) => claim.lose(refusal.detail.clone()),
+            Some(Error::LostClaim(refusal)) => claim.rejected(refusal),
             Some(_) if left.is_zero() => claim.lose("its lease ran out while the server could not be reached".into()),
             Some(error) => {
                 tracing::warn!(job_id = claim.job.job_id, %error, "no heartbeat got through, trying again");

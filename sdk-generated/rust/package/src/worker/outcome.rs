@@ -5,8 +5,9 @@ use crate::{Error, Object};
 
 /// The longest summary or message that the contract takes, in characters.
 pub(super) const TEXT_CHARS_MAX: usize = 4096;
+const POSTPONE_MAX: Duration = Duration::from_secs(30 * 86_400);
 
-/// How an attempt ended: with a verdict, which completes the job, or without one, which fails the attempt.
+/// How an attempt ended: with a verdict, which completes the job, or without one, which fails the attempt or postpones the job.
 ///
 /// A summary and a message are for people, at most 4096 characters, and may be empty. A reason is a word for programs, 1 to 256 characters. An
 /// outcome that the server refuses fails the attempt with the reason `outcome_refused`, and after [`dead`](Self::dead) the job.
@@ -24,6 +25,7 @@ pub struct Verdict(CompleteJobRequest);
 pub(super) enum Report {
     Completion(CompleteJobRequest),
     Failure(FailJobRequest),
+    Postponement { delay_seconds: i32 },
 }
 
 impl Outcome {
@@ -53,27 +55,36 @@ impl Outcome {
         Self(Report::Failure(failure(reason.into(), message.into()).terminal(true)))
     }
 
+    /// Releases the job without using up an attempt, which emits [`Event::Released`](crate::Event::Released). The job can be claimed again after
+    /// the delay, which is rounded up to whole seconds and limited to 30 days. A server before 1.9.0 ignores the delay.
+    pub fn postpone(delay: Duration) -> Self {
+        Self(Report::Postponement { delay_seconds: delay.min(POSTPONE_MAX).as_nanos().div_ceil(1_000_000_000) as i32 })
+    }
+
     /// Passed or failed; `None` without a verdict.
     #[must_use]
     pub fn verdict(&self) -> Option<&JobOutcome> {
         match &self.0 {
             Report::Completion(request) => Some(&request.outcome),
-            Report::Failure(_) => None,
+            Report::Failure(_) | Report::Postponement { .. } => None,
         }
     }
 
     /// The summary or the message; empty when there is none.
     #[must_use]
     pub fn text(&self) -> &str {
-        let (Report::Completion(CompleteJobRequest { summary: text, .. }) | Report::Failure(FailJobRequest { message: text, .. })) = &self.0;
-        text.as_deref().unwrap_or_default()
+        match &self.0 {
+            Report::Completion(request) => request.summary.as_deref().unwrap_or_default(),
+            Report::Failure(request) => request.message.as_deref().unwrap_or_default(),
+            Report::Postponement { .. } => "",
+        }
     }
 
-    /// The word for programs; `None` with a verdict.
+    /// The word for programs; `None` with a verdict or a postponement.
     #[must_use]
     pub fn reason(&self) -> Option<&str> {
         match &self.0 {
-            Report::Completion(_) => None,
+            Report::Completion(_) | Report::Postponement { .. } => None,
             Report::Failure(request) => request.reason.as_deref(),
         }
     }

@@ -3,7 +3,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use ring::digest::{SHA256, digest};
-use tokio::time::{Instant, sleep};
+use tokio::time::{Instant, sleep, timeout};
 
 use super::claim::Claim;
 use super::outcome::{Outcome, Report};
@@ -16,6 +16,7 @@ use crate::{Client, Error, Refusal};
 const SHARED_BYTES_MAX: usize = 16 << 10;
 const REPORT_FOR_MIN: Duration = Duration::from_secs(60);
 const PAUSE_MAX: Duration = Duration::from_secs(2);
+const FREE_KEY_WITHIN: Duration = Duration::from_secs(5);
 
 /// Tells the server how a claim ended. When no answer comes it looks the job up: the report may have been taken, and reporting it again would then be
 /// refused; or it was not, and is sent again.
@@ -64,9 +65,22 @@ impl Reports {
         })
     }
 
-    pub(super) async fn release(&self, claim: &Claim) -> Fate {
+    /// Reports that the work on a cancelled job has stopped, once no clone of the job is left. The server rejects the call, but frees a key that the
+    /// queue has kept. After one lease the key is free anyway.
+    pub(super) fn free_key(&self, claim: Arc<Claim>) {
+        let release = self.client.release_job(&claim.job.job_id, ReleaseJobRequest::new(&self.label).fencing_token(claim.fencing_token()));
+        let lease = self.lease;
+        tokio::spawn(async move {
+            if timeout(lease, claim.let_go()).await.is_ok() {
+                release.timeout(FREE_KEY_WITHIN).tries_max(1).await.ok();
+            }
+        });
+    }
+
+    pub(super) async fn release(&self, claim: &Claim, delay_seconds: Option<i32>) -> Fate {
         let job_id = &claim.job.job_id;
-        let release = self.client.release_job(job_id, ReleaseJobRequest::new(&self.label).fencing_token(claim.fencing_token()));
+        let request = ReleaseJobRequest { delay_seconds, ..ReleaseJobRequest::new(&self.label).fencing_token(claim.fencing_token()) };
+        let release = self.client.release_job(job_id, request);
         let was_taken = |now: &Job| now.state == JobState::Queued && now.attempts == claim.job.attempts;
         self.until_known(claim, || release.clone().into_future(), was_taken).await.unwrap_or_else(|error| {
             tracing::warn!(job_id, %error, "a release was refused");
@@ -79,6 +93,7 @@ impl Reports {
         match outcome.0 {
             Report::Completion(request) => self.complete(claim, CompleteJobRequest { worker, fencing_token, claim_next, ..request }).await,
             Report::Failure(request) => self.fail(claim, FailJobRequest { worker, fencing_token, claim_next, ..request }).await,
+            Report::Postponement { .. } => unreachable!("the session releases a postponed job"),
         }
     }
 

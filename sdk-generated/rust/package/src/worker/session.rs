@@ -10,7 +10,8 @@ use tokio::time::{Instant, sleep, sleep_until, timeout};
 
 use super::claim::{Cancellation, Claim, ClaimedJob};
 use super::heartbeats::{Heartbeats, Kept};
-use super::outcome::{Outcome, cut};
+use super::log::uploading;
+use super::outcome::{Outcome, Report, cut};
 use super::reports::{Fate, Reports};
 use super::{Event, Options};
 use crate::message::request_id;
@@ -181,7 +182,7 @@ impl Session {
     }
 
     async fn hand_back(&self, jobs: Vec<Job>) {
-        join_all(jobs.into_iter().map(|job| self.release(self.keep(Received { job, late: false })))).await;
+        join_all(jobs.into_iter().map(|job| self.release(self.keep(Received { job, late: false }), None))).await;
     }
 
     fn keep(&self, received: Received) -> Kept {
@@ -199,16 +200,23 @@ impl Session {
 
     async fn work(&self, claim: Kept) -> Option<Received> {
         // The answer and the closing may have crossed.
-        let outcome = if self.is_claiming() { self.handle(&claim).await } else { None };
-        let Some(outcome) = outcome else {
-            self.release(claim).await;
-            return None;
-        };
-        if let Err(why) = claim.begin_end() {
-            self.tell(Event::Lost(Arc::clone(&claim.job), why));
-            return None;
+        let outcome = if self.is_claiming() { uploading(&self.client, &self.options.label, &claim, self.handle(&claim)).await } else { None };
+        match outcome {
+            None => self.release(claim, None).await,
+            Some(Outcome(Report::Postponement { delay_seconds })) => self.release(claim, Some(delay_seconds)).await,
+            Some(outcome) => match claim.begin_end() {
+                Ok(()) => return self.report(claim, outcome).await,
+                Err(why) => self.end_lost(&claim, why),
+            },
         }
-        self.report(claim, outcome).await
+        None
+    }
+
+    fn end_lost(&self, claim: &Arc<Claim>, why: String) {
+        self.tell(Event::Lost(Arc::clone(&claim.job), why));
+        if claim.was_cancelled() && claim.job.concurrency_key.is_some() {
+            self.reports.free_key(Arc::clone(claim));
+        }
     }
 
     /// The worker's boundary: whatever a handler does ends its attempt, never this program, and never in silence. `None` when it was cancelled.
@@ -223,6 +231,7 @@ impl Session {
         let why = tokio::select! {
             biased;
             why = job.cancelled() => why,
+            why = claim.time_out() => why,
             ended = &mut handler => match ended.map_err(JoinError::try_into_panic) {
                 Ok(Ok(outcome)) => return Some(outcome),
                 Ok(Err(error)) => return Some(failed(claim, &error)),
@@ -269,12 +278,12 @@ impl Session {
         self.claim(self.request(next_id?, 0, 1), sent).await.ok()?.pop()
     }
 
-    async fn release(&self, claim: Kept) {
+    async fn release(&self, claim: Kept, delay_seconds: Option<i32>) {
         let job = Arc::clone(&claim.job);
         if let Err(why) = claim.begin_end() {
-            return self.tell(Event::Lost(job, why));
+            return self.end_lost(&claim, why);
         }
-        match self.reports.release(&claim).await {
+        match self.reports.release(&claim, delay_seconds).await {
             Fate::Answered(_) | Fate::Taken => self.tell(Event::Released(job)),
             Fate::Lost => self.tell(Event::Lost(job, "the server refused the release: the claim was lost before".into())),
             Fate::Unknown => tracing::warn!(job_id = job.job_id, "no answer to the release, the lease will run out"),

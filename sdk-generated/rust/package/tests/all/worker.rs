@@ -1,12 +1,14 @@
 //! What is Rust's own in the worker.
 
 use std::future::{Future, pending, poll_fn};
+use std::io::Write;
 use std::pin::pin;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use agwp::models::{EnqueueJobRequest, Job, JobState};
 use agwp::{BoxError, Cancellation, ClaimedJob, Client, Error, Event, Outcome, Worker, WorkerBuilder};
+use tokio::io::AsyncWrite;
 use tokio::sync::mpsc::{UnboundedReceiver, unbounded_channel};
 use tokio::sync::{Notify, oneshot};
 
@@ -51,6 +53,28 @@ async fn a_handler_that_blocks_its_runtime_for_longer_than_the_lease_keeps_the_c
 
     let job = client().get_job(&job.job_id).await.unwrap();
     assert_eq!((job.attempts, job.summary.as_deref()), (1, Some("at last")));
+}
+
+#[tokio::test]
+async fn the_log_accepts_blocking_and_asynchronous_writes() {
+    async fn handler(job: ClaimedJob) -> Handled {
+        write!(job.log(), "attempt {}", job.attempts())?;
+        poll_fn(|task| pin!(job.log()).poll_write(task, &[0, 255])).await?;
+        Ok(Outcome::passed(""))
+    }
+    let job = a_job().await;
+    let (worker, mut events) = a_worker(&client(), &job);
+
+    worker.lease_seconds(60).build().unwrap().run_until(handler, end_of_attempt(&mut events)).await.unwrap();
+
+    assert_eq!(client().get_job_log(&job.job_id).await.unwrap().data.unwrap(), b"attempt 1\0\xff");
+}
+
+#[test]
+fn a_postponement_is_rounded_up_and_limited() {
+    assert_eq!(Outcome::postpone(Duration::from_millis(1)), Outcome::postpone(Duration::from_secs(1)));
+    assert_eq!(Outcome::postpone(Duration::MAX), Outcome::postpone(Duration::from_secs(2_592_000)));
+    assert_ne!(Outcome::postpone(Duration::ZERO), Outcome::postpone(Duration::from_secs(1)));
 }
 
 #[tokio::test]

@@ -1,0 +1,171 @@
+//! Buffers the output of one attempt and uploads it from the worker's thread.
+
+use std::collections::VecDeque;
+use std::pin::Pin;
+use std::sync::{Arc, Mutex};
+use std::task::{Context, Poll};
+use std::time::Duration;
+use std::{fmt, io};
+
+use tokio::io::AsyncWrite;
+use tokio::sync::Notify;
+use tokio::time::{sleep, timeout};
+
+use super::claim::Claim;
+use super::lock;
+use crate::models::AppendJobLogRequest;
+use crate::{Client, Error};
+
+const HEAD_BYTES: u64 = 5 << 20;
+const TAIL_BYTES: usize = 5 << 20;
+/// Encoded as Base64, a piece still fits the 1 MiB body limit that proxies commonly have.
+const PIECE_BYTES: usize = 512 << 10;
+const DELAY: Duration = Duration::from_millis(500);
+const FINAL_DELAY: Duration = Duration::from_millis(50);
+const FINAL_PERIOD: Duration = Duration::from_secs(1);
+const RETRY_PAUSE: Duration = Duration::from_secs(1);
+const FLUSH_MAX: Duration = Duration::from_secs(5);
+
+/// The log of a job's current attempt, for [`io::Write`] and tokio's [`AsyncWrite`]. A clone is cheap.
+///
+/// Writes never wait for the network and never fail. The worker uploads the output within a second. Output written after the handler has returned
+/// or the claim is lost is discarded. Flushing and shutting down do nothing.
+#[derive(Clone, Debug)]
+pub struct LogWriter(pub(super) Arc<Claim>);
+
+impl io::Write for LogWriter {
+    fn write(&mut self, data: &[u8]) -> io::Result<usize> {
+        self.0.log.write(data);
+        Ok(data.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
+    }
+}
+
+impl AsyncWrite for LogWriter {
+    fn poll_write(self: Pin<&mut Self>, _: &mut Context<'_>, data: &[u8]) -> Poll<io::Result<usize>> {
+        Poll::Ready(io::Write::write(self.get_mut(), data))
+    }
+
+    fn poll_flush(self: Pin<&mut Self>, _: &mut Context<'_>) -> Poll<io::Result<()>> {
+        Poll::Ready(Ok(()))
+    }
+
+    fn poll_shutdown(self: Pin<&mut Self>, _: &mut Context<'_>) -> Poll<io::Result<()>> {
+        Poll::Ready(Ok(()))
+    }
+}
+
+#[derive(Default)]
+pub(super) struct Log {
+    buffer: Mutex<Buffer>,
+    /// Notified when the buffer is no longer empty, and when it is closed.
+    changed: Notify,
+}
+
+/// The output that awaits upload: the start of the log and the newest bytes.
+#[derive(Default)]
+struct Buffer {
+    head: VecDeque<u8>,
+    tail: VecDeque<u8>,
+    written: u64,
+    closed: bool,
+}
+
+impl Buffer {
+    fn pending(&self) -> usize {
+        self.head.len() + self.tail.len()
+    }
+
+    fn add(&mut self, data: &[u8]) {
+        let (start, rest) = data.split_at(data.len().min(HEAD_BYTES.saturating_sub(self.written) as usize));
+        let newest = &rest[rest.len().saturating_sub(TAIL_BYTES)..];
+        self.head.extend(start);
+        self.tail.drain(..(self.tail.len() + newest.len()).saturating_sub(TAIL_BYTES));
+        self.tail.extend(newest);
+        self.written += data.len() as u64;
+    }
+
+    /// Removes the next piece and returns it with its offset.
+    fn take(&mut self) -> Option<(u64, Vec<u8>)> {
+        let (part, end) = if self.head.is_empty() { (&mut self.tail, self.written) } else { (&mut self.head, self.written.min(HEAD_BYTES)) };
+        (!part.is_empty()).then(|| (end - part.len() as u64, part.drain(..part.len().min(PIECE_BYTES)).collect()))
+    }
+}
+
+impl Log {
+    fn write(&self, data: &[u8]) {
+        let mut buffer = lock(&self.buffer);
+        if buffer.closed || data.is_empty() {
+            return;
+        }
+        if buffer.pending() == 0 {
+            self.changed.notify_one();
+        }
+        buffer.add(data);
+    }
+
+    /// Discards the remaining output and all later output.
+    pub(super) fn stop(&self) {
+        *lock(&self.buffer) = Buffer { closed: true, ..Buffer::default() };
+        self.changed.notify_one();
+    }
+
+    fn close(&self) {
+        lock(&self.buffer).closed = true;
+        self.changed.notify_one();
+    }
+
+    async fn until(&self, condition: impl Fn(&Buffer) -> bool) {
+        while !condition(&lock(&self.buffer)) {
+            self.changed.notified().await;
+        }
+    }
+}
+
+impl fmt::Debug for Log {
+    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
+        to.debug_struct("Log").finish_non_exhaustive()
+    }
+}
+
+/// Uploads the claim's log while `work` runs, and then waits a bounded time for the remaining output to be uploaded.
+pub(super) async fn uploading<T>(client: &Client, label: &str, claim: &Claim, work: impl Future<Output = T>) -> T {
+    let (mut work, mut upload) = (std::pin::pin!(work), std::pin::pin!(upload(client, label, claim)));
+    let result = tokio::select! {
+        biased;
+        result = &mut work => result,
+        () = &mut upload => return work.await,
+    };
+    claim.log.close();
+    if !claim.is_lost() {
+        // A stalled upload must leave time to report the outcome before the timeout.
+        timeout(FLUSH_MAX.min(claim.until_timeout() / 2), upload).await.ok();
+    }
+    claim.log.stop();
+    result
+}
+
+/// Ends when the log is closed and no output awaits upload.
+async fn upload(client: &Client, label: &str, claim: &Claim) {
+    let log = &claim.log;
+    loop {
+        log.until(|buffer| buffer.closed || buffer.pending() > 0).await;
+        // The server rejects output after the timeout, so the last output is sent almost immediately.
+        let delay = claim.until_timeout().saturating_sub(FINAL_PERIOD).clamp(FINAL_DELAY, DELAY);
+        timeout(delay, log.until(|buffer| buffer.closed || buffer.pending() >= PIECE_BYTES)).await.ok();
+        let Some((offset, data)) = lock(&log.buffer).take() else { return };
+        let append = client.append_job_log(&claim.job.job_id, AppendJobLogRequest::new(label, offset, data).fencing_token(claim.fencing_token()));
+        while let Err(error) = append.clone().await {
+            if !error.is_transient() {
+                if !matches!(error, Error::LostClaim(_)) && !error.is_of_no_operation() {
+                    tracing::warn!(job_id = claim.job.job_id, %error, "the server rejected the log, so further output is discarded");
+                }
+                return log.stop();
+            }
+            sleep(error.pause().max(RETRY_PAUSE)).await;
+        }
+    }
+}
