@@ -3,9 +3,13 @@ package dev.agwp.compat.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.agwp.compat.Driver;
+import dev.agwp.compat.Operation;
+import dev.agwp.compat.Releases;
 import dev.agwp.compat.conformance.table.ConformanceTable;
 import dev.agwp.sdk.AgwpClient;
 import dev.agwp.sdk.model.EnqueueJobRequest;
@@ -24,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -40,6 +45,8 @@ abstract class DrivenWorker implements ConformanceTable.Column {
   static final String HEARTBEAT_MANY = "/v1/jobs/heartbeat ";
   static final int REPORTS_OF_A_MOMENT = 10;
 
+  private static final YAMLMapper YAML = new YAMLMapper();
+  private static final List<Operation> OPERATIONS = Operation.of(Releases.contract(Releases.CURRENT));
   /** To start a process, and to warm it up, takes more than most scenarios do. */
   private static final Map<String, Queue<Driver>> IDLE = new ConcurrentHashMap<>();
 
@@ -190,6 +197,26 @@ abstract class DrivenWorker implements ConformanceTable.Column {
     jobs.forEach(jobId -> finish(jobId, "passed"));
     jobs.forEach(this::reported);
     assertThat(jobs).extracting(client::getJob).extracting(Job::getAttempts).containsOnly(1L);
+  }
+
+  /** By the SDK under test, with parameters and fields of the request in one {@link #message}. */
+  JsonNode call(String id, String fields) {
+    Operation operation = OPERATIONS.stream().filter(each -> each.id().equals(id)).findFirst().orElseThrow();
+    ObjectNode given = message(fields);
+    Map<String, JsonNode> parameters = given.propertyStream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    ObjectNode request = operation.request() == null ? null : given.remove(operation.pathParameters());
+    JsonNode told = driver.ask(new Operation.Call(operation, parameters, request).order(SharedServer.uri().toString(), "json", request));
+    assertThat(told.get("event").asText()).as("%s: %s", id, told).isEqualTo("answer");
+    return told.get("body");
+  }
+
+  /** @param fields as YAML has them in braces; QUEUE stands for the queue of this test */
+  ObjectNode message(String fields) {
+    try {
+      return (ObjectNode) YAML.readTree("{" + fields.replace("QUEUE", queue) + "}");
+    } catch (JsonProcessingException mistyped) {
+      throw new UncheckedIOException(mistyped);
+    }
   }
 
   static void awaitLatch(CountDownLatch latch) {

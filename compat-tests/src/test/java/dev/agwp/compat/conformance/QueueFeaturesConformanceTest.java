@@ -3,21 +3,12 @@ package dev.agwp.compat.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.agwp.compat.Driver;
-import dev.agwp.compat.Operation;
-import dev.agwp.compat.Releases;
-import dev.agwp.sdk.testing.SharedServer;
 import dev.agwp.testing.CiTier;
-import java.io.UncheckedIOException;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -31,9 +22,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Execution(ExecutionMode.CONCURRENT)
 @CiTier
 public final class QueueFeaturesConformanceTest extends DrivenWorker {
-  private static final YAMLMapper YAML = new YAMLMapper();
-  private static final List<Operation> OPERATIONS = Operation.of(Releases.contract(Releases.CURRENT));
-
   QueueFeaturesConformanceTest(String language) {
     super(language);
   }
@@ -151,25 +139,5 @@ public final class QueueFeaturesConformanceTest extends DrivenWorker {
   private JsonNode changed(String request) {
     String id = call("changeJobs", request).get("job_change_id").asText();
     return await().atMost(WITHIN).until(() -> call("getJobChange", "job_change_id: " + id), change -> change.has("finished_at"));
-  }
-
-  /** By the SDK under test, with parameters and fields of the request in one {@link #message}. */
-  private JsonNode call(String id, String fields) {
-    Operation operation = OPERATIONS.stream().filter(each -> each.id().equals(id)).findFirst().orElseThrow();
-    ObjectNode given = message(fields);
-    Map<String, JsonNode> parameters = given.propertyStream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-    ObjectNode request = operation.request() == null ? null : given.remove(operation.pathParameters());
-    JsonNode told = driver.ask(new Operation.Call(operation, parameters, request).order(SharedServer.uri().toString(), "json", request));
-    assertThat(told.get("event").asText()).as("%s: %s", id, told).isEqualTo("answer");
-    return told.get("body");
-  }
-
-  /** @param fields as YAML has them in braces; QUEUE stands for the queue of this test */
-  private ObjectNode message(String fields) {
-    try {
-      return (ObjectNode) YAML.readTree("{" + fields.replace("QUEUE", queue) + "}");
-    } catch (JsonProcessingException mistyped) {
-      throw new UncheckedIOException(mistyped);
-    }
   }
 }

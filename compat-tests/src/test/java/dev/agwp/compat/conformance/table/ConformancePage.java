@@ -1,6 +1,7 @@
 package dev.agwp.compat.conformance.table;
 
 import dev.agwp.compat.Driver;
+import dev.agwp.compat.conformance.AttemptsConformanceTest;
 import dev.agwp.compat.conformance.BusyServerConformanceTest;
 import dev.agwp.compat.conformance.KeptLeasesConformanceTest;
 import dev.agwp.compat.conformance.QueueFeaturesConformanceTest;
@@ -34,7 +35,8 @@ final class ConformancePage {
       Map.entry("A server that asks for time", BusyServerConformanceTest.class),
       Map.entry("Many in one call", SharedCallsConformanceTest.class),
       Map.entry("A server that is upgraded", UpgradeConformanceTest.class),
-      Map.entry("What queues offer", QueueFeaturesConformanceTest.class));
+      Map.entry("What queues offer", QueueFeaturesConformanceTest.class),
+      Map.entry("Timeouts, logs and postponement", AttemptsConformanceTest.class));
   private static final String HEAD = """
       # What each language has
 
