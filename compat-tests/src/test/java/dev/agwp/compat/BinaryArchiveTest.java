@@ -145,7 +145,7 @@ final class BinaryArchiveTest {
       assertThat(run(valid, "ag-lease", "--repo", "r", "--path", "p", "--", "printf", "[%s]", "a b", "", "*").orThrow()).isEqualTo("[a b][][*]");
       run(valid, "ag-worker", "--queue", "greet", "--once", "--", "true").orThrow();
 
-      assertThat(run(invalid, "agwp", "jobs", "show", job, "--server", url, "--ca-file", ca).orThrow()).containsPattern("state +succeeded");
+      assertThat(run(invalid, "agwp", "jobs", "show", job, "--server", url, "--ca-file", ca).orThrow()).containsPattern("state +passed");
       run(invalid, "ag-lease", "--server", url, "--ca-file", ca, "--repo", "r", "--path", "p", "--", "true").orThrow();
     }
   }

@@ -53,6 +53,15 @@ final class CommandJarTest {
   }
 
   @Test
+  void agwp_enqueues_a_job_from_standard_input() {
+    Stream<String> pipe = Stream.of("sh", "-c", "echo '{\"queue\": \"piped\"}' | \"$@\"", "sh");
+
+    String job = run(Stream.concat(pipe, agwp("jobs", "enqueue", "--file", "-").stream()).toList()).orThrow().strip();
+
+    assertThat(run("jobs", "show", job, "--json").orThrow()).contains("\"queue\":\"piped\"");
+  }
+
+  @Test
   void agwp_is_small_and_has_each_class_that_its_commands_name() throws IOException {
     StringWriter missing = new StringWriter();
     PrintWriter out = new PrintWriter(missing, true);

@@ -12,7 +12,7 @@ import picocli.CommandLine.Help.Ansi;
 /** Columns for people. Nothing is cut: somebody will copy it. */
 public final class Table {
   private static final Map<String, String> COLOURS = Map.of("dead", "red", "fault", "red", "warning", "yellow", "paused", "yellow",
-      "claimed", "cyan", "succeeded", "green", "ok", "green");
+      "claimed", "cyan", "succeeded", "green", "passed", "green", "failed", "red", "ok", "green");
   private static final int SMALL = 100;
   private static final int HOURS_OF_DAYS = 48;
 

@@ -36,6 +36,10 @@ public final class CallFailed extends RuntimeException {
     return status == 0;
   }
 
+  boolean isNotFound() {
+    return status == 404;
+  }
+
   /** Whether the same call may be answered in a while. */
   public boolean mayPass() {
     return status == 0 || status == 503;

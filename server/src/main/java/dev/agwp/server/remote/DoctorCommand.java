@@ -11,8 +11,8 @@ import picocli.CommandLine.Command;
     description = {DoctorCommand.LOOKS, "Changes nothing. To check the database too, run agwp-server doctor --db URL."},
     footer = {"", "Exit status: 0 no faults (warnings are possible), 1 at least one fault, 2 usage error."})
 public class DoctorCommand extends Listing {
-  public static final String LOOKS = "Diagnoses a server and suggests fixes. Checks for backlogs, paused queues, missing fencing tokens and invalid "
-      + "attestations, and checks the clock, certificate, audit log and retention.";
+  public static final String LOOKS = "Diagnoses a server and suggests fixes. Checks for backlogs, paused queues, queues without workers, "
+      + "missing fencing tokens and invalid attestations, and checks the clock, certificate, audit log and retention.";
 
   @Override
   protected List<JsonNode> items(Server server) {

@@ -1,6 +1,5 @@
 package dev.agwp.server.remote;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.server.cli.DurationOption;
 import java.time.Duration;
@@ -15,7 +14,8 @@ final class JobFilter {
   @Option(names = "--queue", paramLabel = "NAME", description = "Only jobs in this queue.")
   private String queue;
 
-  @Option(names = "--state", paramLabel = "STATE", description = "Only jobs in this state: queued, claimed, succeeded, dead or cancelled.")
+  @Option(names = "--state", paramLabel = "STATE",
+      description = "Only jobs in this state: queued, claimed, passed, failed, succeeded (passed or failed), dead or cancelled.")
   private String state;
 
   @Option(names = "--label", paramLabel = "LABEL", description = "Only jobs with this label, for example commit=9f86d08. Repeatable.")
@@ -53,13 +53,21 @@ final class JobFilter {
   }
 
   private boolean isSearch() {
-    return !labels.isEmpty() || Stream.of(worker, outcome, error, text, older, newer).anyMatch(Objects::nonNull);
+    return isStateAnOutcome() || !labels.isEmpty() || Stream.of(worker, outcome, error, text, older, newer).anyMatch(Objects::nonNull);
+  }
+
+  /** Tables show the outcome as the state of a succeeded job, so --state accepts it too. */
+  private boolean isStateAnOutcome() {
+    return ("passed".equals(state) || "failed".equals(state)) && (outcome == null || outcome.equals(state));
   }
 
   /** By the names that listJobs and changeJobs have for them. */
   ObjectNode fields(Server server) {
     ObjectNode fields = Server.JSON.createObjectNode().put("queue", queue).put("state", state).put("worker", worker).put("error_reason", error)
         .put("text", text).put("outcome", outcome);
+    if (isStateAnOutcome()) {
+      fields.put("state", "succeeded").put("outcome", state);
+    }
     if (isSearch()) {
       // A server before 1.7.0 would ignore these and answer other jobs; this it refuses. The others tell their time with it.
       server.get("/v1/events");
@@ -75,11 +83,5 @@ final class JobFilter {
     return fields(server).propertyStream()
         .map(field -> "&" + field.getKey() + "=" + Server.encoded(field.getValue().isArray() ? String.join(",", labels) : field.getValue().asText()))
         .collect(Collectors.joining());
-  }
-
-  /** Its last; empty when there is none. */
-  static String error(JsonNode job) {
-    JsonNode last = job.path("last_error");
-    return last.path("reason").asText() + (last.has("message") ? ": " + last.path("message").asText() : "");
   }
 }

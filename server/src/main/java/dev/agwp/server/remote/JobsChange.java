@@ -2,7 +2,11 @@ package dev.agwp.server.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agwp.server.cli.DurationOption;
 import dev.agwp.server.cli.ProgressLine;
+import dev.agwp.server.cli.Table;
+import java.net.HttpURLConnection;
+import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -50,11 +54,20 @@ abstract class JobsChange extends RemoteCommand {
     if (states.size() == 1 && !request.has("state")) {
       request.put("state", states.get(0));
     }
+    return apply(server, request);
+  }
+
+  final int reportDryRun(ObjectNode request, long found) {
+    out().println("Would " + command().name() + " " + found + " that are " + request.path("state").asText(String.join(" or ", states))
+        + ". With --yes it does.");
+    return found == 0 ? DONE : NOT_DONE;
+  }
+
+  /** Counts the jobs that match the request, and changes them if --yes is set. */
+  int apply(Server server, ObjectNode request) {
     long found = untilEnded(server, server.ask(CHANGES, request.put("dry_run", true)), 0).path("found").asLong();
     if (!yes) {
-      out().println("Would " + command().name() + " " + found + " that are " + request.path("state").asText(String.join(" or ", states))
-          + ". With --yes it does.");
-      return found == 0 ? DONE : NOT_DONE;
+      return reportDryRun(request, found);
     }
     JsonNode begun = retries.post(server, CHANGES, request.put("dry_run", false));
     String id = begun.path("job_change_id").asText();
@@ -140,8 +153,51 @@ abstract class JobsChange extends RemoteCommand {
 
   @Command(name = "release", description = "Releases claimed jobs back to their queues without counting the attempt.")
   static final class Release extends JobsChange {
+    @Option(names = "--delay", paramLabel = "DURATION", converter = DurationOption.class,
+        description = "Postpone the jobs by this long, for example 10m. Releases each job as its holder, so the token needs the holder's principal "
+            + "and the scopes read and work (default: no delay).")
+    private Duration delay;
+
     Release() {
       super("claimed");
+    }
+
+    @Override
+    int apply(Server server, ObjectNode request) {
+      if (delay == null) {
+        return super.apply(server, request);
+      }
+      if (!request.path("state").asText().equals("claimed")) {
+        throw wrong("--state must be claimed, got " + request.path("state").asText());
+      }
+      String state = super.filter.fields(server).has("state") ? "" : "&state=claimed";
+      List<JsonNode> jobs = server.list("/v1/jobs?page_size=1000" + state + super.filter.query(server), "jobs").toList();
+      if (!super.yes) {
+        return reportDryRun(request, jobs.size());
+      }
+      long done = jobs.stream().filter(job -> postpone(server, job)).count();
+      out().println("Done: " + done + " of " + jobs.size() + ".");
+      return done == jobs.size() ? DONE : NOT_DONE;
+    }
+
+    /** Bulk operations have no delay, so this uses releaseJob. The fencing token protects a claim that began after the listing. */
+    private boolean postpone(Server server, JsonNode job) {
+      String id = job.path("job_id").asText();
+      String holder = job.path("claimed_by").asText();
+      ObjectNode release = Server.JSON.createObjectNode().put("worker", holder.substring(holder.lastIndexOf('|') + 1))
+          .put("fencing_token", job.path("attempts").asLong()).put("delay_seconds", delay.toSeconds());
+      try {
+        if (server.post("/v1/jobs/" + id + "/release", release).path("run_at").equals(job.path("run_at"))) {
+          throw new CallFailed(HttpURLConnection.HTTP_OK, id + " was released without a delay: --delay needs a server of 1.9.0 or later.");
+        }
+        return true;
+      } catch (CallFailed failed) {
+        if (!failed.isNotFound()) {
+          throw failed;
+        }
+        err().println(id + ": the claim has ended, or the token is not for the principal of " + Table.printable(holder) + ".");
+        return false;
+      }
     }
   }
 
@@ -150,7 +206,8 @@ abstract class JobsChange extends RemoteCommand {
     @Option(names = "--priority", paramLabel = "N", description = "New priority; higher priorities are claimed first (default: unchanged).")
     private Integer priority;
 
-    @Option(names = "--run-at", paramLabel = "TIME", description = "New earliest run time, such as 2027-01-31T06:00:00Z (default: unchanged).")
+    @Option(names = "--run-at", paramLabel = "TIME",
+        description = "New earliest run time, such as 2027-01-31T06:00:00Z or \"2027-01-31 08:00:00+0200\" (default: unchanged).")
     private String runAt;
 
     Move() {
@@ -162,7 +219,12 @@ abstract class JobsChange extends RemoteCommand {
       if (priority == null && runAt == null) {
         throw wrong("Specify --priority, --run-at or both");
       }
-      return which.put("priority", priority).put("run_at", runAt);
+      return which.put("priority", priority).put("run_at", runAt == null ? null : rfc3339(runAt));
+    }
+
+    /** Rewrites the forms that date prints, which a server before 1.9.0 rejects. The server validates the result. */
+    private static String rfc3339(String time) {
+      return time.replaceFirst("^(\\d{4}-\\d\\d-\\d\\d) ", "$1T").replaceFirst(" ?([+-]\\d\\d):?(\\d\\d)$", "$1:$2");
     }
   }
 

@@ -3,6 +3,7 @@ package dev.agwp.server.remote;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.server.cli.Table;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -22,8 +23,9 @@ import picocli.CommandLine.Spec;
     name = "jobs",
     mixinStandardHelpOptions = true,
     description = "Lists, counts, shows, enqueues, changes and follows jobs.",
-    subcommands = {JobsCommand.Show.class, JobsCommand.One.class, JobsCommand.Enqueue.class, JobsCommand.Count.class, JobsCommand.Wait.class,
-        JobsChange.Cancel.class, JobsChange.Retry.class, JobsChange.Release.class, JobsChange.Move.class, JobsChange.Stop.class, JobsTail.class})
+    subcommands = {JobsCommand.Show.class, JobsCommand.One.class, JobsLog.class, JobsCommand.Enqueue.class, JobsCommand.Rerun.class,
+        JobsCommand.Count.class, JobsCommand.Wait.class, JobsChange.Cancel.class, JobsChange.Retry.class, JobsChange.Release.class,
+        JobsChange.Move.class, JobsChange.Stop.class, JobsTail.class})
 public final class JobsCommand implements Runnable {
   @Spec
   private CommandSpec command;
@@ -56,27 +58,12 @@ public final class JobsCommand implements Runnable {
 
     @Override
     protected Table table(List<JsonNode> jobs, Server server) {
-      Table table = new Table("JOB", "STATE", "QUEUE", "AGE", "TRIES", "HOLDER", "WHAT IS KNOWN");
-      jobs.forEach(job -> table.row(job.path("job_id").asText(), job.path("state").asText(), job.path("queue").asText(),
-          age(job, "created_at", server), job.path("attempts").asText() + "/" + job.path("max_attempts").asText(), job.path("claimed_by").asText(),
-          "%.100s".formatted(known(job, server))));
+      Table table = new Table("JOB", "STATE", "QUEUE", "NAME", "AGE", "DURATION", "TRIES", "HOLDER", "LABELS", "WHAT IS KNOWN");
+      Instant now = server.now();
+      jobs.forEach(job -> table.row(job.path("job_id").asText(), JobText.state(job), job.path("queue").asText(), job.path("name").asText(),
+          JobText.age(job, "created_at", now), JobText.duration(job, now), JobText.tries(job), job.path("claimed_by").asText(), JobText.labels(job),
+          "%.100s".formatted(JobText.details(job, server))));
       return table;
-    }
-
-    /** What one would ask next of a job in its state. */
-    private static String known(JsonNode job, Server server) {
-      return switch (job.path("state").asText()) {
-        case "claimed" -> "heard " + age(job, "updated_at", server) + " ago" + (job.has("progress") ? ", " + job.path("progress") + "%" : "")
-            + (job.has("status_message") ? ", " + job.path("status_message").asText() : "");
-        case "succeeded" -> (job.path("outcome").asText() + " " + job.path("summary").asText()).strip();
-        case "queued" -> (Instant.parse(job.path("run_at").asText()).isAfter(server.now()) ? "waits for " + age(job, "run_at", server) + " " : "")
-            + JobFilter.error(job);
-        default -> JobFilter.error(job);
-      };
-    }
-
-    private static String age(JsonNode job, String field, Server server) {
-      return Table.age(Instant.parse(job.path(field).asText()), server.now());
     }
   }
 
@@ -92,7 +79,7 @@ public final class JobsCommand implements Runnable {
 
     @Override
     protected Table table(List<JsonNode> job, Server server) {
-      return fields(job.get(0));
+      return fields(job.get(0).<ObjectNode>deepCopy().put("state", JobText.state(job.get(0))));
     }
   }
 
@@ -107,11 +94,22 @@ public final class JobsCommand implements Runnable {
 
     @Override
     protected List<JsonNode> items(Server server) {
-      Map<String, Long> counts = new TreeMap<>();
-      server.list("/v1/job-counts?group_by=" + Server.encoded(by) + filter.query(server), "groups")
-          .forEach(group -> counts.merge(group.path("value").asText(), group.path("jobs").asLong(), Long::sum));
+      Map<String, Long> counts = count(server, by);
+      if (by.equals("state") && !isJson() && counts.containsKey("succeeded")) {
+        Map<String, Long> outcomes = count(server, "outcome");
+        outcomes.remove("");
+        counts.remove("succeeded");
+        counts.putAll(outcomes);
+      }
       return counts.entrySet().stream().sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
           .<JsonNode>map(count -> Server.JSON.createObjectNode().put("value", count.getKey()).put("jobs", count.getValue())).toList();
+    }
+
+    private Map<String, Long> count(Server server, String groupBy) {
+      Map<String, Long> counts = new TreeMap<>();
+      server.list("/v1/job-counts?group_by=" + Server.encoded(groupBy) + filter.query(server), "groups")
+          .forEach(group -> counts.merge(group.path("value").asText(), group.path("jobs").asLong(), Long::sum));
+      return counts;
     }
 
     @Override
@@ -138,24 +136,64 @@ public final class JobsCommand implements Runnable {
       while (!job.has("finished_at") && Server.pause(1)) {
         job = retries.get(server, path + "?wait_seconds=20");
       }
-      out().println(Table.printable((job.has("outcome") ? "" : job.path("state").asText()) + " " + Show.known(job, server)).strip());
+      out().println(Table.printable(JobText.state(job) + " " + JobText.details(job, server)).strip());
       return job.path("outcome").asText().equals("passed") ? DONE : NOT_DONE;
     }
   }
 
   @Command(name = "enqueue", description = "Enqueues a job and prints its ID.")
   static final class Enqueue extends RemoteCommand {
-    @Parameters(index = "0", paramLabel = "QUEUE", description = "Queue name. The first job creates the queue.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "QUEUE",
+        description = "Queue name. The first job creates the queue. Required unless --file names a queue, which QUEUE overrides.")
     private String queue;
 
-    @Parameters(index = "1", paramLabel = "REQUEST", defaultValue = "{}",
-        description = "Other fields of EnqueueJobRequest as JSON, such as {\"payload\": {\"path\": \"a.txt\"}, \"priority\": 5} (default: none).")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "REQUEST",
+        description = "Other fields of EnqueueJobRequest as JSON, such as {\"payload\": {\"path\": \"a.txt\"}, \"timeout_seconds\": 600} "
+            + "(default: none).")
     private String request;
+
+    @Option(names = "--file", paramLabel = "FILE", description = "Read the request from this JSON file, or from standard input if FILE is -.")
+    private String file;
 
     @Override
     protected int run(Server server) {
-      ObjectNode fields = object("REQUEST", request, "EnqueueJobRequest");
-      out().println(server.post("/v1/jobs", fields.put("queue", queue)).path("job_id").asText());
+      ObjectNode fields = file == null ? object("REQUEST", request == null ? "{}" : request, "EnqueueJobRequest") : fromFile();
+      if (queue != null) {
+        fields.put("queue", queue);
+      } else if (file == null) {
+        throw wrong("Specify QUEUE or --file");
+      } else if (!fields.hasNonNull("queue")) {
+        throw wrong(JsonFile.label(file) + " names no queue; add the field queue, or specify QUEUE");
+      }
+      out().println(server.post("/v1/jobs", fields).path("job_id").asText());
+      return DONE;
+    }
+
+    private ObjectNode fromFile() {
+      if (request != null) {
+        throw wrong("Specify either REQUEST or --file");
+      }
+      if (file.isEmpty()) {
+        throw wrong("--file is empty");
+      }
+      try {
+        return object(JsonFile.label(file), JsonFile.read(file), "EnqueueJobRequest");
+      } catch (IOException unusable) {
+        throw wrong(unusable.getMessage());
+      }
+    }
+  }
+
+  @Command(name = "rerun", description = {
+      "Enqueues a copy of a finished job and prints the ID of the copy.",
+      "The original does not change. Jobs that were blocked or cancelled because the original did not pass wait for the copy."})
+  static final class Rerun extends RemoteCommand {
+    @Parameters(paramLabel = "JOB", description = "Job ID, as shown by jobs list.")
+    private String id;
+
+    @Override
+    protected int run(Server server) {
+      out().println(server.post("/v1/jobs/" + Server.encoded(id) + "/rerun", null).path("job_id").asText());
       return DONE;
     }
   }

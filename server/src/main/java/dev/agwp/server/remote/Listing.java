@@ -21,6 +21,10 @@ abstract class Listing extends RemoteCommand {
 
   protected abstract Table table(List<JsonNode> items, Server server);
 
+  protected final boolean isJson() {
+    return json;
+  }
+
   /** Of one item, a row for each field. */
   protected static Table fields(JsonNode item) {
     Table table = new Table("FIELD", "VALUE");

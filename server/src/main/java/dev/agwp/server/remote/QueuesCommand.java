@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.cli.Table;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -11,7 +12,7 @@ import picocli.CommandLine.Parameters;
 /** {@code agwp queues}. */
 @Command(
     name = "queues",
-    description = "Lists queues with their job counts by state and the wait of the oldest claimable job.",
+    description = "Lists queues with their job counts by state and outcome, and the wait of the oldest claimable job.",
     subcommands = {QueuesCommand.One.class, QueuesCommand.SetOne.class, QueuesCommand.Pause.class, QueuesCommand.Resume.class})
 public final class QueuesCommand extends Listing {
   static Stream<JsonNode> all(Server server) {
@@ -30,18 +31,23 @@ public final class QueuesCommand extends Listing {
 
   @Override
   protected Table table(List<JsonNode> queues, Server server) {
-    Table table = new Table("QUEUE", "IS", "QUEUED", "OLDEST", "CLAIMED", "DEAD", "SUCCEEDED", "CANCELLED");
+    // A server before 1.9.0 does not count outcomes.
+    boolean hasOutcomes = queues.stream().allMatch(queue -> queue.path("depth").has("passed"));
+    List<String> counts =
+        hasOutcomes ? List.of("claimed", "passed", "failed", "dead", "cancelled") : List.of("claimed", "succeeded", "dead", "cancelled");
+    Table table = new Table(Stream.concat(Stream.of("QUEUE", "IS", "QUEUED", "OLDEST"), counts.stream().map(name -> name.toUpperCase(Locale.ROOT)))
+        .toArray(String[]::new));
     for (JsonNode queue : queues) {
       JsonNode depth = queue.path("depth");
       JsonNode age = queue.path("oldest_claimable_age_seconds");
-      table.row(queue.path("queue").asText(), queue.path("paused").asBoolean() ? "paused" : "open", depth.path("queued").asText(),
-          age.isNumber() ? Table.length(Duration.ofSeconds(age.asLong())) : null, depth.path("claimed").asText(), depth.path("dead").asText(),
-          depth.path("succeeded").asText(), depth.path("cancelled").asText());
+      Stream<String> cells = Stream.of(queue.path("queue").asText(), queue.path("paused").asBoolean() ? "paused" : "open",
+          depth.path("queued").asText(), age.isNumber() ? Table.length(Duration.ofSeconds(age.asLong())) : null);
+      table.row(Stream.concat(cells, counts.stream().map(name -> depth.path(name).asText())).toArray(String[]::new));
     }
     return table;
   }
 
-  @Command(name = "show", description = "Shows all fields of a queue, including its limits, retry policy and retention.")
+  @Command(name = "show", description = "Shows all fields of a queue, including its limits, timeout, retry policy and retention.")
   static final class One extends Listing {
     @Parameters(paramLabel = "QUEUE", description = "Queue name.")
     private String name;
@@ -57,7 +63,7 @@ public final class QueuesCommand extends Listing {
     }
   }
 
-  @Command(name = "set", description = "Updates the limits, retry policy or retention of a queue, and shows the result.")
+  @Command(name = "set", description = "Updates the limits, timeout, retry policy or retention of a queue, and shows the result.")
   static final class SetOne extends RemoteCommand {
     @Parameters(index = "0", paramLabel = "QUEUE", description = "Queue name. The queue does not have to exist yet.")
     private String name;

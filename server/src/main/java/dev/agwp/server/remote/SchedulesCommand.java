@@ -12,7 +12,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "schedules",
     description = "Lists cron schedules with their next run, last run and last job.",
-    subcommands = {SchedulesCommand.SetOne.class, SchedulesCommand.Pause.class, SchedulesCommand.Resume.class, SchedulesCommand.Remove.class})
+    subcommands = {SchedulesCommand.SetOne.class, SchedulesCommand.Run.class, SchedulesCommand.Pause.class, SchedulesCommand.Resume.class,
+        SchedulesCommand.Remove.class})
 public final class SchedulesCommand extends Listing {
   @Override
   protected List<JsonNode> items(Server server) {
@@ -49,7 +50,7 @@ public final class SchedulesCommand extends Listing {
   @Command(name = "set", description = "Creates or updates a schedule and prints its next run time.")
   static final class SetOne extends Change {
     @Parameters(index = "1", paramLabel = "CRON", description = "Cron expression (minute, hour, day of month, month, day of week), such as \"30 2 * "
-        + "* 1-5\".")
+        + "* 1-5\" or @daily.")
     private String cron;
 
     @Parameters(index = "2", paramLabel = "JOB",
@@ -68,6 +69,16 @@ public final class SchedulesCommand extends Listing {
     protected int run(Server server) {
       ObjectNode change = Server.JSON.createObjectNode().put("cron", cron).put("time_zone", timeZone).put("missed_runs", missedRuns);
       return patch(server, change.set("job", object("JOB", job, "EnqueueJobRequest")));
+    }
+  }
+
+  @Command(name = "run", description = "Enqueues a schedule's job now, even if the schedule is paused, and prints the job's ID. The next run time "
+      + "does not change.")
+  static final class Run extends Change {
+    @Override
+    protected int run(Server server) {
+      out().println(server.post(path() + "/run", null).path("job_id").asText());
+      return DONE;
     }
   }
 

@@ -28,7 +28,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -57,6 +60,7 @@ public final class Server {
   /** For all of an answer: as long as a server lets its client take. */
   static final Duration ANSWER_MAX = Duration.ofSeconds(60);
   private static final int REDIRECTED = 300;
+  private static final int NOT_FOUND = 404;
   private static final int TOO_MANY_REQUESTS = 429;
   private static final int SERVER_ERROR = 500;
   private static final int UNAVAILABLE = 503;
@@ -65,7 +69,7 @@ public final class Server {
   private static final String NEXT = "next_page_token";
   /** Each answer that a command asks for begins with one of these. The {"status": "ok"} of a gateway does not. */
   private static final Set<String> FIRST_FIELDS = Set.of("job_id", "jobs", "job_change_id", "groups", "queue", "queues", "schedule", "schedules",
-      "webhook", "webhooks", "leases", "integrations", "events", "seq");
+      "webhook", "webhooks", "leases", "integrations", "events", "seq", "workers");
   private static final String LOOK_AT_SERVER = "Check the server log and the database: agwp-server doctor --db URL.";
 
   private final URI base;
@@ -73,6 +77,7 @@ public final class Server {
   private final HttpClient http;
   private final Duration answerMax;
   private final CommandSpec command;
+  private final Set<String> reportedIgnoredFields = new HashSet<>();
   private HttpResponse<byte[]> latest;
   private boolean hasAnswered;
 
@@ -159,6 +164,19 @@ public final class Server {
         .flatMap(page -> items(page, field));
   }
 
+  /** Returns the recently seen workers, or nothing if the server is older than 1.9.0 and cannot list them. */
+  Optional<List<JsonNode>> workers() {
+    try {
+      return Optional.of(list("/v1/workers?page_size=1000", "workers").toList());
+    } catch (CallFailed failed) {
+      // The 404 may also come from a proxy that forwards only the paths it knows.
+      if (latest != null && latest.statusCode() == NOT_FOUND) {
+        return Optional.empty();
+      }
+      throw failed;
+    }
+  }
+
   /** Worth waiting for, since a list that breaks off must be begun anew. */
   private JsonNode nextPage(String path, String pageToken) {
     JsonNode page = call("GET", path + "&page_token=" + encoded(pageToken), null, Set.of(TOO_MANY_REQUESTS, UNAVAILABLE));
@@ -211,7 +229,17 @@ public final class Server {
       pause(seconds);
       latest = send(request.build());
     }
+    warnAboutIgnoredFields();
     return message();
+  }
+
+  /** Warns once, although polling and paging repeat the request. */
+  private void warnAboutIgnoredFields() {
+    List<String> names = latest.headers().allValues("Agwp-Ignored-Fields").stream().flatMap(header -> Stream.of(header.split(",")))
+        .map(name -> Table.printable(name).strip()).filter(name -> !name.isEmpty() && !reportedIgnoredFields.contains(name)).toList();
+    if (reportedIgnoredFields.addAll(names)) {
+      command.commandLine().getErr().println("Warning: the server ignored these unknown fields or parameters: " + String.join(", ", names));
+    }
   }
 
   private HttpResponse<byte[]> send(HttpRequest request) {
@@ -249,8 +277,10 @@ public final class Server {
     }
     hasAnswered = true;
     if (isRefused) {
-      throw new CallFailed(latest.statusCode(),
-          (Table.printable(message.path("detail").asText()).replaceFirst("\\.?$", ". ") + nextStep(message.path("code").asText())).strip());
+      String detail = Table.printable(message.path("detail").asText());
+      String advice = detail.startsWith("no operation has this path") ? "If the URL is correct, the server is too old for this command."
+          : nextStep(message.path("code").asText());
+      throw new CallFailed(latest.statusCode(), (detail.replaceFirst("\\.?$", ". ") + advice).strip());
     }
     return message;
   }

@@ -17,6 +17,8 @@ final class ServerChecks {
   private static final Duration CLOCK_MAX = Duration.ofSeconds(5);
   private static final Duration CERTIFICATE_MIN = Duration.ofDays(14);
   private static final int WAITING_SECONDS_MAX = 300;
+  /** A worker that has died stays listed for 10 minutes, or for as long as it holds a claim. */
+  private static final Duration WORKER_SILENCE_MAX = Duration.ofMinutes(2);
   private static final int UNSEALED_SECONDS_MAX = 10;
   private static final int KEPT_MAX = 1_000_000;
   private static final int FEW_QUEUES = 100;
@@ -87,6 +89,7 @@ final class ServerChecks {
     check("waiting", names(queues, isPaused.negate().and(queue -> queue.path("oldest_claimable_age_seconds").asLong() > WAITING_SECONDS_MAX)),
         "no unpaused queue has a job claimable for over 5 minutes", "jobs have been claimable for over 5 minutes in ",
         "Start workers, unless the jobs' waiting_for field shows a limit; " + server.program() + " workers lists the active workers.");
+    workers(names(queues, isPaused.negate().and(queue -> queue.hasNonNull("oldest_claimable_age_seconds"))));
     List<JsonNode> asked = mayHaveCallers(queues).map(name -> QueuesCommand.one(server, name)).toList();
     check("fencing", callers(asked, "unfenced_calls"), "no calls without a fencing token in the last 30 "
         + "days", "calls without a fencing token in the last 30 days by ",
@@ -97,6 +100,21 @@ final class ServerChecks {
         .mapToLong(depth -> depth.path("succeeded").asLong() + depth.path("dead").asLong() + depth.path("cancelled").asLong()).sum();
     findings.add(kept < KEPT_MAX ? Finding.ok("retention", kept + " finished jobs are stored")
         : Finding.warning("retention", kept + " finished jobs are stored. To delete old jobs, use for example serve --retain-succeeded 30d."));
+  }
+
+  /** Never reports a fault, which would change the exit status for servers whose workers start on demand. */
+  private void workers(Stream<String> queuesWithWaitingJobs) {
+    try {
+      server.workers().ifPresent(workers -> {
+        Instant cutoff = server.now().minus(WORKER_SILENCE_MAX);
+        Set<String> served = workers.stream().filter(worker -> Instant.parse(worker.path("last_seen_at").asText()).isAfter(cutoff))
+            .flatMap(worker -> Server.items(worker, "queues")).map(JsonNode::asText).collect(Collectors.toSet());
+        check("workers", queuesWithWaitingJobs.filter(queue -> !served.contains(queue)), "every unpaused queue with waiting jobs has a worker",
+            "jobs are waiting, but no worker was seen in the last 2 minutes, in ", "Start a worker, or check the queue's name.");
+      });
+    } catch (CallFailed failed) {
+      findings.add(Finding.warning("workers", "not checked: " + failed.getMessage()));
+    }
   }
 
   /** To ask one for its callers takes a call, and there may be a queue for each run or customer: of many, the metrics say which to ask. */

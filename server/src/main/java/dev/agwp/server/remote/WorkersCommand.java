@@ -7,10 +7,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
 /** {@code agwp workers}. */
-@Command(name = "workers", description = "Lists workers that hold jobs, or that called without a fencing token in the last 30 days.")
+@Command(name = "workers", description = {
+    "Lists workers that were seen in the last 10 minutes, hold jobs, or called without a fencing token in the last 30 days.",
+    "A server before 1.9.0 does not report idle workers."})
 public final class WorkersCommand extends Listing {
   @Override
   protected List<JsonNode> items(Server server) {
@@ -21,11 +24,22 @@ public final class WorkersCommand extends Listing {
         .flatMap(queue -> Server.items(queue, "unfenced_calls"))
         .forEach(caller -> count(workers, AuditLog.caller(caller), "unfenced_calls", caller.path("calls").asLong(), "last_unfenced_at",
             caller.path("last_at").asText()));
+    server.workers().ifPresent(seen -> seen.forEach(info -> addContact(workers, info)));
     return List.copyOf(workers.values());
   }
 
+  /** Leaves {@code claims} absent for an idle worker, because scripts test for the field. */
+  private static void addContact(Map<String, ObjectNode> workers, JsonNode info) {
+    entry(workers, AuditLog.caller(info)).put("principal", info.path("principal").asText()).put("label", info.path("worker").asText())
+        .put("last_seen_at", info.path("last_seen_at").asText()).set("queues", info.get("queues"));
+  }
+
+  private static ObjectNode entry(Map<String, ObjectNode> workers, String name) {
+    return workers.computeIfAbsent(name, each -> Server.JSON.createObjectNode().put("worker", each));
+  }
+
   private static void count(Map<String, ObjectNode> workers, String name, String what, long more, String when, String at) {
-    ObjectNode worker = workers.computeIfAbsent(name, each -> Server.JSON.createObjectNode().put("worker", each));
+    ObjectNode worker = entry(workers, name);
     worker.put(what, worker.path(what).asLong() + more);
     // In this form the later time is the greater text.
     if (worker.path(when).asText().compareTo(at) < 0) {
@@ -35,10 +49,16 @@ public final class WorkersCommand extends Listing {
 
   @Override
   protected Table table(List<JsonNode> workers, Server server) {
-    Table table = new Table("WORKER", "CLAIMS", "HEARD", "CALLS WITHOUT TOKEN", "LAST");
-    workers.forEach(worker -> table.row(worker.path("worker").asText(), worker.path("claims").asText(), age(worker, "heard_at", server),
-        worker.path("unfenced_calls").asText(), age(worker, "last_unfenced_at", server)));
+    Table table = new Table("WORKER", "CLAIMS", "HEARD", "CALLS WITHOUT TOKEN", "LAST", "QUEUES");
+    workers.forEach(worker -> table.row(worker.path("worker").asText(), worker.path("claims").asText("0"), lastContact(worker, server),
+        worker.path("unfenced_calls").asText(), age(worker, "last_unfenced_at", server),
+        Server.items(worker, "queues").map(JsonNode::asText).collect(Collectors.joining(","))));
     return table;
+  }
+
+  private static String lastContact(JsonNode worker, Server server) {
+    boolean isSeenLater = worker.path("last_seen_at").asText().compareTo(worker.path("heard_at").asText()) > 0;
+    return age(worker, isSeenLater ? "last_seen_at" : "heard_at", server);
   }
 
   private static String age(JsonNode worker, String field, Server server) {

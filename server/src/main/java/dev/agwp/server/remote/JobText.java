@@ -1,0 +1,67 @@
+package dev.agwp.server.remote;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.server.cli.Table;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/** Formats the fields of a job for text output. A value that the job does not have is the empty string. */
+final class JobText {
+  private JobText() {}
+
+  /** Returns the outcome of a succeeded job, because "succeeded" is misleading for a check that failed. */
+  static String state(JsonNode job) {
+    return job.path(job.hasNonNull("outcome") ? "outcome" : "state").asText();
+  }
+
+  /** A server before 1.9.0 reports only {@code attempts}, which also counts released claims and advances after a restore. */
+  static String tries(JsonNode job) {
+    return job.path(job.hasNonNull("attempts_used") ? "attempts_used" : "attempts").asText() + "/" + job.path("max_attempts").asText();
+  }
+
+  static String labels(JsonNode job) {
+    return Server.items(job, "labels").map(JsonNode::asText).collect(Collectors.joining(","));
+  }
+
+  /** Returns how long the current or final attempt has run. A queued or cancelled job does not record when its last attempt ended. */
+  static String duration(JsonNode job, Instant now) {
+    if (!job.hasNonNull("claimed_at") || !job.path("state").asText().matches("claimed|succeeded|dead")) {
+      return "";
+    }
+    Instant end = job.hasNonNull("finished_at") ? time(job, "finished_at") : now;
+    // The server's Date header has whole seconds, so it can precede the claim.
+    long seconds = Math.max(0, Duration.between(time(job, "claimed_at"), end).toSeconds());
+    if (seconds < 60) {
+      return seconds + "s";
+    }
+    return seconds < 3600 ? String.format(Locale.ROOT, "%dm%02ds", seconds / 60, seconds % 60)
+        : String.format(Locale.ROOT, "%dh%02dm", seconds / 3600, seconds / 60 % 60);
+  }
+
+  /** Returns the progress, summary or error, whichever matters in the job's state. */
+  static String details(JsonNode job, Server server) {
+    String error = error(job.path("last_error"));
+    return switch (job.path("state").asText()) {
+      case "claimed" -> "heard " + age(job, "updated_at", server.now()) + " ago" + (job.has("progress") ? ", " + job.path("progress") + "%" : "")
+          + (job.has("status_message") ? ", " + job.path("status_message").asText() : "");
+      case "succeeded" -> job.path("summary").asText().strip();
+      case "queued" -> (time(job, "run_at").isAfter(server.now()) ? "waits for " + age(job, "run_at", server.now()) + " " : "") + error;
+      default -> error;
+    };
+  }
+
+  /** Formats a JobError. */
+  static String error(JsonNode error) {
+    return error.path("reason").asText() + (error.has("message") ? ": " + error.path("message").asText() : "");
+  }
+
+  static String age(JsonNode job, String field, Instant now) {
+    return Table.age(time(job, field), now);
+  }
+
+  private static Instant time(JsonNode job, String field) {
+    return Instant.parse(job.path(field).asText());
+  }
+}
