@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.CodedOutputStream;
+import dev.agwp.server.job.log.LogCalls;
 import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.AgwpCommand.Running;
 import dev.agwp.server.testing.Api;
@@ -151,6 +152,27 @@ final class SmallHeapTest {
   private static Api.Answer inProtobuf(Api api, String path, byte[] body) {
     return api.send(api.request(path).header("Content-Type", "application/x-protobuf").header("Accept", "application/json")
         .POST(BodyPublishers.ofByteArray(body)).build());
+  }
+
+  @Test
+  void gigabyte_of_log_output_does_not_use_up_the_heap_or_the_disk() throws IOException {
+    int mib = 1 << 20;
+    try (Running server = serve(256)) {
+      Api api = Api.at(server.address());
+      String jobId = api.aQueuedJob();
+      api.claim("w", "\"lease_seconds\": 3600");
+      LogCalls log = new LogCalls(api, jobId);
+
+      for (long i = 0; i < 1024; i++) {
+        log.append(i * mib, new byte[mib]).ok();
+      }
+
+      HttpRequest asText = api.request("/v1/jobs/" + jobId + "/log").header("Accept", "text/plain").build();
+      assertThat(Collections.nCopies(16, asText).stream().map(each -> CompletableFuture.supplyAsync(() -> api.send(each).status())).toList())
+          .extracting(CompletableFuture::join).isSubsetOf(200, 503).contains(200);
+      assertThat(log.read("").get("size").asLong()).isEqualTo(1024L * mib);
+      assertThat(folder.resolve("agwp.db").toFile().length()).isBetween(1L, 64L * mib);
+    }
   }
 
   private Running serve(int heapMib) throws IOException {

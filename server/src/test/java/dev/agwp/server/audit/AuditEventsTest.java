@@ -88,6 +88,8 @@ final class AuditEventsTest {
         .map(Contract.Operation::id).collect(Collectors.toSet());
     // Its event needs a change that is still running: a_change_that_is_stopped_changes_no_more_jobs.
     changing.remove("stopJobChange");
+    // Output is not audited.
+    changing.remove("appendJobLog");
     assertThat(changes.keySet()).as("An operation that comes to the contract must come to the table of this test")
         .containsExactlyInAnyOrderElementsOf(changing);
   }

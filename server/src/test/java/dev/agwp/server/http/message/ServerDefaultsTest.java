@@ -29,6 +29,7 @@ final class ServerDefaultsTest {
       Api api = database.serve(Webhooks.LOOPBACK);
       Map<String, String> does = new TreeMap<>();
       does.putAll(ofJobs(api));
+      does.putAll(ofLogs(api));
       does.putAll(ofLeases(api));
       does.putAll(ofSchedules(api));
       does.putAll(ofPages(api));
@@ -75,6 +76,11 @@ final class ServerDefaultsTest {
         Map.entry("FailJobRequest.reason", failed.at("/last_error/reason").asText()),
         Map.entry("FailJobRequest.terminal", String.valueOf(failed.get("state").asText().equals("dead"))),
         Map.entry("FailJobRequest.retry_delay_seconds", later ? "exponential backoff with jitter" : "none"));
+  }
+
+  private static Map<String, String> ofLogs(Api api) {
+    String log = "/v1/jobs/" + api.aQueuedJob() + "/log";
+    return Map.of("getJobLog.offset", api.get(log).ok().get("offset").asText(), "getJobLog.wait_seconds", waited(() -> api.get(log)));
   }
 
   private static Map<String, String> ofLeases(Api api) {
