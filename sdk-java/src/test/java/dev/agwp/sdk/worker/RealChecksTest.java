@@ -67,7 +67,7 @@ final class RealChecksTest {
         hung:
         \t@touch $@; echo waiting for a lock; sleep 600 & echo $$! > pid; wait
         """);
-    String jobId = enqueue(new EnqueueJobRequest().timeoutSeconds(5).retryDelaySeconds(0));
+    String jobId = enqueue(new EnqueueJobRequest().timeoutSeconds(5).retryDelaySeconds(1));
     start(worker("--failed-exit-codes", "1,2", "--", Command.installed("make", "make"), "test"));
 
     assertThat(client.awaitJob(jobId, WITHIN)).returns("failed", Job::getOutcome).returns(2L, Job::getAttempts);
