@@ -296,7 +296,7 @@ final class HostileClientsTest {
 
   @Test
   void a_request_that_would_take_too_much_memory_beside_others_is_refused_for_now() throws IOException, SQLException {
-    Api api = database.serve(new Limits(100, 100, LONG, LONG, LONG, LONG, 3 * MEGABYTE));
+    Api api = database.serve(new Limits(100, 100, LONG, LONG, LONG, LONG, 2 * MEGABYTE));
     String large = "{\"queue\": \"q\", \"payload\": {\"a\": [" + "{},".repeat(2_000) + "{}]}}";
     String request = HEAD + "Content-Length: " + large.length() + "\r\n\r\n" + large;
     try (Connection writer = database.connect()) {
