@@ -2596,8 +2596,8 @@ components:
           type: integer
           format: int32
           description: |
-            How many seconds each attempt may run. After a claim this is the value for that attempt, which may be the queue's default. The
-            lease never extends past `claimed_at` plus this duration. Absent if the job has no timeout.
+            How many seconds each attempt may run: the job's own value, or the queue's default when the job was enqueued. The lease never
+            extends past `claimed_at` plus this duration. Absent if the job has no timeout.
           x-protobuf-data-type: uint32
           x-protobuf-index: 39
           x-since: 1.9.0
@@ -4267,8 +4267,8 @@ components:
           minimum: 0
           maximum: 2592000
           description: |
-            How many seconds each attempt may run, 1 to 2592000, for jobs without their own timeout. The value applies to attempts that are
-            claimed from now on. 0 removes the timeout. Unchanged if omitted.
+            How many seconds each attempt may run, 1 to 2592000, for jobs without their own timeout. The value applies to jobs that are
+            enqueued from now on. 0 removes the default. Unchanged if omitted.
           x-protobuf-data-type: uint32
           x-protobuf-index: 18
           x-since: 1.9.0

@@ -111,7 +111,8 @@
             priority, attempts, max_attempts, claimed_by, lease_expires_at,
       to: |2-
         end as payload,
-            priority, attempts, max_attempts, claimed_by, least(now_ms + lease_ms, claimed_at + timeout_seconds * 1000) as lease_expires_at,
+            priority, attempts, max_attempts, claimed_by,
+            least(now_ms + lease_ms, claimed_at + cast(options->>'timeout_seconds' as bigint) * 1000) as lease_expires_at,
     - file: dev/agwp/server/job/store/HolderMapper.xml
       from: lease_expires_at = case when
       to: lease_expires_at = case when true then lease_expires_at when

@@ -60,6 +60,9 @@ public final class UpdateQueue {
       if (QueueMapper.of(tx).change(name, request, attestation) == 0) {
         throw ReadQueues.unknown(name);
       }
+      if (isAnySaid(request.getTimeoutSeconds(), request.getKeepKeyAfterCancel())) {
+        QueueMapper.of(tx).changeOptions(name, request);
+      }
       Queue changed = ReadQueues.one(tx, name);
       AuditLog.add(tx, Event.of(EventKind.QUEUE_UPDATED, AuditMapper.of(tx).now())
           .with(Field.PRINCIPAL, caller.principal())

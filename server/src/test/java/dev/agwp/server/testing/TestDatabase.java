@@ -285,7 +285,7 @@ public final class TestDatabase implements AutoCloseable {
     List<String> all = new ArrayList<>(rows("select * from job order by seq"));
     all.addAll(rows("select job_id, attempts, media_type, digest from attestation order by job_id"));
     for (String table : List.of("queue order by name", "schedule order by name", "job_change order by job_change_id",
-        "job_dependency order by job_id, after_id", "kept_key order by queue, job_id, attempts",
+        "job_dependency order by job_id, after_id", "kept_key order by queue, job_id, attempts", "queue_option order by queue",
         "attestation_fault order by queue, principal, worker, kind",
         "lease_repo order by repo", "lease order by repo, fencing_token", "lease_path order by repo, path, fencing_token",
         "lease_ticket_path order by ticket, path", "integration order by repo, sequence",

@@ -54,6 +54,7 @@ public record JobOptions(Integer retryDelaySeconds, Integer retryDelayMaxSeconds
         .retryJitterPercent(retryJitterPercent)
         .nonRetryableReasons(nonRetryableReasons)
         .deadLetterOf(deadLetterOf)
+        .timeoutSeconds(timeoutSeconds)
         .rerunOf(rerunOf)
         .name(name)
         .after(after)

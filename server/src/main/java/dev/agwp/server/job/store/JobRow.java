@@ -55,7 +55,6 @@ public record JobRow(
     Long measuredMs,
     String labels,
     String options,
-    Integer timeoutSeconds,
     long attemptsUsed) {
   /** In which claims take jobs. */
   public static final Comparator<JobRow> CLAIM_ORDER =
@@ -66,7 +65,7 @@ public record JobRow(
     this(row.int64(), row.text(), row.text(), row.text(), row.text(), row.int32(), row.int64(), row.int64(), row.text(), row.int64(), row.int64(),
         row.int64(), row.int64(), row.int64(), row.text(), row.text(), row.text(), row.text(), row.text(), row.int64(), row.int32(),
         row.text(), row.text(), row.text(), row.text(), row.text(), row.text(), row.int32(), row.text(), row.text(), row.text(),
-        row.int64(), row.int64(), row.text(), row.text(), row.int32(), row.int64());
+        row.int64(), row.int64(), row.text(), row.text(), row.int64());
   }
 
   public Job toMessage() {
@@ -79,7 +78,6 @@ public record JobRow(
         .attempts(attempts)
         .attemptsUsed(attemptsUsed)
         .maxAttempts(maxAttempts)
-        .timeoutSeconds(timeoutSeconds)
         .claimedBy(claimedBy)
         .leaseExpiresAt(Timestamps.ofMillis(leaseExpiresAt))
         .runAt(Timestamps.ofMillis(runAt))

@@ -46,14 +46,14 @@
        set state = 'claimed',
            claimable = false,
            due_at = (select now_ms from clock)
-                    + 1000 * case when timeout_seconds &lt; cast(request->>'lease_seconds' as bigint) then timeout_seconds
-                                      else cast(request->>'lease_seconds' as bigint) end,
+                    + 1000 * case when cast(options->>'timeout_seconds' as bigint) &lt; cast(request->>'lease_seconds' as bigint)
+                                  then cast(options->>'timeout_seconds' as bigint) else cast(request->>'lease_seconds' as bigint) end,
            attempts = attempts + 1,
            attempts_used = attempts_used + 1,
            claimed_by = request->>'holder',
            lease_expires_at = (select now_ms from clock)
-                              + 1000 * case when timeout_seconds &lt; cast(request->>'lease_seconds' as bigint) then timeout_seconds
-                                                else cast(request->>'lease_seconds' as bigint) end,
+                              + 1000 * case when cast(options->>'timeout_seconds' as bigint) &lt; cast(request->>'lease_seconds' as bigint)
+                                            then cast(options->>'timeout_seconds' as bigint) else cast(request->>'lease_seconds' as bigint) end,
            claim_request_id = request->>'request_id',
            claim_position = place,
            claimed_at = (select now_ms from clock),

@@ -51,11 +51,11 @@
     update job
        set measured_ms = lease_expires_at - now_ms,
            lease_expires_at = case when <include refid="dev.agwp.server.job.store.JobMapper.timeout_at"/> &lt; now_ms + lease_ms
-                                   then claimed_at + timeout_seconds * 1000 else now_ms + lease_ms end,
+                                   then <include refid="dev.agwp.server.job.store.JobMapper.timeout_at"/> else now_ms + lease_ms end,
            claimable = false,
            due_at = case when due_at &lt;= now_ms + lease_ms then due_at
                          when <include refid="dev.agwp.server.job.store.JobMapper.timeout_at"/> &lt; now_ms + lease_ms
-                         then claimed_at + timeout_seconds * 1000 else now_ms + lease_ms end,
+                         then <include refid="dev.agwp.server.job.store.JobMapper.timeout_at"/> else now_ms + lease_ms end,
            progress = coalesce(new_progress, progress),
            status_message = coalesce(new_status_message, status_message),
            updated_at = now_ms

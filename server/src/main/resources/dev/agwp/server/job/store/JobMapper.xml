@@ -14,7 +14,7 @@
     updated_at, finished_at, outcome, summary, result, error_reason, error_message, error_at, progress, status_message,
     unique_key, subject_digest, attestation_digest, log_url, claim_request_id, claim_position, attestation_key_id,
     concurrency_key, traceparent, case when claimed_number = attempts then claimed_at end as claimed_at, measured_ms, labels, options,
-    timeout_seconds, attempts_used
+    attempts_used
   </sql>
 
   <sql id="heartbeat_columns">
@@ -23,7 +23,7 @@
     updated_at, finished_at, outcome, summary, result, error_reason, error_message, error_at, progress, status_message,
     unique_key, subject_digest, attestation_digest, log_url, claim_request_id, claim_position, attestation_key_id,
     concurrency_key, traceparent, case when claimed_number = attempts then claimed_at end as claimed_at, measured_ms, labels, options,
-    timeout_seconds, attempts_used
+    attempts_used
   </sql>
 
   <!-- As JobRow.bytes. -->
@@ -37,7 +37,7 @@
   <sql id="has_numbers">attempts &lt; 4294967295</sql>
 
   <!-- When the current attempt times out, or null. A server before 1.7.0 does not record when it claims. -->
-  <sql id="timeout_at">(case when claimed_number = attempts then claimed_at + timeout_seconds * 1000 end)</sql>
+  <sql id="timeout_at">(case when claimed_number = attempts then claimed_at + cast(options->>'timeout_seconds' as bigint) * 1000 end)</sql>
 
   <!-- After so many attempts, where the job or its queue says it; else null. -->
   <sql id="queue_delay_ms">
@@ -53,6 +53,13 @@
               where retry_delay is not null) as policy)
   </sql>
 
+  <sql id="options_with_default_timeout" databaseId="postgresql">
+    jsonb_build_object('timeout_seconds', timeout_seconds) || coalesce(value->'options', '{}')
+  </sql>
+  <sql id="options_with_default_timeout" databaseId="sqlite">
+    json_insert(coalesce(value->'options', '{}'), '$.timeout_seconds', timeout_seconds)
+  </sql>
+
   <!-- Stores jobs, in their order. No row for one: a job with its unique_key is alive on the queue. -->
   <select id="enqueue" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
     with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms),
@@ -61,14 +68,16 @@
         from <include refid="dialect.rows"/>, clock
     )
     insert into job (job_id, queue, state, claimable, due_at, priority, run_at, max_attempts, created_at, updated_at,
-                     unique_key, subject_digest, concurrency_key, traceparent, labels, payload, options, linked, blocked, timeout_seconds)
+                     unique_key, subject_digest, concurrency_key, traceparent, labels, payload, options, linked, blocked)
     select value->>'job_id', value->>'queue', 'queued', start_at &lt;= now_ms and not waits,
            case when start_at &gt; now_ms and not waits then start_at end,
            cast(value->>'priority' as integer), start_at,
            coalesce(cast(value->>'max_attempts' as bigint), (select max_attempts from queue where name = value->>'queue'), 5), now_ms, now_ms,
            value->>'unique_key', value->>'subject_digest', value->>'concurrency_key', value->>'traceparent', value->>'labels', value->>'payload',
-           value->'options', nullif(waits, false), nullif(waits, false),
-           coalesce(cast(value->'options'->>'timeout_seconds' as bigint), (select timeout_seconds from queue where name = value->>'queue'))
+           coalesce((select <include refid="options_with_default_timeout"/>
+                       from queue_option
+                      where queue = value->>'queue' and timeout_seconds is not null), value->'options'),
+           nullif(waits, false), nullif(waits, false)
       from start
      where true
         on conflict (queue, unique_key) where unique_key is not null and state in ('queued', 'claimed') do nothing

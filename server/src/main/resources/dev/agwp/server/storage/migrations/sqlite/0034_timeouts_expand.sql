@@ -1,8 +1,10 @@
--- Seconds that each attempt may run; null for no limit. A job gets its own value or its queue's default when it is enqueued.
-alter table queue add column timeout_seconds integer;
-alter table job add column timeout_seconds integer;
-
-alter table queue add column keep_key_after_cancel integer not null default false;
+-- Further queue settings. Adding columns to queue would have to wait for a running backup on PostgreSQL, and block all calls meanwhile.
+create table queue_option (
+  queue text not null primary key,
+  -- Copied into the options of each new job that has no timeout of its own.
+  timeout_seconds integer,
+  keep_key_after_cancel integer not null
+) strict, without rowid;
 
 -- Concurrency keys of cancelled claims whose workers may still be running.
 create table kept_key (
