@@ -738,7 +738,7 @@ paths:
         behind the copy. Jobs that a user cancelled stay cancelled.
       x-error-codes:
         unauthenticated: The credential is invalid, or a required credential is missing.
-        permission_denied: The credential lacks the `operate` scope.
+        permission_denied: The credential lacks the `operate` scope, or access to the queue of a job that would be queued again.
         invalid_argument: The `job_id` in the path is malformed.
         not_found: No job has this ID.
         failed_precondition: |
@@ -820,7 +820,7 @@ paths:
       x-long-poll: wait_seconds
       summary: Get the log of an attempt
       description: |
-        Returns up to 1 MiB of an attempt's log from `offset`, without crossing a gap. To read on, pass the response's `attempt` and
+        Returns up to 1 MiB of an attempt's log from `offset`, without crossing a gap. To continue, pass the response's `attempt` and
         `next_offset` until `complete` is true. With `wait_seconds`, the call long-polls until there are more bytes or the attempt has
         ended. An attempt without output has an empty log.
 
@@ -3396,7 +3396,7 @@ components:
         next_offset:
           type: integer
           format: int64
-          description: How many bytes of output end with `data`. Pass this value as `offset` to read on.
+          description: How many bytes of output precede the next part. Pass this value as `offset` to continue.
           x-protobuf-data-type: uint64
           x-protobuf-index: 5
           x-since: 1.9.0

@@ -2,6 +2,7 @@ package dev.agwp.server.job;
 
 import static dev.agwp.server.problem.ErrorCode.ALREADY_EXISTS;
 import static dev.agwp.server.problem.ErrorCode.FAILED_PRECONDITION;
+import static dev.agwp.server.problem.ErrorCode.PERMISSION_DENIED;
 
 import dev.agwp.server.caller.Caller;
 import dev.agwp.server.job.graph.GraphRerun;
@@ -59,6 +60,10 @@ public final class RerunJob {
     if (!"passed".equals(original.outcome())) {
       writes.replaced(tx, jobId, JobEvents.enqueued(job, copy));
       List<GraphRerun.Requeued> requeued = graph.moveDependents();
+      if (!requeued.stream().allMatch(dependent -> caller.queues().allow(dependent.queue()))) {
+        throw new ApiException(PERMISSION_DENIED,
+            "rerunning job " + jobId + " would requeue dependents in other queues; this credential is for " + caller.queues());
+      }
       writes.retried(tx, requeued.stream().map(GraphRerun.Requeued::jobId).toList());
       writes.changed(tx, requeued.stream()
           .map(dependent -> JobEvents.requeued(caller, dependent.jobId(), dependent.queue(), dependent.attempts(), dependent.updatedAt())).toList());

@@ -49,7 +49,7 @@ abstract class JobsChange extends RemoteCommand {
     }
     ObjectNode request = request(filter.fields(server).put("change", command().name()));
     if (request.has("outcome")) {
-      throw wrong("A job with an --outcome is completed and cannot be changed: enqueue a new one. To select dead jobs, use --state dead");
+      throw wrong("A passed or failed job cannot be changed; use jobs rerun JOB. To select dead jobs, use --state dead");
     }
     if (states.size() == 1 && !request.has("state")) {
       request.put("state", states.get(0));

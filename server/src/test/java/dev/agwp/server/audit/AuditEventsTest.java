@@ -68,6 +68,8 @@ final class AuditEventsTest {
     changes.put("releaseLease", () -> api.post("/v1/leases/" + leaseId(api) + "/release", OF_HOLDER).ok());
 
     changes.put("updateSchedule", () -> api.patch("/v1/schedules/s", "{\"cron\": \"0 0 1 1 *\", \"job\": {\"queue\": \"q\"}}").ok());
+    changes.put("runSchedule", () -> api.send(api.request("/v1/schedules/s/run").POST(BodyPublishers.noBody()).build()).ok());
+    changes.put("rerunJob", () -> api.rerun(held.get(2)).ok());
     changes.put("removeSchedule", () -> api.send(api.request("/v1/schedules/s/remove").POST(BodyPublishers.noBody()).build()).ok());
 
     changes.put("changeJobs", () -> api.post("/v1/job-changes", "{\"change\": \"cancel\", \"queue\": \"none\", \"request_id\": \"1\"}").ok());
@@ -80,10 +82,10 @@ final class AuditEventsTest {
       assertThat(AuditRows.kinds(database)).as(operation).hasSize(before.size() + 1);
     });
 
-    assertThat(AuditRows.kinds(database).subList(16, 38)).containsExactly("job_heartbeat", "job_heartbeat", "job_completed",
+    assertThat(AuditRows.kinds(database).subList(16, 40)).containsExactly("job_heartbeat", "job_heartbeat", "job_completed",
         "job_completed", "job_failed", "job_failed", "job_cancelled", "job_released", "job_claimed", "job_retried", "job_enqueued",
         "job_enqueued", "queue_updated", "lease_acquired", "lease_renewed", "integration_accepted", "lease_released",
-        "schedule_updated", "schedule_removed", "jobs_changed", "webhook_updated", "webhook_removed");
+        "schedule_updated", "job_enqueued", "job_enqueued", "schedule_removed", "jobs_changed", "webhook_updated", "webhook_removed");
     Set<String> changing = Contract.load().operations().stream().filter(operation -> !operation.method().equals("get"))
         .map(Contract.Operation::id).collect(Collectors.toSet());
     // Its event needs a change that is still running: a_change_that_is_stopped_changes_no_more_jobs.

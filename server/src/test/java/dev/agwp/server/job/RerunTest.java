@@ -63,6 +63,23 @@ final class RerunTest {
   }
 
   @EveryDatabase
+  void restricted_credential_cannot_requeue_a_dependent_in_another_queue(TestDatabase database) {
+    Api api = database.serve().as(database.aToken("admin", Scope.values()));
+    String test = api.aQueuedJob();
+    String deploy = api.post("/v1/jobs", "{\"queue\": \"deploy\", " + after(test) + "}").ok().get("job_id").asText();
+    run(api, test, "failed");
+    awaitSettled(database);
+    Api restricted = api.as(database.aToken("tester", new NamePatterns(List.of("q")), Scope.OPERATE));
+    List<String> before = database.everything();
+
+    Api.Answer response = restricted.rerun(test);
+
+    response.refused(403, "permission_denied");
+    assertThat(response.text()).doesNotContain(deploy);
+    assertThat(database.everything()).isEqualTo(before);
+  }
+
+  @EveryDatabase
   void unique_key_in_use_rejects_the_whole_rerun(TestDatabase database) {
     Api api = database.serve();
     String test = api.aQueuedJob("\"unique_key\": \"test\"");

@@ -5,7 +5,8 @@
 
   <!-- Excludes claims that have timed out, which AttemptTimeouts ends. -->
   <sql id="expired">
-    (state = 'claimed' and lease_expires_at &lt;= now_ms and coalesce(<include refid="dev.agwp.server.job.store.JobMapper.timeout_at"/> &gt; now_ms, true))
+    (state = 'claimed' and lease_expires_at &lt;= now_ms
+     and coalesce(<include refid="dev.agwp.server.job.store.JobMapper.timeout_at"/> &gt; now_ms, true))
   </sql>
 
   <sql id="spent">(<include refid="expired"/> and attempts_used &gt;= max_attempts)</sql>

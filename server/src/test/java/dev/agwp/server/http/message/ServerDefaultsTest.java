@@ -1,6 +1,7 @@
 package dev.agwp.server.http.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -30,6 +31,7 @@ final class ServerDefaultsTest {
       Map<String, String> does = new TreeMap<>();
       does.putAll(ofJobs(api));
       does.putAll(ofLogs(api));
+      does.putAll(ofWorkers(api));
       does.putAll(ofLeases(api));
       does.putAll(ofSchedules(api));
       does.putAll(ofPages(api));
@@ -81,6 +83,17 @@ final class ServerDefaultsTest {
   private static Map<String, String> ofLogs(Api api) {
     String log = "/v1/jobs/" + api.aQueuedJob() + "/log";
     return Map.of("getJobLog.offset", api.get(log).ok().get("offset").asText(), "getJobLog.wait_seconds", waited(() -> api.get(log)));
+  }
+
+  private static Map<String, String> ofWorkers(Api api) {
+    api.post("/v1/jobs", "{\"queue\": \"released\"}").ok();
+    String claim = "{\"queues\": [\"released\"], \"worker\": \"%s\"}";
+    JsonNode claimed = api.post("/v1/jobs/claim", claim.formatted("w")).ok().at("/jobs/0");
+    ObjectNode released = api.call("release", claimed.get("job_id").asText(), "w").ok();
+    IntStream.range(0, 101).forEach(i -> api.post("/v1/jobs/claim", claim.formatted("w" + i)).ok());
+    JsonNode page = await().until(() -> api.get("/v1/workers").ok(), workers -> workers.has("next_page_token"));
+    return Map.of("listWorkers.page_size", String.valueOf(page.get("workers").size()),
+        "ReleaseJobRequest.delay_seconds", String.valueOf(Duration.between(instant(claimed, "run_at"), instant(released, "run_at")).toSeconds()));
   }
 
   private static Map<String, String> ofLeases(Api api) {
