@@ -60,6 +60,8 @@ final class RealChecksTest {
   @Test
   void make_build_hangs_once_fails_once_and_passes_on_a_rerun() throws IOException {
     Files.writeString(directory.resolve("Makefile"), """
+        # make deletes the target of an interrupted recipe unless it is precious.
+        .PRECIOUS: hung
         test: failed
         \t@echo all tests passed
         failed: | hung
