@@ -82,7 +82,7 @@ type Job struct {
 	OnDependencyFailure *string `json:"on_dependency_failure,omitempty"`
 	// The maximum percentage by which the retry delay after a failure is randomly shortened. Absent if the queue's setting applies.
 	RetryJitterPercent *int32 `json:"retry_jitter_percent,omitempty"`
-	// How many seconds each attempt may run. After a claim this is the value for that attempt, which may be the queue's default. The lease never extends past `claimed_at` plus this duration. Absent if the job has no timeout.
+	// How many seconds each attempt may run: the job's own value, or the queue's default when the job was enqueued. The lease never extends past `claimed_at` plus this duration. Absent if the job has no timeout.
 	TimeoutSeconds *int32 `json:"timeout_seconds,omitempty"`
 	// The `job_id` of the job that rerunJob copied. Present only on such copies.
 	RerunOf *string `json:"rerun_of,omitempty"`

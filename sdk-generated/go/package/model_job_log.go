@@ -12,7 +12,7 @@ type JobLog struct {
 	Offset uint64 `json:"offset"`
 	// The output, which need not be valid UTF-8. Base64-encoded in JSON. Absent if there is none at this offset.
 	Data []byte `json:"data,omitempty"`
-	// How many bytes of output end with `data`. Pass this value as `offset` to read on.
+	// How many bytes of output precede the next part. Pass this value as `offset` to continue.
 	NextOffset uint64 `json:"next_offset"`
 	// How many bytes the log has so far, including gaps.
 	Size uint64 `json:"size"`

@@ -38,7 +38,7 @@ type UpdateQueueRequest struct {
 	DeadLetterQueue *string `json:"dead_letter_queue,omitempty"`
 	// The maximum percentage by which the retry delay after a failure is randomly shortened, 0 to 100. Jitter spreads out the retries of jobs that failed together; 0 disables it. Initially 50. Unchanged if omitted.
 	RetryJitterPercent *int32 `json:"retry_jitter_percent,omitempty"`
-	// How many seconds each attempt may run, 1 to 2592000, for jobs without their own timeout. The value applies to attempts that are claimed from now on. 0 removes the timeout. Unchanged if omitted.
+	// How many seconds each attempt may run, 1 to 2592000, for jobs without their own timeout. The value applies to jobs that are enqueued from now on. 0 removes the default. Unchanged if omitted.
 	TimeoutSeconds *int32 `json:"timeout_seconds,omitempty"`
 	// If true, a job that is cancelled while claimed keeps its `concurrency_key` until its lease expires or its worker stops, so that the next job with that key does not overlap it. A worker reports that it has stopped with completeJob, failJob or releaseJob, although the call is rejected. False for a new queue. Unchanged if omitted.
 	KeepKeyAfterCancel *bool `json:"keep_key_after_cancel,omitempty"`

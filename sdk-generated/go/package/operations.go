@@ -825,7 +825,7 @@ or one of these:
 
   - unauthenticated: The credential is invalid, or a required credential is missing.
 
-  - permission_denied: The credential lacks the `operate` scope.
+  - permission_denied: The credential lacks the `operate` scope, or access to the queue of a job that would be queued again.
 
   - invalid_argument: The `job_id` in the path is malformed.
 
@@ -1063,7 +1063,7 @@ type GetJobLogQuery struct {
 /*
 GetJobLog: Get the log of an attempt.
 
-Returns up to 1 MiB of an attempt's log from `offset`, without crossing a gap. To read on, pass the response's `attempt` and
+Returns up to 1 MiB of an attempt's log from `offset`, without crossing a gap. To continue, pass the response's `attempt` and
 `next_offset` until `complete` is true. With `wait_seconds`, the call long-polls until there are more bytes or the attempt has
 ended. An attempt without output has an empty log.
 

@@ -650,7 +650,7 @@ behind the copy. Jobs that a user cancelled stay cancelled.
     /// or one of these:
     ///
     #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
-    #[doc = r##"- `permission_denied`: The credential lacks the `operate` scope."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `operate` scope, or access to the queue of a job that would be queued again."##]
     #[doc = r##"- `invalid_argument`: The `job_id` in the path is malformed."##]
     #[doc = r##"- `not_found`: No job has this ID."##]
     #[doc = r##"- `failed_precondition`: The job has not finished. Also returned with `stale_base` if the job validates an integration whose paths have a conflicting
@@ -830,7 +830,7 @@ and the end, with a gap between them.
 
     /// Get the log of an attempt.
     ///
-    #[doc = r##"Returns up to 1 MiB of an attempt's log from `offset`, without crossing a gap. To read on, pass the response's `attempt` and
+    #[doc = r##"Returns up to 1 MiB of an attempt's log from `offset`, without crossing a gap. To continue, pass the response's `attempt` and
 `next_offset` until `complete` is true. With `wait_seconds`, the call long-polls until there are more bytes or the attempt has
 ended. An attempt without output has an empty log.
 

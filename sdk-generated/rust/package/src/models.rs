@@ -1440,7 +1440,7 @@ pub struct Job {
     /// The maximum percentage by which the retry delay after a failure is randomly shortened. Absent if the queue's setting applies.
     #[serde(rename = "retry_jitter_percent", default, skip_serializing_if = "Option::is_none")]
     pub retry_jitter_percent: Option<i32>,
-    /// How many seconds each attempt may run. After a claim this is the value for that attempt, which may be the queue's default. The lease never extends past `claimed_at` plus this duration. Absent if the job has no timeout.
+    /// How many seconds each attempt may run: the job's own value, or the queue's default when the job was enqueued. The lease never extends past `claimed_at` plus this duration. Absent if the job has no timeout.
     #[serde(rename = "timeout_seconds", default, skip_serializing_if = "Option::is_none")]
     pub timeout_seconds: Option<i32>,
     /// The `job_id` of the job that rerunJob copied. Present only on such copies.
@@ -1636,7 +1636,7 @@ pub struct JobLog {
     /// The output, which need not be valid UTF-8. Base64-encoded in JSON. Absent if there is none at this offset.
     #[serde(rename = "data", default, skip_serializing_if = "Option::is_none", with = "crate::message::base64")]
     pub data: Option<Vec<u8>>,
-    /// How many bytes of output end with `data`. Pass this value as `offset` to read on.
+    /// How many bytes of output precede the next part. Pass this value as `offset` to continue.
     #[serde(rename = "next_offset")]
     pub next_offset: u64,
     /// How many bytes the log has so far, including gaps.
@@ -2306,7 +2306,7 @@ pub struct UpdateQueueRequest {
     /// The maximum percentage by which the retry delay after a failure is randomly shortened, 0 to 100. Jitter spreads out the retries of jobs that failed together; 0 disables it. Initially 50. Unchanged if omitted.
     #[serde(rename = "retry_jitter_percent", default, skip_serializing_if = "Option::is_none")]
     pub retry_jitter_percent: Option<i32>,
-    /// How many seconds each attempt may run, 1 to 2592000, for jobs without their own timeout. The value applies to attempts that are claimed from now on. 0 removes the timeout. Unchanged if omitted.
+    /// How many seconds each attempt may run, 1 to 2592000, for jobs without their own timeout. The value applies to jobs that are enqueued from now on. 0 removes the default. Unchanged if omitted.
     #[serde(rename = "timeout_seconds", default, skip_serializing_if = "Option::is_none")]
     pub timeout_seconds: Option<i32>,
     /// If true, a job that is cancelled while claimed keeps its `concurrency_key` until its lease expires or its worker stops, so that the next job with that key does not overlap it. A worker reports that it has stopped with completeJob, failJob or releaseJob, although the call is rejected. False for a new queue. Unchanged if omitted.
@@ -2460,7 +2460,7 @@ impl UpdateQueueRequest {
         self
     }
 
-    /// How many seconds each attempt may run, 1 to 2592000, for jobs without their own timeout. The value applies to attempts that are claimed from now on. 0 removes the timeout. Unchanged if omitted.
+    /// How many seconds each attempt may run, 1 to 2592000, for jobs without their own timeout. The value applies to jobs that are enqueued from now on. 0 removes the default. Unchanged if omitted.
     #[must_use]
     pub fn timeout_seconds(mut self, timeout_seconds: i32) -> Self {
         self.timeout_seconds = Some(timeout_seconds);

@@ -770,7 +770,7 @@ export class Operations {
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
      * - `unauthenticated`: The credential is invalid, or a required credential is missing.
-     * - `permission_denied`: The credential lacks the `operate` scope.
+     * - `permission_denied`: The credential lacks the `operate` scope, or access to the queue of a job that would be queued again.
      * - `invalid_argument`: The `job_id` in the path is malformed.
      * - `not_found`: No job has this ID.
      * - `failed_precondition`: The job has not finished. Also returned with `stale_base` if the job validates an integration whose paths have a conflicting
@@ -995,7 +995,7 @@ export class Operations {
     /**
      * Get the log of an attempt.
      *
-     * Returns up to 1 MiB of an attempt's log from `offset`, without crossing a gap. To read on, pass the response's `attempt` and
+     * Returns up to 1 MiB of an attempt's log from `offset`, without crossing a gap. To continue, pass the response's `attempt` and
      * `next_offset` until `complete` is true. With `wait_seconds`, the call long-polls until there are more bytes or the attempt has
      * ended. An attempt without output has an empty log.
      *

@@ -1614,7 +1614,7 @@ class Operations:
             NoAnswer: no response arrived; the request may have taken effect.
             AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
                 unauthenticated: The credential is invalid, or a required credential is missing.
-                permission_denied: The credential lacks the `operate` scope.
+                permission_denied: The credential lacks the `operate` scope, or access to the queue of a job that would be queued again.
                 invalid_argument: The `job_id` in the path is malformed.
                 not_found: No job has this ID.
                 failed_precondition: The job has not finished. Also returned with `stale_base` if the job validates an integration whose paths have a conflicting
@@ -2059,7 +2059,7 @@ class Operations:
     ) -> agwp.JobLog:
         r"""Get the log of an attempt.
 
-        Returns up to 1 MiB of an attempt's log from `offset`, without crossing a gap. To read on, pass the response's `attempt` and
+        Returns up to 1 MiB of an attempt's log from `offset`, without crossing a gap. To continue, pass the response's `attempt` and
         `next_offset` until `complete` is true. With `wait_seconds`, the call long-polls until there are more bytes or the attempt has
         ended. An attempt without output has an empty log.
 
@@ -2288,8 +2288,8 @@ class Operations:
             retry_jitter_percent: The maximum percentage by which the retry delay after a failure is randomly shortened, 0 to 100. Jitter spreads out the retries
                 of jobs that failed together; 0 disables it. Initially 50. Unchanged if omitted.
 
-            timeout_seconds: How many seconds each attempt may run, 1 to 2592000, for jobs without their own timeout. The value applies to attempts that are
-                claimed from now on. 0 removes the timeout. Unchanged if omitted.
+            timeout_seconds: How many seconds each attempt may run, 1 to 2592000, for jobs without their own timeout. The value applies to jobs that are
+                enqueued from now on. 0 removes the default. Unchanged if omitted.
 
             keep_key_after_cancel: If true, a job that is cancelled while claimed keeps its `concurrency_key` until its lease expires or its worker stops, so that
                 the next job with that key does not overlap it. A worker reports that it has stopped with completeJob, failJob or releaseJob,

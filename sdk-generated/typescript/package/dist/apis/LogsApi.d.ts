@@ -55,12 +55,12 @@ export declare class LogsApi extends runtime.BaseAPI {
      */
     getJobLogRequestOpts(requestParameters: GetJobLogRequest): Promise<runtime.RequestOpts>;
     /**
-     * Returns up to 1 MiB of an attempt\'s log from `offset`, without crossing a gap. To read on, pass the response\'s `attempt` and `next_offset` until `complete` is true. With `wait_seconds`, the call long-polls until there are more bytes or the attempt has ended. An attempt without output has an empty log.  With `Accept: text/plain`, the response is the stored bytes from `offset` to the current end, with a line that marks each gap.
+     * Returns up to 1 MiB of an attempt\'s log from `offset`, without crossing a gap. To continue, pass the response\'s `attempt` and `next_offset` until `complete` is true. With `wait_seconds`, the call long-polls until there are more bytes or the attempt has ended. An attempt without output has an empty log.  With `Accept: text/plain`, the response is the stored bytes from `offset` to the current end, with a line that marks each gap.
      * Get the log of an attempt
      */
     getJobLogRaw(requestParameters: GetJobLogRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<JobLog>>;
     /**
-     * Returns up to 1 MiB of an attempt\'s log from `offset`, without crossing a gap. To read on, pass the response\'s `attempt` and `next_offset` until `complete` is true. With `wait_seconds`, the call long-polls until there are more bytes or the attempt has ended. An attempt without output has an empty log.  With `Accept: text/plain`, the response is the stored bytes from `offset` to the current end, with a line that marks each gap.
+     * Returns up to 1 MiB of an attempt\'s log from `offset`, without crossing a gap. To continue, pass the response\'s `attempt` and `next_offset` until `complete` is true. With `wait_seconds`, the call long-polls until there are more bytes or the attempt has ended. An attempt without output has an empty log.  With `Accept: text/plain`, the response is the stored bytes from `offset` to the current end, with a line that marks each gap.
      * Get the log of an attempt
      */
     getJobLog(requestParameters: GetJobLogRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<JobLog>;

@@ -186,8 +186,8 @@ export interface Job {
      */
     retryJitterPercent?: number;
     /**
-     * How many seconds each attempt may run. After a claim this is the value for that attempt, which may be the queue's default. The
-     * lease never extends past `claimed_at` plus this duration. Absent if the job has no timeout.
+     * How many seconds each attempt may run: the job's own value, or the queue's default when the job was enqueued. The lease never
+     * extends past `claimed_at` plus this duration. Absent if the job has no timeout.
      *
      */
     timeoutSeconds?: number;

@@ -24,7 +24,7 @@ export interface JobLog {
      */
     data?: string;
     /**
-     * How many bytes of output end with `data`. Pass this value as `offset` to read on.
+     * How many bytes of output precede the next part. Pass this value as `offset` to continue.
      */
     nextOffset: number | bigint;
     /**

@@ -173,7 +173,7 @@ export class LogsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Returns up to 1 MiB of an attempt\'s log from `offset`, without crossing a gap. To read on, pass the response\'s `attempt` and `next_offset` until `complete` is true. With `wait_seconds`, the call long-polls until there are more bytes or the attempt has ended. An attempt without output has an empty log.  With `Accept: text/plain`, the response is the stored bytes from `offset` to the current end, with a line that marks each gap.
+     * Returns up to 1 MiB of an attempt\'s log from `offset`, without crossing a gap. To continue, pass the response\'s `attempt` and `next_offset` until `complete` is true. With `wait_seconds`, the call long-polls until there are more bytes or the attempt has ended. An attempt without output has an empty log.  With `Accept: text/plain`, the response is the stored bytes from `offset` to the current end, with a line that marks each gap.
      * Get the log of an attempt
      */
     async getJobLogRaw(requestParameters: GetJobLogRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<JobLog>> {
@@ -184,7 +184,7 @@ export class LogsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Returns up to 1 MiB of an attempt\'s log from `offset`, without crossing a gap. To read on, pass the response\'s `attempt` and `next_offset` until `complete` is true. With `wait_seconds`, the call long-polls until there are more bytes or the attempt has ended. An attempt without output has an empty log.  With `Accept: text/plain`, the response is the stored bytes from `offset` to the current end, with a line that marks each gap.
+     * Returns up to 1 MiB of an attempt\'s log from `offset`, without crossing a gap. To continue, pass the response\'s `attempt` and `next_offset` until `complete` is true. With `wait_seconds`, the call long-polls until there are more bytes or the attempt has ended. An attempt without output has an empty log.  With `Accept: text/plain`, the response is the stored bytes from `offset` to the current end, with a line that marks each gap.
      * Get the log of an attempt
      */
     async getJobLog(requestParameters: GetJobLogRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<JobLog> {

@@ -122,8 +122,8 @@ export interface UpdateQueueRequest {
      */
     retryJitterPercent?: number;
     /**
-     * How many seconds each attempt may run, 1 to 2592000, for jobs without their own timeout. The value applies to attempts that are
-     * claimed from now on. 0 removes the timeout. Unchanged if omitted.
+     * How many seconds each attempt may run, 1 to 2592000, for jobs without their own timeout. The value applies to jobs that are
+     * enqueued from now on. 0 removes the default. Unchanged if omitted.
      *
      */
     timeoutSeconds?: number;

@@ -147,8 +147,8 @@ class Job(Answer):
     r"""The maximum percentage by which the retry delay after a failure is randomly shortened. Absent if the queue's setting applies.
     """
     timeout_seconds: Optional[Annotated[int, Field(strict=True)]] = None
-    r"""How many seconds each attempt may run. After a claim this is the value for that attempt, which may be the queue's default. The
-    lease never extends past `claimed_at` plus this duration. Absent if the job has no timeout.
+    r"""How many seconds each attempt may run: the job's own value, or the queue's default when the job was enqueued. The lease never
+    extends past `claimed_at` plus this duration. Absent if the job has no timeout.
 
     """
     rerun_of: Optional[Annotated[str, Field(strict=True)]] = None

@@ -23,7 +23,7 @@ class JobLog(Answer):
     r"""The output, which need not be valid UTF-8. Base64-encoded in JSON. Absent if there is none at this offset.
     """
     next_offset: Annotated[int, Field(strict=True)]
-    r"""How many bytes of output end with `data`. Pass this value as `offset` to read on.
+    r"""How many bytes of output precede the next part. Pass this value as `offset` to continue.
     """
     size: Annotated[int, Field(strict=True)]
     r"""How many bytes the log has so far, including gaps.

@@ -97,8 +97,8 @@ class UpdateQueueRequest(Message):
 
     """
     timeout_seconds: Optional[Annotated[int, Field(strict=True, ge=0, le=2592000)]] = None
-    r"""How many seconds each attempt may run, 1 to 2592000, for jobs without their own timeout. The value applies to attempts that are
-    claimed from now on. 0 removes the timeout. Unchanged if omitted.
+    r"""How many seconds each attempt may run, 1 to 2592000, for jobs without their own timeout. The value applies to jobs that are
+    enqueued from now on. 0 removes the default. Unchanged if omitted.
 
     """
     keep_key_after_cancel: Optional[StrictBool] = None

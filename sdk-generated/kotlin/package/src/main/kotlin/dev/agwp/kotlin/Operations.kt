@@ -845,7 +845,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * Get the log of an attempt.
    *
-   * Returns up to 1 MiB of an attempt's log from `offset`, without crossing a gap. To read on, pass the response's `attempt` and `next_offset` until `complete` is true. With `wait_seconds`, the call long-polls until there are more bytes or the attempt has ended. An attempt without output has an empty log.  With `Accept: text/plain`, the response is the stored bytes from `offset` to the current end, with a line that marks each gap.
+   * Returns up to 1 MiB of an attempt's log from `offset`, without crossing a gap. To continue, pass the response's `attempt` and `next_offset` until `complete` is true. With `wait_seconds`, the call long-polls until there are more bytes or the attempt has ended. An attempt without output has an empty log.  With `Accept: text/plain`, the response is the stored bytes from `offset` to the current end, with a line that marks each gap.
    *
    * Requires server 1.9.0 or later.
    *
@@ -929,7 +929,7 @@ open class Operations internal constructor(internal val transport: Transport) {
    * @param maxAttempts The default `max_attempts` for jobs enqueued from now on, 1 to 1000000. 0 restores the default of 5. Unchanged if omitted.
    * @param deadLetterQueue Another queue that receives a copy of each job that becomes `dead`, at most 128 characters of `A-Z a-z 0-9 . _ : -`. An empty string means none. The copy has the same payload, priority, subject, labels and trace, and refers to the original in `dead_letter_of`. The original remains and can be retried. A copy that dies is not copied again. Setting this field also requires the `enqueue` scope. Unchanged if omitted.
    * @param retryJitterPercent The maximum percentage by which the retry delay after a failure is randomly shortened, 0 to 100. Jitter spreads out the retries of jobs that failed together; 0 disables it. Initially 50. Unchanged if omitted.
-   * @param timeoutSeconds How many seconds each attempt may run, 1 to 2592000, for jobs without their own timeout. The value applies to attempts that are claimed from now on. 0 removes the timeout. Unchanged if omitted.
+   * @param timeoutSeconds How many seconds each attempt may run, 1 to 2592000, for jobs without their own timeout. The value applies to jobs that are enqueued from now on. 0 removes the default. Unchanged if omitted.
    * @param keepKeyAfterCancel If true, a job that is cancelled while claimed keeps its `concurrency_key` until its lease expires or its worker stops, so that the next job with that key does not overlap it. A worker reports that it has stopped with completeJob, failJob or releaseJob, although the call is rejected. False for a new queue. Unchanged if omitted.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:

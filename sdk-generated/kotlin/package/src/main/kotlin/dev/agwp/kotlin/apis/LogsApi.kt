@@ -27,7 +27,7 @@ interface LogsApi {
     /**
      * GET v1/jobs/{job_id}/log
      * Get the log of an attempt
-     * Returns up to 1 MiB of an attempt&#39;s log from &#x60;offset&#x60;, without crossing a gap. To read on, pass the response&#39;s &#x60;attempt&#x60; and &#x60;next_offset&#x60; until &#x60;complete&#x60; is true. With &#x60;wait_seconds&#x60;, the call long-polls until there are more bytes or the attempt has ended. An attempt without output has an empty log.  With &#x60;Accept: text/plain&#x60;, the response is the stored bytes from &#x60;offset&#x60; to the current end, with a line that marks each gap.
+     * Returns up to 1 MiB of an attempt&#39;s log from &#x60;offset&#x60;, without crossing a gap. To continue, pass the response&#39;s &#x60;attempt&#x60; and &#x60;next_offset&#x60; until &#x60;complete&#x60; is true. With &#x60;wait_seconds&#x60;, the call long-polls until there are more bytes or the attempt has ended. An attempt without output has an empty log.  With &#x60;Accept: text/plain&#x60;, the response is the stored bytes from &#x60;offset&#x60; to the current end, with a line that marks each gap.
      * Responses:
      *  - 200: A part of the log.
      *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.

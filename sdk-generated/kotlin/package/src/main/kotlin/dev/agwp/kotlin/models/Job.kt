@@ -70,7 +70,7 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param after The `job_id` of each dependency, including dependencies that have finished.
  * @param onDependencyFailure The action when a dependency in `after` does not pass; see EnqueueJobRequest. Later releases may add values.
  * @param retryJitterPercent The maximum percentage by which the retry delay after a failure is randomly shortened. Absent if the queue's setting applies.
- * @param timeoutSeconds How many seconds each attempt may run. After a claim this is the value for that attempt, which may be the queue's default. The lease never extends past `claimed_at` plus this duration. Absent if the job has no timeout.
+ * @param timeoutSeconds How many seconds each attempt may run: the job's own value, or the queue's default when the job was enqueued. The lease never extends past `claimed_at` plus this duration. Absent if the job has no timeout.
  * @param rerunOf The `job_id` of the job that rerunJob copied. Present only on such copies.
  * @param attemptsUsed How many attempts count against `max_attempts`. Unlike `attempts`, this excludes released claims and does not advance after a restore.
  */
@@ -265,7 +265,7 @@ data class Job(
     @get:JsonProperty("retry_jitter_percent")
     val retryJitterPercent: kotlin.Int? = null,
 
-    /* How many seconds each attempt may run. After a claim this is the value for that attempt, which may be the queue's default. The lease never extends past `claimed_at` plus this duration. Absent if the job has no timeout.  */
+    /* How many seconds each attempt may run: the job's own value, or the queue's default when the job was enqueued. The lease never extends past `claimed_at` plus this duration. Absent if the job has no timeout.  */
     @param:JsonProperty("timeout_seconds")
     @get:JsonProperty("timeout_seconds")
     val timeoutSeconds: kotlin.Int? = null,

@@ -35,7 +35,7 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param jobId The ID of the job.
  * @param attempt The attempt's fencing token, 0 to 4294967295. The value is 0 if the job has not been claimed yet.
  * @param offset How many bytes of output precede `data`. If this exceeds the requested offset, the bytes in between were not kept.
- * @param nextOffset How many bytes of output end with `data`. Pass this value as `offset` to read on.
+ * @param nextOffset How many bytes of output precede the next part. Pass this value as `offset` to continue.
  * @param propertySize How many bytes the log has so far, including gaps.
  * @param complete True if the attempt has ended and no bytes follow `data`. Also true for a job that finished without being claimed.
  * @param `data` The output, which need not be valid UTF-8. Base64-encoded in JSON. Absent if there is none at this offset.
@@ -57,7 +57,7 @@ data class JobLog(
     @get:JsonProperty("offset")
     val offset: kotlin.Long,
 
-    /* How many bytes of output end with `data`. Pass this value as `offset` to read on. */
+    /* How many bytes of output precede the next part. Pass this value as `offset` to continue. */
     @param:JsonProperty("next_offset")
     @get:JsonProperty("next_offset")
     val nextOffset: kotlin.Long,
