@@ -12,3 +12,16 @@ lint:
     - int64-in-json:JobGroup.jobs
     - int64-in-json:WatchEventsResponse.last_seq
     - int64-in-json:Webhook.after
+    - int64-in-json:QueueDepth.passed
+    - int64-in-json:QueueDepth.failed
+    - int64-in-json:WorkerInfo.claims
+    # They have the range of Job.attempts.
+    - int64-in-json:Job.attempts_used
+    - int64-in-json:JobLog.attempt
+    # Positions in a log. AppendJobLogRequest.offset limits them to about 2^50.
+    - int64-in-json:AppendJobLogResponse.size
+    - int64-in-json:JobLog.offset
+    - int64-in-json:JobLog.next_offset
+    - int64-in-json:JobLog.size
+    # Like Attestation.body, it has a documented limit in decoded bytes, which maxLength cannot express.
+    - missing-limit:AppendJobLogRequest.data

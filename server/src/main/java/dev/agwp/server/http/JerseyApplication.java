@@ -16,7 +16,7 @@ import org.glassfish.jersey.server.ServerProperties;
 
 /** The resources with their filters, codecs and error mappers. The HTTP server uses {@code problems} and {@code paths} for its own errors. */
 public record JerseyApplication(ResourceConfig config, Problems problems, ServedPaths paths) {
-  /** @param resources instances of resource classes and filters */
+  /** Creates the application from instances of resource classes and filters. */
   public static JerseyApplication of(Contract contract, MeterRegistry metrics, Collection<Object> resources) {
     FieldRules rules = new FieldRules(contract);
     MessageBodies bodies = new MessageBodies(WireSchema.of(contract), rules);

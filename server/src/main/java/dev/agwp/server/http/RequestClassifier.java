@@ -37,7 +37,7 @@ public final class RequestClassifier {
         || schema.findValuesAsText("$ref").stream().anyMatch(ref -> hasFencingToken(contract, contract.document().at(ref.substring(1))));
   }
 
-  /** @param target the request's path, which a proxy may have prefixed with a scheme and host */
+  /** Classifies the request's path, which a proxy may have prefixed with a scheme and host. */
   public Kind classify(String target) {
     return switch (target) {
       case "/healthz", "/readyz" -> Kind.HEALTH_CHECK;

@@ -171,6 +171,7 @@ public final class Deadlines implements AutoCloseable {
     }
 
     @Override
+    @SuppressWarnings("CollectionUndefinedEquality") // Futures are compared by identity.
     public <T> CompletableFuture<T> limitLongPoll(int waitSeconds, CompletableFuture<T> response) {
       if (bindsThisThread()) {
         long delayNanos = endNanos + TimeUnit.SECONDS.toNanos(waitSeconds) - System.nanoTime();

@@ -1,6 +1,9 @@
 package dev.agwp.server.request;
 
-import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The heap that clients may occupy together (ADR-0058). All sizes are estimates in bytes.
@@ -13,7 +16,7 @@ public final class MemoryBudget {
   private static final Use[] USES = Use.values();
 
   private final long totalBytes;
-  private final AtomicLongArray bytesByUse = new AtomicLongArray(USES.length);
+  private final Map<Use, AtomicLong> bytesByUse = new EnumMap<>(Use.class);
   private Reservation overdraft = reserve(Use.REQUESTS);
 
   /** What memory is reserved for. */
@@ -34,6 +37,9 @@ public final class MemoryBudget {
 
   public MemoryBudget(long totalBytes) {
     this.totalBytes = totalBytes;
+    for (Use use : USES) {
+      bytesByUse.put(use, new AtomicLong());
+    }
   }
 
   /** Returns a new, empty reservation. */
@@ -43,7 +49,11 @@ public final class MemoryBudget {
 
   /** The sum of all reservations for this use. */
   public long used(Use use) {
-    return bytesByUse.get(use.ordinal());
+    return counter(use).get();
+  }
+
+  private AtomicLong counter(Use use) {
+    return Objects.requireNonNull(bytesByUse.get(use));
   }
 
   /** The most that this use may have now: its share, or what the other uses leave of the total. */
@@ -85,7 +95,7 @@ public final class MemoryBudget {
     /** Sets the size, whether or not the budget has room. Has no effect after {@link #close}. */
     public synchronized void resize(long newBytes) {
       if (!closed && newBytes != bytes) {
-        bytesByUse.addAndGet(use.ordinal(), newBytes - bytes);
+        counter(use).addAndGet(newBytes - bytes);
         bytes = newBytes;
       }
     }

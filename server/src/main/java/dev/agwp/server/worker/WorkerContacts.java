@@ -5,6 +5,7 @@ import jakarta.annotation.Nullable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
@@ -93,14 +94,15 @@ public final class WorkerContacts {
     long now = nanoTime.getAsLong();
     List<Unstored> due = new ArrayList<>();
     int names = 0;
-    for (Map.Entry<Holder, Contact> entry : contacts.entrySet()) {
+    for (Iterator<Map.Entry<Holder, Contact>> entries = contacts.entrySet().iterator(); entries.hasNext();) {
+      Map.Entry<Holder, Contact> entry = entries.next();
       Contact contact = entry.getValue();
       if (contact.waitingClaims.get() > 0) {
         contact.seenNanos = now;
       }
       long seen = contact.seenNanos;
       if (now - seen > FORGET_AFTER_NANOS) {
-        contacts.remove(entry.getKey());
+        entries.remove();
         continue;
       }
       if (seen != contact.storedSeenNanos && now - contact.nextWriteNanos >= 0) {

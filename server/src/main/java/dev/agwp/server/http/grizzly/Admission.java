@@ -28,6 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /** Queues each request for a worker thread, or rejects it. Lease holders come first, so that nobody loses a lease because others ask for work. */
 final class Admission implements RequestExecutorProvider {
+  @SuppressWarnings("StaticAssignmentOfThrowable") // ApiException has no stack trace, and FrontHandler compares this instance.
   static final ApiException OVERLOADED = new ApiException(UNAVAILABLE, "this server is overloaded; nothing was done, send it again");
   /** The name of the transport that serves only health checks. */
   static final String HEALTH_TRANSPORT = "agwp-probes";
@@ -37,8 +38,6 @@ final class Admission implements RequestExecutorProvider {
   static final int THREADS = ORDINARY_THREADS + 8;
 
   private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
-  private static final ApiException NOT_A_HEALTH_CHECK =
-      new ApiException(NOT_FOUND, "this port serves only /healthz and /readyz; the API is on --port");
   private static final int HEALTH_THREADS = 2;
   /** Scrapes have priority, or nobody would see an overload. More of them would occupy the holders' threads. */
   private static final int MAX_PRIORITY_SCRAPES = 4;
@@ -74,7 +73,8 @@ final class Admission implements RequestExecutorProvider {
     }
     Transport transport = request.getContext().getConnection().getTransport();
     if (HEALTH_TRANSPORT.equals(transport.getName())) {
-      request.getRequest().setAttribute(WholeRequests.REFUSAL, NOT_A_HEALTH_CHECK);
+      request.getRequest().setAttribute(WholeRequests.REFUSAL,
+          new ApiException(NOT_FOUND, "this port serves only /healthz and /readyz; the API is on --port"));
       return null;
     }
     boolean isPriorityScrape = kind == Kind.METRICS && scrapes.tryAcquire();
