@@ -107,8 +107,7 @@ final class ServerChecks {
     try {
       server.workers().ifPresent(workers -> {
         Instant cutoff = server.now().minus(WORKER_SILENCE_MAX);
-        Set<String> served = workers.stream()
-            .filter(worker -> worker.path("claims").asLong() > 0 || Instant.parse(worker.path("last_seen_at").asText()).isAfter(cutoff))
+        Set<String> served = workers.stream().filter(worker -> Instant.parse(worker.path("last_seen_at").asText()).isAfter(cutoff))
             .flatMap(worker -> Server.items(worker, "queues")).map(JsonNode::asText).collect(Collectors.toSet());
         check("workers", queuesWithWaitingJobs.filter(queue -> !served.contains(queue)), "every unpaused queue with waiting jobs has a worker",
             "jobs are waiting, but no worker was seen in the last 2 minutes, in ", "Start a worker, or check the queue's name.");

@@ -145,7 +145,7 @@
     The same for queues of which some are limited, and locked by this transaction: what is claimed is counted, so that nothing leaks where a claim
     ends in whatever way (ADR-0048). A job that is given to the next one after its lease ran out was counted before. Of the first jobs in claim order
     those stay that are not too many together: who got none for that reason asks again. Without the cross join, whose order it keeps, SQLite reads
-    all jobs that there are to find the busy keys.
+    all jobs that there are to find the busy keys. busy does not use room, whose table references SQLite would count again for each queue.
   -->
   <select id="claimLimited" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
     with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms),
@@ -166,13 +166,15 @@
     ),
     busy as materialized (
       select queue as busy_queue, concurrency_key as busy_key, count(*) as claims, count(*) &gt;= min(of_key_max) as is_full
-        from (select queue, concurrency_key, of_key_max
-                from room cross join job
-               where queue = name and state = 'claimed' and concurrency_key is not null
+        from (select job.queue, concurrency_key, coalesce(concurrency_limit_per_key, 1) as of_key_max
+                from queue cross join job
+               where name in <foreach collection="queues" item="queue" open="(" separator=", " close=")">#{queue}</foreach>
+                 and job.queue = name and state = 'claimed' and concurrency_key is not null
                union all
-              select queue, concurrency_key, of_key_max
-                from room cross join kept_key
-               where queue = name and expires_at &gt; (select now_ms from clock)) as keys_in_use
+              select kept_key.queue, concurrency_key, coalesce(concurrency_limit_per_key, 1)
+                from queue cross join kept_key
+               where name in <foreach collection="queues" item="queue" open="(" separator=", " close=")">#{queue}</foreach>
+                 and kept_key.queue = name and expires_at &gt; (select now_ms from clock)) as keys_in_use
        group by queue, concurrency_key
     ),
     first_ones as materialized (
