@@ -325,8 +325,10 @@ final class TlsTest {
     socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
     DataInputStream from = new DataInputStream(socket.getInputStream());
     StringBuilder answer = new StringBuilder();
-    while (!answer.toString().endsWith("\"}")) {
-      answer.append((char) from.readByte());
+    for (int depth = 0; depth > 0 || answer.indexOf("{") < 0;) {
+      char next = (char) from.readByte();
+      answer.append(next);
+      depth += next == '{' ? 1 : next == '}' ? -1 : 0;
     }
     return answer.toString();
   }
