@@ -1178,4 +1178,102 @@ open class Operations internal constructor(internal val transport: Transport) {
   fun listWorkersAll(queue: kotlin.String? = null, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): Flow<WorkerInfo> =
     transport.items(Call(ListWorkersResponse::class.java, "GET", "/v1/workers")
       .query(given("queue" to queue, "page_size" to pageSize, "page_token" to pageToken, )), "next_page_token", "page_token") { it.workers }
+
+  /** [enqueueJob] with the parameters of release 1.8.0. */
+  suspend fun enqueueJob(
+    queue: kotlin.String,
+    payload: Map<String, Any?>? = null,
+    priority: kotlin.Int? = null,
+    runAt: java.time.OffsetDateTime? = null,
+    maxAttempts: kotlin.Long? = null,
+    uniqueKey: kotlin.String? = null,
+    subjectDigest: kotlin.String? = null,
+    concurrencyKey: kotlin.String? = null,
+    traceparent: kotlin.String? = null,
+    labels: kotlin.collections.List<kotlin.String>? = null,
+    retryDelaySeconds: kotlin.Int? = null,
+    retryDelayMaxSeconds: kotlin.Int? = null,
+    nonRetryableReasons: kotlin.String? = null,
+    name: kotlin.String? = null,
+    after: kotlin.collections.List<kotlin.String>? = null,
+    onDependencyFailure: DependencyFailure? = null,
+    retryJitterPercent: kotlin.Int? = null,
+  ): Job =
+    enqueueJob(
+      queue,
+      payload,
+      priority,
+      runAt,
+      maxAttempts,
+      uniqueKey,
+      subjectDigest,
+      concurrencyKey,
+      traceparent,
+      labels,
+      retryDelaySeconds,
+      retryDelayMaxSeconds,
+      nonRetryableReasons,
+      name,
+      after,
+      onDependencyFailure,
+      retryJitterPercent,
+      timeoutSeconds = null,
+    )
+
+  /** [releaseJob] with the parameters of release 1.8.0. */
+  suspend fun releaseJob(
+    jobId: String,
+    worker: kotlin.String,
+    fencingToken: kotlin.Long? = null,
+  ): Job =
+    releaseJob(
+      jobId,
+      worker,
+      fencingToken,
+      delaySeconds = null,
+    )
+
+  /** [updateQueue] with the parameters of release 1.8.0. */
+  suspend fun updateQueue(
+    queue: String,
+    paused: kotlin.Boolean? = null,
+    requireFencing: kotlin.Boolean? = null,
+    attestation: AttestationPolicy? = null,
+    retainSucceededSeconds: kotlin.Int? = null,
+    retainDeadSeconds: kotlin.Int? = null,
+    retainCancelledSeconds: kotlin.Int? = null,
+    retainAttestationsSeconds: kotlin.Int? = null,
+    concurrencyLimit: kotlin.Int? = null,
+    concurrencyLimitPerKey: kotlin.Int? = null,
+    rateLimit: kotlin.Int? = null,
+    rateLimitPeriodSeconds: kotlin.Int? = null,
+    retryDelaySeconds: kotlin.Int? = null,
+    retryDelayMaxSeconds: kotlin.Int? = null,
+    nonRetryableReasons: kotlin.String? = null,
+    maxAttempts: kotlin.Long? = null,
+    deadLetterQueue: kotlin.String? = null,
+    retryJitterPercent: kotlin.Int? = null,
+  ): Queue =
+    updateQueue(
+      queue,
+      paused,
+      requireFencing,
+      attestation,
+      retainSucceededSeconds,
+      retainDeadSeconds,
+      retainCancelledSeconds,
+      retainAttestationsSeconds,
+      concurrencyLimit,
+      concurrencyLimitPerKey,
+      rateLimit,
+      rateLimitPeriodSeconds,
+      retryDelaySeconds,
+      retryDelayMaxSeconds,
+      nonRetryableReasons,
+      maxAttempts,
+      deadLetterQueue,
+      retryJitterPercent,
+      timeoutSeconds = null,
+      keepKeyAfterCancel = null,
+    )
 }
