@@ -8,7 +8,6 @@ import dev.agwp.sdk.testing.FaultProxy.Seen;
 import dev.agwp.sdk.testing.JobLogs;
 import dev.agwp.testing.CiTier;
 import java.time.Duration;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -17,7 +16,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 @Execution(ExecutionMode.CONCURRENT)
 final class WorkerLogTest extends WorkerOnServer {
-  private static final Predicate<Seen> APPEND = request -> request.line().contains("/log ");
+  private static boolean isAppend(Seen request) {
+    return request.line().contains("/log ");
+  }
 
   @Test
   void output_is_uploaded_while_the_handler_runs_and_flushed_before_the_report() {
@@ -61,11 +62,11 @@ final class WorkerLogTest extends WorkerOnServer {
   @EnumSource(names = {"DROP_ANSWER", "UNSENT_503"})
   void failed_upload_is_retried_without_duplicating_output(Fault fault) {
     String jobId = enqueue(1).get(0);
-    proxy.faults(request -> APPEND.test(request) && seen(APPEND).size() == 1 ? fault : Fault.PASS);
+    proxy.faults(request -> isAppend(request) && seen(WorkerLogTest::isAppend).size() == 1 ? fault : Fault.PASS);
 
     runOneThatLogs("once");
 
-    assertThat(seen(APPEND)).hasSize(2);
+    assertThat(seen(WorkerLogTest::isAppend)).hasSize(2);
     assertThat(JobLogs.read(producer, jobId, 1)).isEqualTo("once");
   }
 
@@ -73,18 +74,18 @@ final class WorkerLogTest extends WorkerOnServer {
   @EnumSource(names = {"ANSWER_405", "PAGE_404", "ANSWER_400"})
   void rejected_upload_is_not_retried_and_keeps_the_outcome(Fault fault) {
     enqueue(1);
-    proxy.faults(request -> APPEND.test(request) ? fault : Fault.PASS);
+    proxy.faults(request -> isAppend(request) ? fault : Fault.PASS);
 
     assertThat(runOneThatLogs("x".repeat(2 * LogBuffer.PIECE_BYTES_MAX))).isEqualTo(Outcome.passed(null));
 
-    assertThat(seen(APPEND)).hasSize(1);
+    assertThat(seen(WorkerLogTest::isAppend)).hasSize(1);
   }
 
   @Test
   @CiTier
   void stalled_upload_blocks_neither_writes_nor_the_report() {
     String jobId = enqueue(1).get(0);
-    proxy.faults(request -> APPEND.test(request) ? Fault.STALLED_BODY : Fault.PASS);
+    proxy.faults(request -> isAppend(request) ? Fault.STALLED_BODY : Fault.PASS);
 
     run(builder(3).handler(job -> {
       job.log().write(new byte[30_000_000]);
@@ -92,7 +93,7 @@ final class WorkerLogTest extends WorkerOnServer {
     }));
 
     assertThat(producer.awaitJob(jobId, Duration.ofSeconds(18)).getOutcome()).isEqualTo("passed");
-    assertThat(seen(APPEND)).hasSize(1);
+    assertThat(seen(WorkerLogTest::isAppend)).hasSize(1);
   }
 
   @Test
@@ -101,7 +102,7 @@ final class WorkerLogTest extends WorkerOnServer {
 
     assertThat(runOneThatLogs("")).isEqualTo(Outcome.passed(null));
 
-    assertThat(seen(APPEND)).isEmpty();
+    assertThat(seen(WorkerLogTest::isAppend)).isEmpty();
   }
 
   private Outcome runOneThatLogs(String text) {
