@@ -66,7 +66,8 @@ final class WholeRequests extends BaseFilter {
 
   private NextAction gather(FilterChainContext context, OpenConnection client, HttpContent content) {
     HttpRequestPacket request = (HttpRequestPacket) content.getHttpHeader();
-    if (client.owes(What.NOTHING)) {
+    boolean isFirstPart = client.owes(What.NOTHING);
+    if (isFirstPart) {
       if (!request.isChunked() && request.getContentLength() < 0) {
         // Grizzly takes what follows CONNECT for a tunnel, which has no end.
         connections.refuse(client, Problems.methodNotAllowed());
@@ -76,13 +77,13 @@ final class WholeRequests extends BaseFilter {
         return refuse(context, client, request, BodyLimit.tooLarge());
       }
       client.owes(What.BODY, limits.body());
-      if (request.requiresAcknowledgement()) {
-        letItCome(context, request.getResponse());
-      }
     }
     ApiException refusal = keep(client, content);
     if (refusal != null) {
       return refuse(context, client, request, refusal);
+    }
+    if (isFirstPart && request.requiresAcknowledgement()) {
+      letItCome(context, request.getResponse());
     }
     if (!content.isLast()) {
       content.recycle();
