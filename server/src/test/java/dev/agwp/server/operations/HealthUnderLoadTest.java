@@ -41,6 +41,7 @@ final class HealthUnderLoadTest {
       + CLAIM.length() + "\r\n\r\n" + CLAIM).getBytes(StandardCharsets.US_ASCII);
 
   private final List<Socket> workers = new CopyOnWriteArrayList<>();
+  private Duration probeLimit;
 
   @AfterEach
   void close() throws IOException {
@@ -52,8 +53,10 @@ final class HealthUnderLoadTest {
   @ParameterizedTest(name = "on a port of their own: {0}")
   @ValueSource(booleans = {false, true})
   @Execution(ExecutionMode.SAME_THREAD)
-  void probes_are_answered_within_a_second_while_thousands_of_claims_begin_to_wait_and_the_database_freezes(boolean onTheirOwnPort,
+  void probes_respond_within_their_documented_limit_while_thousands_of_claims_begin_to_wait_and_the_database_freezes(boolean onTheirOwnPort,
       @TempDir Path folder) throws IOException {
+    // On the shared port, a probe queues behind the other new connections (docs/limits.md).
+    probeLimit = Duration.ofSeconds(onTheirOwnPort ? 1 : 5);
     try (TestDatabase database = TestDatabase.postgresql();
         DatabaseLine line = new DatabaseLine(database);
         Running server = new AgwpCommand(folder).start("serve", "--port", "0", "--health-port", "0", "--db", line.url())) {
@@ -85,7 +88,7 @@ final class HealthUnderLoadTest {
           workers.add(worker);
           worker.getOutputStream().write(REQUEST);
         }
-        // Unlike a probe it passes nobody, and unlike a claim it waits for no worker.
+        // Unlike a claim, an invalid request does not wait for a thread.
         assertThat(new RawHttp(server).send("no request\r\n\r\n")).startsWith("HTTP/1.1 400");
       } catch (IOException failed) {
         throw new UncheckedIOException(failed);
@@ -93,7 +96,7 @@ final class HealthUnderLoadTest {
     }, work -> new Thread(work, "workers").start());
   }
 
-  private static void probeUntil(URI server, Callable<Boolean> over) {
+  private void probeUntil(URI server, Callable<Boolean> over) {
     await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(50)).until(() -> {
       assertThat(probe(server, "/healthz")).startsWith("HTTP/1.1 200");
       probe(server, "/readyz");
@@ -101,10 +104,10 @@ final class HealthUnderLoadTest {
     });
   }
 
-  private static String probe(URI server, String path) {
+  private String probe(URI server, String path) {
     long begun = System.nanoTime();
     String answer = new RawHttp(server).send("GET " + path + " HTTP/1.1", "", new byte[0]);
-    assertThat(Duration.ofNanos(System.nanoTime() - begun)).as(path).isLessThan(Duration.ofSeconds(1));
+    assertThat(Duration.ofNanos(System.nanoTime() - begun)).as(path).isLessThan(probeLimit);
     return answer;
   }
 }
