@@ -17,6 +17,7 @@ public final class MemoryBudget {
 
   private final long totalBytes;
   private final Map<Use, AtomicLong> bytesByUse = new EnumMap<>(Use.class);
+  private final AtomicLong unreadBytes = new AtomicLong();
   private Reservation overdraft = reserve(Use.REQUESTS);
 
   /** What memory is reserved for. */
@@ -44,7 +45,17 @@ public final class MemoryBudget {
 
   /** Returns a new, empty reservation. */
   public Reservation reserve(Use use) {
-    return new Reservation(use);
+    return new Reservation(use, false);
+  }
+
+  /** Returns a new, empty reservation of {@link Use#REQUESTS} for responses that have been written but not yet read by the client. */
+  public Reservation reserveUnread() {
+    return new Reservation(Use.REQUESTS, true);
+  }
+
+  /** The part of {@link Use#REQUESTS} that unread responses use. */
+  long unread() {
+    return unreadBytes.get();
   }
 
   /** The sum of all reservations for this use. */
@@ -81,11 +92,13 @@ public final class MemoryBudget {
   /** A resizable part of the budget. Thread-safe. */
   public final class Reservation {
     private final Use use;
+    private final boolean isUnread;
     private volatile long bytes;
     private volatile boolean closed;
 
-    private Reservation(Use use) {
+    private Reservation(Use use, boolean isUnread) {
       this.use = use;
+      this.isUnread = isUnread;
     }
 
     public long bytes() {
@@ -96,6 +109,9 @@ public final class MemoryBudget {
     public synchronized void resize(long newBytes) {
       if (!closed && newBytes != bytes) {
         counter(use).addAndGet(newBytes - bytes);
+        if (isUnread) {
+          unreadBytes.addAndGet(newBytes - bytes);
+        }
         bytes = newBytes;
       }
     }

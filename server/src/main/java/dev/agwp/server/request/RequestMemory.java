@@ -125,7 +125,10 @@ public final class RequestMemory {
 
   /** Reserves memory for a response that is one stored record, such as an attestation. */
   public void requireRecord(long bytes) {
-    requireDownload(bytes, budget.limit(REQUESTS) * 3 / 4, "too many large responses are in progress or stalled; try again");
+    long limit = budget.limit(REQUESTS) * 3 / 4;
+    // The thread count limits how many jobs are read concurrently, so only unread responses are a reason to reject one.
+    boolean isExempt = bytes <= ONE_JOB_BYTES && budget.unread() <= limit;
+    requireDownload(bytes, isExempt ? Long.MAX_VALUE : limit, "too many large responses are in progress or stalled; try again");
   }
 
   /** Reserves memory for a file that is served without a credential. */

@@ -55,6 +55,28 @@ final class RequestMemoryTest {
   }
 
   @Test
+  void one_job_can_be_read_while_batch_responses_fill_the_budget() {
+    request().requireRow("batch", 20 * MB);
+
+    request().requireRecord(250_000);
+
+    assertThat(budget.used(REQUESTS)).isEqualTo(100 * MB + 750_000);
+  }
+
+  @Test
+  void one_job_is_rejected_until_clients_read_their_responses() {
+    Reservation unread = budget.reserveUnread();
+    unread.resize(61 * MB);
+    assertThatThrownBy(() -> request().requireRecord(250_000)).hasMessageContaining("too many large responses");
+
+    unread.close();
+    others.resize(61 * MB);
+    request().requireRecord(250_000);
+
+    assertThat(budget.used(REQUESTS)).isEqualTo(61 * MB + 750_000);
+  }
+
+  @Test
   void oversized_request_leaves_memory_for_incoming_requests() {
     others.resize(500 * MB);
 

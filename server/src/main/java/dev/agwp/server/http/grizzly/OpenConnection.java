@@ -63,7 +63,7 @@ public final class OpenConnection {
   private OpenConnection(Connection<?> connection, MemoryBudget budget) {
     this.connection = connection;
     bodyMemory = budget.reserve(Use.INCOMING);
-    unreadMemory = budget.reserve(Use.REQUESTS);
+    unreadMemory = budget.reserveUnread();
     address = ((InetSocketAddress) connection.getPeerAddress()).getAddress();
     lastRead = new LastRead(budget);
     unread = new Unread(((NIOConnection) connection).getAsyncWriteQueue()::spaceInBytes, () -> SSLUtils.getSSLEngine(connection) != null);
