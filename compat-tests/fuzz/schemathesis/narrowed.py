@@ -11,12 +11,13 @@ RULES_IN_WORDS = [
     (r"must be nested at most", "nested at most 64 levels deep"),
     (r'must be an RFC 3339 time.* got "(0001-01-01|9999-12-31)', "years 1 to 9999"),
     (r"^page_token must be the next_page_token", "the page token was not issued by this operation"),
-    (r"^(state|outcome|group_by|kinds) must be one of", "x-extensible-enum"),
+    (r"^(state|outcome|group_by|kinds|period) must be one of", "x-extensible-enum"),
     (r"after must contain names of jobs in this batch|after .*cycle", "Unknown jobs and cycles are rejected"),
     (r"^jobs\[\d+\]\.name ", "Must be unique within the call"),
     (r"retry_delay_max_seconds requires retry_delay_seconds", "Requires `retry_delay_seconds` and must not be less than it"),
     (r"job_id duplicates \w+\[\d+\]", "two entries name the same job"),
     (r"attestation\.body must not be empty", "The attestation content, 1 byte to 1 MiB"),
+    (r"^data must not be empty", "The output, 1 byte to 1 MiB"),
     (r"^the request has no field", "changeJobs rejects unknown JSON fields"),
     (r"^at least one filter is required", "the request has no filter"),
     (r"^the change move requires priority or run_at", "`move` sets the `priority` and `run_at` of queued jobs"),
@@ -37,7 +38,7 @@ RULES_IN_WORDS = [
 # negative_data_rejection wants all refused that does not fit the schema. The contract allows the first of these in words. The second, bytes as a
 # list of numbers, it does not; but releases have taken it, and a minor release tightens nothing (ADR-0025).
 TOKEN_AS_TEXT = "A decimal string is also accepted"
-TAKEN = re.compile(rb'"fencing_tokens?": (\[[^\]]*)?"\d+"|"body": \[')
+TAKEN = re.compile(rb'"fencing_tokens?": (\[[^\]]*)?"\d+"|"(body|data)": \[')
 # Releases have also taken a number in a query that is empty, as one that is left out; and 1.0, which later drafts of JSON Schema call an integer too.
 WRONG_IN_QUERY = re.compile(r"parameter `(\w+)` in query - violates `type`")
 SEVERAL_WRONG_IN_QUERY = re.compile(r"parameters [`\w, ]+ in query((?:\s+- violates `type` at /properties/\w+ .*)+)")
