@@ -121,7 +121,8 @@ final class ArchiveOnServer implements OnServer {
     }
     try (Stream<Path> days = Files.list(folder)) {
       for (Path sums : days.map(day -> day.resolve("SHA256SUMS")).filter(Files::exists).toList()) {
-        for (String sum : Files.readAllLines(sums)) {
+        // The logs file beside a jobs file has attempts, not records.
+        for (String sum : Files.readAllLines(sums).stream().filter(line -> !line.contains("  logs-v1-")).toList()) {
           try (InputStream file = new GZIPInputStream(Files.newInputStream(sums.resolveSibling(sum.split("  ")[1])))) {
             for (String line : new String(file.readAllBytes(), StandardCharsets.UTF_8).lines().toList()) {
               lines.add(record.seenIn(JSON.readTree(line)));
