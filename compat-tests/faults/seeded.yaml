@@ -222,9 +222,9 @@
   patches:
     - file: dev/agwp/server/job/write/BatchWriter.java
       from: |-
-        first = new Coalescer<>(CALLS_MAX, JobCall::subject, this::commit)
+        new Coalescer<>(CALLS_MAX, JobCall::subject, BatchWriter.this::commit)
       to: |-
-        first = new Coalescer<>(CALLS_MAX, call -> new Object(), this::commit)
+        new Coalescer<>(CALLS_MAX, call -> new Object(), BatchWriter.this::commit)
 
 - fault: an attestation is stored whoever holds the job
   patches:
