@@ -1,6 +1,7 @@
 package dev.agwp.sdks;
 
 import dev.agwp.testing.Command.Finished;
+import dev.agwp.testing.Scratch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,6 +53,8 @@ public final class PackageSdks {
   public static void main(String[] args) throws IOException {
     Path module = Path.of(args[0]);
     PackageSdks packages = new PackageSdks(module, args[1], Instant.parse(args[2]), Extent.valueOf(args[3]));
+    // Installers would otherwise select a package that was built before the version changed.
+    Scratch.delete(packages.dist);
     Files.createDirectories(packages.dist);
     packages.sbomOfJava().ifPresent(sbom -> sbom.write(packages.ofJava, "agwp-java-" + args[1]));
     // At once: they mostly wait for registries.
