@@ -1,12 +1,15 @@
 import assert from 'node:assert/strict';
+import { cpSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { test } from 'node:test';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { AgwpClient, defineJob, JobFailed, NoAnswer, openTelemetry, Outcome, Router, Worker } from '@agwp/sdk';
 import type { TypedHandler } from '@agwp/sdk';
 import { TestJob } from '@agwp/sdk/testing';
 import { context, trace } from '@opentelemetry/api';
 import { AsyncLocalStorageContextManager } from '@opentelemetry/context-async-hooks';
 import { z } from 'zod';
-import { aClient, aQueue, answerJson, aStub, JOB } from './support.js';
+import { aClient, aFolder, aQueue, answerJson, aStub, JOB } from './support.js';
 
 const Plain = defineJob({ queue: 'test' });
 const run = (handler: TypedHandler<unknown>, job = new TestJob()) => job.run(new Router().handle(Plain, handler));
@@ -54,7 +57,10 @@ test('a_returned_error_or_generator_does_not_pass', async () => {
 });
 
 test('an_outcome_from_another_copy_of_the_package_is_recognized', async () => {
-  const copy = await import(`${new URL('worker/outcome.js', import.meta.resolve('@agwp/sdk'))}?copy`);
+  const folder = aFolder();
+  cpSync(fileURLToPath(new URL('.', import.meta.resolve('@agwp/sdk'))), folder, { recursive: true });
+  writeFileSync(join(folder, 'package.json'), '{"type": "module"}');
+  const copy = await import(pathToFileURL(join(folder, 'worker/outcome.js')).href);
   assert.notEqual(copy.Outcome, Outcome);
 
   assert.equal(JSON.stringify(await run(() => copy.Outcome.failed('bad'))), JSON.stringify(await run(() => Outcome.failed('bad'))));
