@@ -474,10 +474,10 @@
   patches:
     - file: dev/agwp/server/job/claim/ClaimJob.java
       from: |-
-        claimed = database.inTransaction(deadline, tx -> writes.claim(tx, List.of(wanted)));
+        claimed = database.inTransaction(deadline, tx -> claimer.claim(tx, List.of(wanted)));
       to: |-
-        JobWrites.Claimed[] before = {null};
-        claimed = database.inTransaction(deadline, tx -> before[0] != null && wanted.requestId() == null ? before[0] : (before[0] = writes.claim(tx, List.of(wanted))));
+        Claimer.Result[] before = {null};
+        claimed = database.inTransaction(deadline, tx -> before[0] != null && wanted.requestId() == null ? before[0] : (before[0] = claimer.claim(tx, List.of(wanted))));
 
 - fault: a commit does not wait for the standby
   on: postgresql

@@ -133,6 +133,10 @@ survivors:
     - line: writes.mayBeClaimable(
       change: removed call
       why: Claims that wait find these jobs at their look of each second.
+  job.claim.JobClaimer:
+    - line: claim.request().requestId() != null
+      change: with true
+      why: A request without an id is then looked up too, and never found.
   job.claim.ClaimWaiter:
     - line: return true;
       change: with true for
@@ -285,9 +289,6 @@ survivors:
     - line: ENDED.contains(event.text(Field.OUTCOME))
       change: with true
       why: Who waits for a job is then told of each change, and finds that it has not ended.
-    - line: request.requestId() != null
-      change: with true
-      why: A request without an id is then looked up too, and never found.
   job.write.UnfencedCounts:
     - line: row.calls() == counts.get(
       change: with true

@@ -24,6 +24,7 @@ import dev.agwp.server.job.bulk.JobChangeResource;
 import dev.agwp.server.job.bulk.JobChanges;
 import dev.agwp.server.job.bulk.UnknownFields;
 import dev.agwp.server.job.claim.ClaimWaiters;
+import dev.agwp.server.job.claim.JobClaimer;
 import dev.agwp.server.job.deadline.StartDeadlines;
 import dev.agwp.server.job.graph.BlockedJobs;
 import dev.agwp.server.job.idempotency.ExpiredRequests;
@@ -133,8 +134,8 @@ public final class AgwpServer implements RunningServer {
     ReadQueues readQueues = new ReadQueues(database);
     WorkerContacts workerContacts = new WorkerContacts(System::nanoTime);
     WorkerRecorder workerRecorder = new WorkerRecorder(database, workerContacts);
-    JobOperations jobs =
-        JobOperations.on(database, writes, signals, dueJobs, waiters, metrics, workerContacts, options.requireFencing(), options.compress());
+    JobOperations jobs = JobOperations.on(database, writes, new JobClaimer(writes, limitedQueues, bookmarks), signals, dueJobs, waiters, metrics,
+        workerContacts, options.requireFencing(), options.compress());
     jobChanges = new JobChanges(database, writes);
     BlockedJobs blockedJobs = new BlockedJobs(database, writes);
     StartDeadlines startDeadlines = new StartDeadlines(database, writes);

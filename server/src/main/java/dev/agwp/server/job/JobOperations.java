@@ -3,6 +3,7 @@ package dev.agwp.server.job;
 import dev.agwp.server.attestation.SigningKeys;
 import dev.agwp.server.job.claim.ClaimJob;
 import dev.agwp.server.job.claim.ClaimWaiters;
+import dev.agwp.server.job.claim.JobClaimer;
 import dev.agwp.server.job.write.BatchWriter;
 import dev.agwp.server.job.write.DueJobs;
 import dev.agwp.server.job.write.JobWrites;
@@ -30,14 +31,14 @@ public record JobOperations(
    * @param compress whether attestations are stored compressed
    */
   public static JobOperations on(
-      Database database, JobWrites writes, QueueSignals signals, DueJobs dueJobs, ClaimWaiters waiters, MeterRegistry metrics,
+      Database database, JobWrites writes, JobClaimer claimer, QueueSignals signals, DueJobs dueJobs, ClaimWaiters waiters, MeterRegistry metrics,
       WorkerContacts contacts, boolean fencingRequired, boolean compress) {
-    BatchWriter writer = new BatchWriter(database, writes, dueJobs, metrics);
+    BatchWriter writer = new BatchWriter(database, writes, claimer, dueJobs, metrics);
     Rejections rejections = new Rejections(database);
     HolderCallExecutor executor = new HolderCallExecutor(database, writer, rejections, contacts, fencingRequired);
     return new JobOperations(
         new EnqueueJob(database, writer, writes, signals, dueJobs),
-        new ClaimJob(database, writer, writes, dueJobs, waiters, contacts),
+        new ClaimJob(database, writer, claimer, dueJobs, waiters, contacts),
         new HeartbeatJob(executor),
         new CompleteJob(database, executor, rejections, new SigningKeys(database), metrics, compress),
         new FailJob(executor, signals, dueJobs),

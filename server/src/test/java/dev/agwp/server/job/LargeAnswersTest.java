@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.job.claim.ClaimWaiters;
+import dev.agwp.server.job.claim.JobClaimer;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.write.Bookmarks;
 import dev.agwp.server.job.write.DueJobs;
@@ -86,9 +87,10 @@ final class LargeAnswersTest {
   private static JobOperations operations(Database database, ClaimWaiters waiters) {
     MeterRegistry metrics = new SimpleMeterRegistry();
     QueueSignals signals = new QueueSignals(waiters::wake, queue -> {});
-    JobWrites writes = new JobWrites(new ValidatedChanges(), new LimitedQueues(database, signals), new Bookmarks(database), signals,
-        new JobMeters(metrics, new QueueActivity()), jobId -> {});
-    return JobOperations.on(database, writes, signals, new DueJobs(database, writes, signals, metrics.counter("expired")), waiters, metrics,
-        new WorkerContacts(System::nanoTime), false, false);
+    LimitedQueues limited = new LimitedQueues(database, signals);
+    Bookmarks bookmarks = new Bookmarks(database);
+    JobWrites writes = new JobWrites(new ValidatedChanges(), limited, bookmarks, signals, new JobMeters(metrics, new QueueActivity()), jobId -> {});
+    return JobOperations.on(database, writes, new JobClaimer(writes, limited, bookmarks), signals,
+        new DueJobs(database, writes, signals, metrics.counter("expired")), waiters, metrics, new WorkerContacts(System::nanoTime), false, false);
   }
 }

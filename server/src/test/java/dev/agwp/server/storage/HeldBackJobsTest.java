@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.job.HotStatements;
+import dev.agwp.server.job.claim.JobClaimer;
 import dev.agwp.server.job.store.ClaimMapper;
 import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.DueJobMapper;
 import dev.agwp.server.job.store.Holder;
-import dev.agwp.server.job.store.JobCall;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.write.Bookmarks;
@@ -148,11 +148,12 @@ final class HeldBackJobsTest {
     QueueSignals signals = new QueueSignals(queue -> {}, queue -> {});
     try (Database opened = AgwpDatabase.open(database.url()); LimitedQueues limited = new LimitedQueues(opened, signals)) {
       limited.start();
+      Bookmarks bookmarks = new Bookmarks(opened);
       JobWrites writes =
-          new JobWrites(new ValidatedChanges(), limited, new Bookmarks(opened), signals,
+          new JobWrites(new ValidatedChanges(), limited, bookmarks, signals,
               new JobMeters(new SimpleMeterRegistry(), new QueueActivity()), jobId -> {});
-      Map<JobCall, List<JobRow>> claimed = opened.inTransaction(tx -> writes.claim(tx, requests)).jobs();
-      return requests.stream().flatMap(request -> claimed.get(request).stream()).map(JobRow::seq).toList();
+      JobClaimer claimer = new JobClaimer(writes, limited, bookmarks);
+      return opened.inTransaction(tx -> claimer.claim(tx, requests)).jobs().stream().flatMap(List::stream).map(JobRow::seq).toList();
     }
   }
 

@@ -6,8 +6,8 @@ import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.Holder;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.write.BatchWriter;
+import dev.agwp.server.job.write.Claimer;
 import dev.agwp.server.job.write.DueJobs;
-import dev.agwp.server.job.write.JobWrites;
 import dev.agwp.server.job.write.WriteResult;
 import dev.agwp.server.job.write.WriteResult.RetryAlone;
 import dev.agwp.server.message.ClaimJobRequest;
@@ -30,20 +30,20 @@ public final class ClaimJob {
 
   private final Database database;
   private final BatchWriter writer;
-  private final JobWrites writes;
+  private final JobClaimer claimer;
   private final DueJobs dueJobs;
   private final ClaimWaiters waiters;
   private final RateLimitWakeups wakeups;
   private final WorkerContacts contacts;
 
-  public ClaimJob(Database database, BatchWriter writer, JobWrites writes, DueJobs dueJobs, ClaimWaiters waiters, WorkerContacts contacts) {
+  public ClaimJob(Database database, BatchWriter writer, JobClaimer claimer, DueJobs dueJobs, ClaimWaiters waiters, WorkerContacts contacts) {
     this.database = database;
     this.writer = writer;
-    this.writes = writes;
+    this.claimer = claimer;
     this.dueJobs = dueJobs;
     this.waiters = waiters;
     this.contacts = contacts;
-    this.wakeups = new RateLimitWakeups(database, writes::isLimited, waiters);
+    this.wakeups = new RateLimitWakeups(database, queue -> claimer.isLimited(List.of(queue)), waiters);
   }
 
   public CompletionStage<ClaimJobResponse> run(RequestContext context, ClaimJobRequest request) {
@@ -56,7 +56,7 @@ public final class ClaimJob {
     if (waitSeconds == 0) {
       Supplier<List<JobRow>> claim = () -> tryTogether(context.deadline(), List.of(wanted)).get(0).get();
       boolean withdraws = request.getWaitSeconds() != null && wanted.requestId() != null;
-      List<JobRow> jobs = withdraws ? waiters.claimInsteadOfWaiting(wanted, writes.isLimited(wanted), claim) : claim.get();
+      List<JobRow> jobs = withdraws ? waiters.claimInsteadOfWaiting(wanted, claimer.isLimited(wanted.queues()), claim) : claim.get();
       return CompletableFuture.completedFuture(response(caller, jobs));
     }
     CompletionStage<List<JobRow>> poll =
@@ -74,15 +74,15 @@ public final class ClaimJob {
   }
 
   private List<JobRow> claimAlone(Deadline deadline, Claiming wanted) {
-    JobWrites.Claimed claimed;
+    Claimer.Result claimed;
     try {
-      claimed = database.inTransaction(deadline, tx -> writes.claim(tx, List.of(wanted)));
+      claimed = database.inTransaction(deadline, tx -> claimer.claim(tx, List.of(wanted)));
     } catch (UniqueViolation sameRequestWasFaster) {
       // The same request id was delivered twice and the other delivery has claimed: its jobs are the answer of both.
-      return JobWrites.inOrder(database.inTransaction(deadline, tx -> ClaimMapper.of(tx).findClaimed(List.of(wanted))));
+      return JobClaimer.byPosition(database.inTransaction(deadline, tx -> ClaimMapper.of(tx).findClaimed(List.of(wanted))));
     }
     dueJobs.announce(claimed.settled());
-    return claimed.jobs().get(wanted);
+    return claimed.jobs().get(0);
   }
 
   private static ClaimJobResponse response(Caller caller, List<JobRow> jobs) {

@@ -1,6 +1,7 @@
 package dev.agwp.server.job.store;
 
 import dev.agwp.server.storage.Transaction;
+import jakarta.annotation.Nullable;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,7 +38,7 @@ public interface ClaimMapper {
    * @param below those of lower priorities instead: the index is entered at one place, and has these behind the others
    */
   List<JobRow> claimLimited(@Param("queues") List<String> queues, @Param("rows") List<Claiming> requests, @Param("maxJobs") int maxJobs,
-      @Param("jobsMax") int jobsMax, @Param("after") JobRow after, @Param("below") boolean below);
+      @Param("jobsMax") int jobsMax, @Param("after") @Nullable JobRow after, @Param("below") boolean below);
 
   /** As {@code Job.waiting_for} in the contract. */
   String waitingFor(@Param("jobId") String jobId);

@@ -60,14 +60,16 @@ public final class BatchWriter {
 
   private final Database database;
   private final JobWrites writes;
+  private final Claimer claimer;
   private final DueJobs dueJobs;
   private final DistributionSummary batchSize;
   private final Lane first = new Lane();
   private final Lane second = new Lane();
 
-  public BatchWriter(Database database, JobWrites writes, DueJobs dueJobs, MeterRegistry metrics) {
+  public BatchWriter(Database database, JobWrites writes, Claimer claimer, DueJobs dueJobs, MeterRegistry metrics) {
     this.database = database;
     this.writes = writes;
+    this.claimer = claimer;
     this.dueJobs = dueJobs;
     Gauge.builder("agwp.calls.waiting", () -> first.calls.waiting() + second.calls.waiting())
         .description("Calls that wait to be written")
@@ -221,8 +223,10 @@ public final class BatchWriter {
     if (claims.isEmpty()) {
       return List.of();
     }
-    JobWrites.Claimed claimed = writes.claim(tx, claims);
-    claimed.jobs().forEach(jobs::put);
+    Claimer.Result claimed = claimer.claim(tx, claims);
+    for (int i = 0; i < claims.size(); i++) {
+      jobs.put(claims.get(i), claimed.jobs().get(i));
+    }
     withNext.forEach(call -> jobs.merge(call, jobs.get(call.next()), BatchWriter::concat));
     return claimed.settled();
   }

@@ -1,19 +1,13 @@
 package dev.agwp.server.job.write;
 
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.toList;
-
 import dev.agwp.server.audit.AuditLog;
-import dev.agwp.server.job.store.ClaimMapper;
 import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.DueJobMapper;
-import dev.agwp.server.job.store.JobCall;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.store.NewJob;
 import dev.agwp.server.job.store.OfHolder;
 import dev.agwp.server.job.store.SettledJob;
-import dev.agwp.server.job.store.Stretch;
 import dev.agwp.server.queue.AfterCommit;
 import dev.agwp.server.queue.LimitedQueues;
 import dev.agwp.server.queue.NewQueues;
@@ -22,11 +16,7 @@ import dev.agwp.server.storage.Transaction;
 import dev.agwp.spec.audit.Event;
 import dev.agwp.spec.audit.Event.Field;
 import dev.agwp.spec.audit.EventKind;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -147,123 +137,15 @@ public final class JobWrites {
     return rows;
   }
 
-  public boolean isLimited(Claiming request) {
-    return limited.isAmong(request.queues());
-  }
-
-  public boolean isLimited(String queue) {
-    return limited.isAmong(List.of(queue));
-  }
-
-  /**
-   * What came of claims.
-   *
-   * @param jobs of each request
-   * @param settled what was found to be due before
-   */
-  public record Claimed(Map<JobCall, List<JobRow>> jobs, List<SettledJob> settled) {}
-
-  /** Gives each request its jobs: those that it has claimed already, else new ones. */
-  public Claimed claim(Transaction tx, List<Claiming> requests) {
-    Map<JobCall, List<JobRow>> claimed = new IdentityHashMap<>();
-    List<Claiming> repeatable = requests.stream().filter(request -> request.requestId() != null).toList();
-    if (!repeatable.isEmpty()) {
-      List<JobRow> before = ClaimMapper.of(tx).findClaimed(repeatable);
-      repeatable.forEach(request -> claimed.put(request, inOrder(before.stream().filter(request::gave).toList())));
-      repeatable.forEach(request -> claimed.get(request).forEach(job -> request.memory().requireRow(job.jobId(), job.bytes())));
-    }
-    Map<List<Object>, List<Claiming>> byWish = withoutJobs(requests, claimed);
-    List<SettledJob> settled = byWish.isEmpty() ? List.of() : settle(tx, duePortions.ofClaim());
-    // Asked once: a queue that turns out to be limited meanwhile is not locked.
-    List<List<String>> counted = byWish.values().stream().map(alike -> alike.get(0).queues()).filter(limited::isAmong).toList();
-    // Those that somebody holds, and then those that were read to their end.
-    Set<String> passedOver = new HashSet<>(counted.isEmpty() ? List.of() : limited.lock(tx, counted.stream().flatMap(List::stream).toList()));
-    for (List<Claiming> alike : byWish.values()) {
-      List<String> queues = alike.get(0).queues();
-      if (!counted.contains(queues)) {
-        claimUnlimited(tx, alike, claimed);
-      } else if (!claimLimited(tx, queues.stream().filter(queue -> !passedOver.contains(queue)).toList(), alike, claimed)) {
-        passedOver.addAll(queues);
-      }
-    }
-    return new Claimed(claimed, settled);
-  }
-
-  /** By what they want. */
-  private static Map<List<Object>, List<Claiming>> withoutJobs(List<Claiming> requests, Map<JobCall, List<JobRow>> claimed) {
-    return requests.stream()
-        .filter(request -> claimed.getOrDefault(request, List.of()).isEmpty())
-        .collect(groupingBy(request -> List.of(request.queues(), request.maxJobs()), LinkedHashMap::new, toList()));
-  }
-
-  private void claimUnlimited(Transaction tx, List<Claiming> requests, Map<JobCall, List<JobRow>> claimed) {
-    List<JobRow> jobs = claimFirst(ClaimMapper.of(tx), requests);
-    bookmarks.claimed(requests.get(0).queues(), jobs);
-    give(tx, requests, jobs, claimed);
-  }
-
-  private List<JobRow> claimFirst(ClaimMapper jobs, List<Claiming> requests) {
-    List<String> queues = requests.get(0).queues();
-    int maxJobs = requests.get(0).maxJobs();
-    int jobsMax = requests.size() * maxJobs;
-    Map<String, List<Stretch>> stretches = bookmarks.stretches(queues);
-    if (stretches != null) {
-      return jobs.claimFromBookmarks(stretches, requests, maxJobs, jobsMax);
-    }
-    return queues.size() == 1 ? jobs.claim(queues.get(0), requests, maxJobs, jobsMax) : jobs.claimFromAny(queues, requests, maxJobs, jobsMax);
-  }
-
-  /**
-   * Jobs that are too many together stand in each other's way, but not in that of those behind them: who got none looks there. It goes on behind the
-   * first job that was given, or what waits for its key before that would be read once for each request.
-   *
-   * @return whether each has got a job
-   */
-  private boolean claimLimited(Transaction tx, List<String> queues, List<Claiming> requests, Map<JobCall, List<JobRow>> claimed) {
-    int maxJobs = requests.get(0).maxJobs();
-    List<Claiming> left = requests;
-    JobRow after = null;
-    boolean below = false;
-    while (!left.isEmpty()) {
-      List<JobRow> jobs =
-          queues.isEmpty() ? new ArrayList<>() : ClaimMapper.of(tx).claimLimited(queues, left, maxJobs, left.size() * maxJobs, after, below);
-      give(tx, left, jobs, claimed);
-      if (jobs.isEmpty() && (after == null || below)) {
-        return false;
-      }
-      limited.claimed(tx, jobs.stream().map(JobRow::queue).toList());
-      left = left.stream().filter(request -> claimed.get(request).isEmpty()).toList();
-      below = jobs.isEmpty();
-      after = jobs.stream().min(JobRow.CLAIM_ORDER).orElse(after);
-    }
-    return true;
-  }
-
-  private void give(Transaction tx, List<Claiming> requests, List<JobRow> jobs, Map<JobCall, List<JobRow>> claimed) {
+  /** Writes the audit events and metrics of the jobs that a request has just claimed. */
+  public void recordClaims(Transaction tx, Claiming request, List<JobRow> jobs) {
     meterOnceStored(tx, jobs, meters::claimed);
-    jobs.sort(JobRow.CLAIM_ORDER);
-    int given = 0;
-    for (Claiming request : requests) {
-      List<JobRow> share = firstShare(jobs.subList(given, jobs.size()));
-      claimed.put(request, share);
-      share.forEach(job -> request.memory().addRow(job.jobId(), job.bytes()));
-      share.forEach(job -> AuditLog.add(tx, JobEvents.claimed(request, job)));
-      given += share.size();
-    }
+    jobs.forEach(job -> AuditLog.add(tx, JobEvents.claimed(request, job)));
   }
 
-  /** The next share begins with the place 1 again. */
-  private static List<JobRow> firstShare(List<JobRow> jobs) {
-    int size = 0;
-    while (size < jobs.size() && jobs.get(size).claimPosition() == size + 1) {
-      size++;
-    }
-    return jobs.subList(0, size);
-  }
-
-  /** In the order in which they were claimed. */
-  public static List<JobRow> inOrder(List<JobRow> jobs) {
-    return jobs.stream().sorted(Comparator.comparing(JobRow::claimPosition)).toList();
+  /** Processes a small batch of due jobs, so that a claim does not depend on the timing of {@link DueJobs}. */
+  public List<SettledJob> settleBeforeClaim(Transaction tx) {
+    return settle(tx, duePortions.ofClaim());
   }
 
   /** Looks at jobs whose time has come, see {@link DueJobMapper#settleDue}. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.agwp.server.AgwpDatabase;
+import dev.agwp.server.job.claim.JobClaimer;
 import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.Holder;
 import dev.agwp.server.lease.integration.ValidatedChanges;
@@ -38,7 +39,9 @@ final class DueJobsTest {
   private final Database opened = AgwpDatabase.open(database.url());
   private final MeterRegistry metrics = new SimpleMeterRegistry();
   private final QueueSignals signals = new QueueSignals(queue -> {}, queue -> {});
-  private final JobWrites writes = new JobWrites(new ValidatedChanges(), new LimitedQueues(opened, signals), new Bookmarks(opened), signals,
+  private final LimitedQueues limited = new LimitedQueues(opened, signals);
+  private final Bookmarks bookmarks = new Bookmarks(opened);
+  private final JobWrites writes = new JobWrites(new ValidatedChanges(), limited, bookmarks, signals,
       new JobMeters(metrics, new QueueActivity()), jobId -> {});
   private final DueJobs watch = new DueJobs(opened, writes, signals, metrics.counter("expired"));
   private final DuePortions portions = writes.duePortions();
@@ -141,6 +144,6 @@ final class DueJobsTest {
 
   private void claim(String queue) {
     Claiming request = Claiming.of(new Holder("local", "w2"), List.of(queue), null, null, null, "call", TestRequests.memory());
-    opened.inTransaction(tx -> writes.claim(tx, List.of(request)));
+    opened.inTransaction(tx -> new JobClaimer(writes, limited, bookmarks).claim(tx, List.of(request)));
   }
 }

@@ -1,0 +1,149 @@
+package dev.agwp.server.job.claim;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
+import dev.agwp.server.job.store.ClaimMapper;
+import dev.agwp.server.job.store.Claiming;
+import dev.agwp.server.job.store.JobRow;
+import dev.agwp.server.job.store.SettledJob;
+import dev.agwp.server.job.store.Stretch;
+import dev.agwp.server.job.write.Bookmarks;
+import dev.agwp.server.job.write.Claimer;
+import dev.agwp.server.job.write.JobWrites;
+import dev.agwp.server.queue.LimitedQueues;
+import dev.agwp.server.storage.Transaction;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The claim algorithm. Requests for the same queues and the same number of jobs form a group, which shares its statements. */
+public final class JobClaimer implements Claimer {
+  private final JobWrites writes;
+  private final LimitedQueues limited;
+  private final Bookmarks bookmarks;
+
+  public JobClaimer(JobWrites writes, LimitedQueues limited, Bookmarks bookmarks) {
+    this.writes = writes;
+    this.limited = limited;
+    this.bookmarks = bookmarks;
+  }
+
+  private record Group(List<String> queues, int maxJobs) {}
+
+  @Override
+  public Result claim(Transaction tx, List<Claiming> requests) {
+    List<PendingClaim> claims = requests.stream().map(PendingClaim::new).toList();
+    addHeldJobs(tx, claims.stream().filter(claim -> claim.request().requestId() != null).toList());
+    Map<Group, List<PendingClaim>> groups = claims.stream().filter(PendingClaim::isEmpty)
+        .collect(groupingBy(claim -> new Group(claim.request().queues(), claim.request().maxJobs()), LinkedHashMap::new, toList()));
+    List<SettledJob> settled = groups.isEmpty() ? List.of() : writes.settleBeforeClaim(tx);
+    claimNewJobs(tx, groups);
+    return new Result(claims.stream().map(PendingClaim::jobs).toList(), settled);
+  }
+
+  /** Returns whether any of the queues has a limit or concurrency keys. */
+  boolean isLimited(Collection<String> queues) {
+    return limited.isAmong(queues);
+  }
+
+  /** Sorts the jobs of one request into the order of its first response. */
+  static List<JobRow> byPosition(List<JobRow> jobs) {
+    return jobs.stream().sorted(Comparator.comparing(JobRow::claimPosition)).toList();
+  }
+
+  /** Adds to each retried request the jobs that it has already claimed. */
+  private static void addHeldJobs(Transaction tx, List<PendingClaim> claims) {
+    if (claims.isEmpty()) {
+      return;
+    }
+    List<JobRow> held = ClaimMapper.of(tx).findClaimed(PendingClaim.requests(claims));
+    for (PendingClaim claim : claims) {
+      for (JobRow job : byPosition(held.stream().filter(claim.request()::gave).toList())) {
+        claim.request().memory().requireRow(job.jobId(), job.bytes());
+        claim.add(job);
+      }
+    }
+  }
+
+  private void claimNewJobs(Transaction tx, Map<Group, List<PendingClaim>> groups) {
+    // Decided once, because a queue that becomes limited later in this transaction has not been locked.
+    List<Group> limitedGroups = groups.keySet().stream().filter(group -> isLimited(group.queues())).toList();
+    // Starts with the queues that another transaction has locked, and gains those that have no more jobs.
+    Set<String> skipped = new HashSet<>();
+    if (!limitedGroups.isEmpty()) {
+      skipped.addAll(limited.lock(tx, limitedGroups.stream().flatMap(group -> group.queues().stream()).toList()));
+    }
+    groups.forEach((group, claims) -> {
+      if (!limitedGroups.contains(group)) {
+        claimUnlimited(tx, group, claims);
+        return;
+      }
+      List<String> queues = group.queues().stream().filter(queue -> !skipped.contains(queue)).toList();
+      if (queues.isEmpty() || !claimLimited(tx, queues, group.maxJobs(), claims)) {
+        skipped.addAll(queues);
+      }
+    });
+  }
+
+  private void claimUnlimited(Transaction tx, Group group, List<PendingClaim> claims) {
+    ClaimMapper mapper = ClaimMapper.of(tx);
+    List<Claiming> requests = PendingClaim.requests(claims);
+    int total = claims.size() * group.maxJobs();
+    Map<String, List<Stretch>> stretches = bookmarks.stretches(group.queues());
+    List<JobRow> jobs;
+    if (stretches != null) {
+      jobs = mapper.claimFromBookmarks(stretches, requests, group.maxJobs(), total);
+    } else if (group.queues().size() == 1) {
+      jobs = mapper.claim(group.queues().get(0), requests, group.maxJobs(), total);
+    } else {
+      jobs = mapper.claimFromAny(group.queues(), requests, group.maxJobs(), total);
+    }
+    bookmarks.claimed(group.queues(), jobs);
+    distribute(tx, claims, jobs);
+  }
+
+  /**
+   * Repeats the statement for the requests that have no job, because the candidates of one statement can exceed the limit of their key. Each
+   * repetition starts after the first job of the previous one, so that the jobs that wait for their keys are read only once.
+   *
+   * @return false if the queues have no more jobs to claim
+   */
+  private boolean claimLimited(Transaction tx, List<String> queues, int maxJobs, List<PendingClaim> claims) {
+    List<PendingClaim> waiting = claims;
+    JobRow after = null;
+    boolean lowerPriority = false;
+    while (!waiting.isEmpty()) {
+      List<JobRow> jobs =
+          ClaimMapper.of(tx).claimLimited(queues, PendingClaim.requests(waiting), maxJobs, waiting.size() * maxJobs, after, lowerPriority);
+      if (jobs.isEmpty() && (after == null || lowerPriority)) {
+        return false;
+      }
+      distribute(tx, waiting, jobs);
+      limited.claimed(tx, jobs.stream().map(JobRow::queue).toList());
+      waiting = waiting.stream().filter(PendingClaim::isEmpty).toList();
+      lowerPriority = jobs.isEmpty();
+      after = jobs.stream().min(JobRow.CLAIM_ORDER).orElse(after);
+    }
+    return true;
+  }
+
+  /** The statement has numbered the jobs in claim order, and the numbering restarts at 1 for each request. */
+  private void distribute(Transaction tx, List<PendingClaim> claims, List<JobRow> claimed) {
+    List<JobRow> jobs = claimed.stream().sorted(JobRow.CLAIM_ORDER).toList();
+    int next = 0;
+    for (PendingClaim claim : claims) {
+      int first = next;
+      while (next < jobs.size() && jobs.get(next).claimPosition() == claim.size() + 1) {
+        JobRow job = jobs.get(next++);
+        claim.request().memory().addRow(job.jobId(), job.bytes());
+        claim.add(job);
+      }
+      writes.recordClaims(tx, claim.request(), jobs.subList(first, next));
+    }
+  }
+}
