@@ -19,10 +19,13 @@ lint:
     # They have the range of Job.attempts.
     - int64-in-json:Job.attempts_used
     - int64-in-json:JobLog.attempt
+    - int64-in-json:Step.attempts
     - int64-in-json:GateCheck.attempts
     - int64-in-json:FailedAttempt.attempt
     # EnqueueJobRequest.sequence_version limits it to 2^53 - 1.
     - int64-in-json:Job.sequence_version
+    # It has the range of Queue.oldest_claimable_age_seconds.
+    - int64-in-json:Queue.oldest_ready_age_seconds
     # 2^53 milliseconds are 285,000 years.
     - int64-in-json:GateCheck.duration_milliseconds
     # Positions in a log. AppendJobLogRequest.offset limits them to about 2^50.

@@ -80,6 +80,8 @@ tags:
     description: Inspect and configure queues.
   - name: Logs
     description: The output of each attempt of a job.
+  - name: Steps
+    description: The saved progress and the children of a job.
   - name: Artifacts
     description: The files that a job produces, for people and for dependent jobs.
   - name: ReusableResults
@@ -342,6 +344,17 @@ paths:
             maxLength: 64
             pattern: '^[A-Za-z0-9_-]+$'
           example: 8f1d3c55
+        - name: parent_id
+          in: query
+          description: |
+            Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+          x-since: 1.10.0
+          schema:
+            type: string
+            minLength: 1
+            maxLength: 64
+            pattern: '^[A-Za-z0-9_-]+$'
+          example: 019aeb3c-5a40-7c3e-9f0b-2f6b8f1d3c55
       responses:
         '200':
           description: A page of jobs.
@@ -880,6 +893,202 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/ListJobsResponse'
+        default:
+          $ref: '#/components/responses/Problem'
+
+  /v1/jobs/{job_id}/dependencies:
+    get:
+      operationId: listDependencies
+      tags: [Jobs]
+      x-scopes: [read]
+      x-since: 1.10.0
+      summary: List the jobs that a job waits for
+      description: |
+        Returns one page of the jobs in this job's `after` and of the children that it has waited for, newest first, with their results. A
+        credential restricted to specific queues sees only the jobs in those queues.
+      x-error-codes:
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `read` scope.
+        invalid_argument: A parameter is malformed or out of range, or the page token was not issued by this operation.
+        not_found: No job has this ID.
+      parameters:
+        - $ref: '#/components/parameters/JobId'
+        - name: page_size
+          in: query
+          description: |
+            The maximum number of jobs per page, 1 to 1000. Pages are shorter if payloads, results or other strings are large.
+            Defaults to 100.
+          x-server-default: 100
+          schema:
+            type: integer
+            format: int32
+            minimum: 1
+            maximum: 1000
+          example: 50
+        - name: page_token
+          in: query
+          description: The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
+          schema:
+            type: string
+            minLength: 1
+            maxLength: 256
+          example: ZGVwZW5kZW5jaWVzOjEwNA
+      responses:
+        '200':
+          description: A page of jobs.
+          headers:
+            X-Request-Id:
+              $ref: '#/components/headers/X-Request-Id'
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ListJobsResponse'
+            application/x-protobuf:
+              schema:
+                $ref: '#/components/schemas/ListJobsResponse'
+        default:
+          $ref: '#/components/responses/Problem'
+
+  /v1/jobs/{job_id}/steps:
+    post:
+      operationId: saveStep
+      tags: [Steps]
+      x-scopes: [work]
+      x-since: 1.10.0
+      x-repeat: {always: true}
+      x-of-holder: true
+      summary: Save a step, enqueue its children and wait for them
+      description: |
+        Stores a named value with a held job, where later attempts can find it. The first call for a name also enqueues `jobs` as children of
+        the job. With `wait`, the call releases the claim until those children have finished. These changes commit together, and are fenced like
+        a heartbeat.
+
+        The call is idempotent. If the step exists, the call enqueues nothing and returns the stored step; only a higher `revision` overwrites
+        the value. A job can have 1,000 steps, 1 MiB of values and 25,000 children.
+      x-error-codes:
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `work` scope, or the request has children and it lacks the `enqueue` scope or access to their queues.
+        invalid_argument: |
+          A field is missing, malformed or out of range, `wait` differs from that of the stored step, or a child's sequence rejects the child.
+        not_found: The job does not exist, or the caller does not currently hold it.
+        payload_too_large: The value exceeds 64 KiB, a payload exceeds 256 KiB, or the job would exceed a limit on its steps.
+      parameters:
+        - $ref: '#/components/parameters/JobId'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/SaveStepRequest'
+          application/x-protobuf:
+            schema:
+              $ref: '#/components/schemas/SaveStepRequest'
+      responses:
+        '200':
+          description: The stored step.
+          headers:
+            X-Request-Id:
+              $ref: '#/components/headers/X-Request-Id'
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SaveStepResponse'
+            application/x-protobuf:
+              schema:
+                $ref: '#/components/schemas/SaveStepResponse'
+        default:
+          $ref: '#/components/responses/Problem'
+    get:
+      operationId: listJobSteps
+      tags: [Steps]
+      x-scopes: [read]
+      x-since: 1.10.0
+      summary: List the steps of a job
+      description: Returns one page of a job's steps, in the order in which they were first saved.
+      x-error-codes:
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `read` scope.
+        invalid_argument: A parameter is malformed or out of range, or the page token was not issued by this operation.
+        not_found: No job has this ID.
+      parameters:
+        - $ref: '#/components/parameters/JobId'
+        - name: page_size
+          in: query
+          description: The maximum number of steps per page, 1 to 1000. Pages are shorter if values are large. Defaults to 100.
+          x-server-default: 100
+          schema:
+            type: integer
+            format: int32
+            minimum: 1
+            maximum: 1000
+          example: 50
+        - name: page_token
+          in: query
+          description: The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
+          schema:
+            type: string
+            minLength: 1
+            maxLength: 256
+          example: c3RlcHM6NTA
+      responses:
+        '200':
+          description: A page of steps.
+          headers:
+            X-Request-Id:
+              $ref: '#/components/headers/X-Request-Id'
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ListJobStepsResponse'
+            application/x-protobuf:
+              schema:
+                $ref: '#/components/schemas/ListJobStepsResponse'
+        default:
+          $ref: '#/components/responses/Problem'
+
+  /v1/jobs/{job_id}/steps/find:
+    post:
+      operationId: findStep
+      tags: [Steps]
+      x-scopes: [work]
+      x-since: 1.10.0
+      x-repeat: {always: true}
+      x-of-holder: true
+      summary: Read a step of a held job, with its children
+      description: |
+        Returns the step with this name, if it exists, and one page of its children with their results. The call changes nothing, and is fenced
+        like a heartbeat. The holder needs no access to the queues of the children.
+      x-error-codes:
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `work` scope.
+        invalid_argument: |
+          A field is missing, malformed or out of range, or the page token was not issued by this operation. Also returned with the reason
+          `removed` if retention has deleted a child, which it does only while the parent is finished.
+        not_found: The job does not exist, or the caller does not currently hold it.
+      parameters:
+        - $ref: '#/components/parameters/JobId'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/FindStepRequest'
+          application/x-protobuf:
+            schema:
+              $ref: '#/components/schemas/FindStepRequest'
+      responses:
+        '200':
+          description: The step and a page of its children.
+          headers:
+            X-Request-Id:
+              $ref: '#/components/headers/X-Request-Id'
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/FindStepResponse'
+            application/x-protobuf:
+              schema:
+                $ref: '#/components/schemas/FindStepResponse'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -1566,6 +1775,7 @@ paths:
         permission_denied: The credential lacks the `operate` scope or access to a queue in the request (since 1.4.0).
         invalid_argument: A field is malformed; `errors` identifies the field.
         not_found: The queue does not exist, and the request is empty or sets only `paused`.
+        failed_precondition: The queue would have a `rate_limit_per_key` without being `fair`, or the index for `fair` cannot be built (since 1.10.0).
       parameters:
         - $ref: '#/components/parameters/QueueName'
       requestBody:
@@ -1855,6 +2065,17 @@ paths:
             maxLength: 64
             pattern: '^[A-Za-z0-9_-]+$'
           example: 8f1d3c55
+        - name: parent_id
+          in: query
+          description: |
+            Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+          x-since: 1.10.0
+          schema:
+            type: string
+            minLength: 1
+            maxLength: 64
+            pattern: '^[A-Za-z0-9_-]+$'
+          example: 019aeb3c-5a40-7c3e-9f0b-2f6b8f1d3c55
       responses:
         '200':
           description: A page of counts.
@@ -3195,11 +3416,12 @@ components:
           description: |
             Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is
             `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's
-            `concurrency_key`). Since 1.10.0, `sequence` means that an earlier job of the `sequence_key` has not finished. Returned only by
+            `concurrency_key`). Since 1.10.0, `sequence` means that an earlier job of the `sequence_key` has not finished, `children`
+            that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. Returned only by
             getJob, and absent if the job is claimable. Later releases may add values.
-          x-extensible-enum: [run_at, paused, concurrency_limit, concurrency_key, rate_limit, after, sequence]
+          x-extensible-enum: [run_at, paused, concurrency_limit, concurrency_key, rate_limit, after, sequence, children, rate_limit_per_key]
           x-protobuf-enum-name: JobWait
-          x-protobuf-enum: {run_at: 1, paused: 2, concurrency_limit: 3, concurrency_key: 4, rate_limit: 5, after: 6, sequence: 7}
+          x-protobuf-enum: {run_at: 1, paused: 2, concurrency_limit: 3, concurrency_key: 4, rate_limit: 5, after: 6, sequence: 7, children: 8, rate_limit_per_key: 9}
           x-protobuf-index: 27
           x-since: 1.7.0
         traceparent:
@@ -3358,6 +3580,11 @@ components:
           description: |
             The delay in seconds from which the server computed the first `run_at`.
           x-protobuf-index: 50
+          x-since: 1.10.0
+        parent_id:
+          type: string
+          description: The `job_id` of the job whose step enqueued this job.
+          x-protobuf-index: 51
           x-since: 1.10.0
       example:
         job_id: 019aeb3c-5a40-7c3e-9f0b-2f6b8f1d3c55
@@ -3806,7 +4033,7 @@ components:
           maximum: 100
           description: |
             The maximum number of jobs to claim, 1 to 100. Fewer are returned once their payloads total 8 MiB (less if the server is low on
-            memory), or if consecutive jobs share a `concurrency_key`. Defaults to 1.
+            memory). Defaults to 1.
           x-server-default: 1
           x-protobuf-data-type: uint32
           x-protobuf-index: 5
@@ -4131,6 +4358,286 @@ components:
       example:
         worker: w1
         fencing_token: 1
+
+    Step:
+      type: object
+      additionalProperties: true
+      description: A unit of a job's progress, which outlasts the attempt that saved it.
+      required: [name, revision, wait, attempts, holder, saved_at]
+      properties:
+        name:
+          type: string
+          description: The name of the step, unique within the job.
+          x-protobuf-index: 1
+          x-since: 1.10.0
+        revision:
+          type: integer
+          format: int32
+          x-protobuf-data-type: uint32
+          description: The revision of the value, 0 to 2147483647.
+          x-protobuf-index: 2
+          x-since: 1.10.0
+        value:
+          type: object
+          additionalProperties: true
+          x-protobuf-data-type: bytes
+          description: |
+            The value as the holder sent it, or absent if it sent none. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
+          x-protobuf-index: 3
+          x-since: 1.10.0
+        children:
+          type: array
+          items:
+            type: string
+          description: The `job_id` of each child, in request order. Absent if the step has no children.
+          x-protobuf-index: 4
+          x-since: 1.10.0
+        wait:
+          type: boolean
+          description: True if the step was saved with `wait`.
+          x-protobuf-index: 5
+          x-since: 1.10.0
+        attempts:
+          type: integer
+          format: int64
+          x-protobuf-data-type: uint32
+          description: The fencing token of the claim that saved this revision, 1 to 4294967295.
+          x-protobuf-index: 6
+          x-since: 1.10.0
+        holder:
+          type: string
+          description: The holder that saved this revision, as `<principal>|<worker label>`.
+          x-protobuf-index: 7
+          x-since: 1.10.0
+        saved_at:
+          type: string
+          format: date-time
+          description: When this revision was saved.
+          x-protobuf-index: 8
+          x-since: 1.10.0
+      example:
+        name: export
+        revision: 0
+        value: {rows: 1200}
+        wait: false
+        attempts: 1
+        holder: local|w1
+        saved_at: '2026-12-01T10:00:05.000Z'
+
+    SaveStepRequest:
+      type: object
+      description: A holder's step.
+      required: [worker, fencing_token, name]
+      properties:
+        worker:
+          type: string
+          minLength: 1
+          maxLength: 128
+          pattern: '^[A-Za-z0-9._:/@-]+$'
+          description: |
+            The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+          x-protobuf-index: 1
+          x-since: 1.10.0
+        fencing_token:
+          type: integer
+          format: int64
+          minimum: 1
+          maximum: 4294967295
+          x-protobuf-data-type: uint64
+          description: |
+            The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current,
+            the call returns `not_found` and changes nothing. A decimal string is also accepted.
+          x-protobuf-index: 2
+          x-since: 1.10.0
+        name:
+          type: string
+          minLength: 1
+          maxLength: 128
+          pattern: '^[A-Za-z0-9._:/@-]+$'
+          description: |
+            The name of the step, unique within the job: 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+          x-protobuf-index: 3
+          x-since: 1.10.0
+        revision:
+          type: integer
+          format: int32
+          minimum: 0
+          maximum: 2147483647
+          x-server-default: 0
+          x-protobuf-data-type: uint32
+          description: |
+            The revision of the value, 0 to 2147483647. Only a higher revision overwrites a stored value, so a delayed request cannot rewind
+            a cursor. Defaults to 0, which saves the value once.
+          x-protobuf-index: 4
+          x-since: 1.10.0
+        value:
+          type: object
+          additionalProperties: true
+          x-protobuf-data-type: bytes
+          description: A JSON object of up to 64 KiB. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
+          x-protobuf-index: 5
+          x-since: 1.10.0
+        jobs:
+          type: array
+          maxItems: 1000
+          items:
+            $ref: '#/components/schemas/EnqueueJobRequest'
+          description: |
+            Up to 1000 children, as in enqueueJobs but without `request_id`. Ignored if the step exists. With `wait`, a child cannot have a
+            `unique_key` or `sequence_key`, and its `after` can name only other children of this step, because the parent could otherwise
+            wait for itself.
+          x-protobuf-index: 6
+          x-since: 1.10.0
+        wait:
+          type: boolean
+          description: |
+            If true, and a child of this step is unfinished, the call releases the claim without using an attempt. The job becomes claimable
+            again when all of those children have finished, with any outcome. Cancelling the job meanwhile cancels them. Defaults to false.
+          x-protobuf-index: 7
+          x-since: 1.10.0
+      example:
+        worker: w1
+        fencing_token: 1
+        name: export
+        value: {rows: 1200}
+
+    SaveStepResponse:
+      type: object
+      additionalProperties: true
+      description: The result of saving a step.
+      required: [step, waiting]
+      properties:
+        step:
+          allOf:
+            - $ref: '#/components/schemas/Step'
+          description: The stored step, which an earlier call may have saved.
+          x-protobuf-index: 1
+          x-since: 1.10.0
+        waiting:
+          type: boolean
+          description: True if the claim has been released to wait for the children. The worker must stop the attempt and report nothing.
+          x-protobuf-index: 2
+          x-since: 1.10.0
+      example:
+        waiting: false
+        step:
+          name: export
+          revision: 0
+          value: {rows: 1200}
+          wait: false
+          attempts: 1
+          holder: local|w1
+          saved_at: '2026-12-01T10:00:05.000Z'
+
+    FindStepRequest:
+      type: object
+      description: A holder's request for a step of its job.
+      required: [worker, fencing_token, name]
+      properties:
+        worker:
+          type: string
+          minLength: 1
+          maxLength: 128
+          pattern: '^[A-Za-z0-9._:/@-]+$'
+          description: |
+            The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+          x-protobuf-index: 1
+          x-since: 1.10.0
+        fencing_token:
+          type: integer
+          format: int64
+          minimum: 1
+          maximum: 4294967295
+          x-protobuf-data-type: uint64
+          description: |
+            The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current,
+            the call returns `not_found` and changes nothing. A decimal string is also accepted.
+          x-protobuf-index: 2
+          x-since: 1.10.0
+        name:
+          type: string
+          minLength: 1
+          maxLength: 128
+          pattern: '^[A-Za-z0-9._:/@-]+$'
+          description: |
+            The name of the step, unique within the job: 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+          x-protobuf-index: 3
+          x-since: 1.10.0
+        page_token:
+          type: string
+          minLength: 1
+          maxLength: 256
+          description: The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
+          x-protobuf-index: 4
+          x-since: 1.10.0
+      example:
+        worker: w1
+        fencing_token: 1
+        name: export
+
+    FindStepResponse:
+      type: object
+      additionalProperties: true
+      description: A step and a page of its children.
+      required: [children]
+      properties:
+        step:
+          allOf:
+            - $ref: '#/components/schemas/Step'
+          description: The step. Absent if the job has no step with this name.
+          x-protobuf-index: 1
+          x-since: 1.10.0
+        children:
+          type: array
+          items:
+            $ref: '#/components/schemas/Job'
+          description: The children on this page, in the order of their request.
+          x-protobuf-index: 2
+          x-since: 1.10.0
+        next_page_token:
+          type: string
+          description: Pass this value as `page_token` to get the next page. Absent on the last page.
+          x-protobuf-index: 3
+          x-since: 1.10.0
+      example:
+        children: []
+        step:
+          name: export
+          revision: 0
+          value: {rows: 1200}
+          wait: false
+          attempts: 1
+          holder: local|w1
+          saved_at: '2026-12-01T10:00:05.000Z'
+
+    ListJobStepsResponse:
+      type: object
+      additionalProperties: true
+      x-page: {items: steps, of: Step, next: next_page_token, parameter: page_token}
+      description: A page of a job's steps.
+      required: [steps]
+      properties:
+        steps:
+          type: array
+          items:
+            $ref: '#/components/schemas/Step'
+          description: The steps on this page, in the order in which they were first saved.
+          x-protobuf-index: 1
+          x-since: 1.10.0
+        next_page_token:
+          type: string
+          description: Pass this value as `page_token` to get the next page. Absent on the last page.
+          x-protobuf-index: 2
+          x-since: 1.10.0
+      example:
+        steps:
+          - name: export
+            revision: 0
+            value: {rows: 1200}
+            wait: false
+            attempts: 1
+            holder: local|w1
+            saved_at: '2026-12-01T10:00:05.000Z'
 
     AppendJobLogRequest:
       type: object
@@ -5712,6 +6219,45 @@ components:
             if false.
           x-protobuf-index: 24
           x-since: 1.9.0
+        fair:
+          type: boolean
+          description: True if the queue serves its concurrency keys in turn; see UpdateQueueRequest. Absent if false.
+          x-protobuf-index: 25
+          x-since: 1.10.0
+        rate_limit_per_key:
+          type: integer
+          format: int32
+          x-protobuf-data-type: uint32
+          description: |
+            How many jobs with the same `concurrency_key` can be claimed in any window of `rate_limit_per_key_period_seconds`. Absent if
+            unlimited.
+          x-protobuf-index: 26
+          x-since: 1.10.0
+        rate_limit_per_key_period_seconds:
+          type: integer
+          format: int32
+          x-protobuf-data-type: uint32
+          description: The length of the `rate_limit_per_key` window in seconds. Absent if the queue has no such limit.
+          x-protobuf-index: 27
+          x-since: 1.10.0
+        demand:
+          type: integer
+          format: int32
+          x-protobuf-data-type: uint32
+          description: |
+            How many jobs could be running now, for autoscalers: the claimed jobs, plus up to 1,000 claimable jobs whose keys have room,
+            within `concurrency_limit`. A paused queue counts only claimed jobs.
+          x-protobuf-index: 28
+          x-since: 1.10.0
+        oldest_ready_age_seconds:
+          type: integer
+          format: int64
+          x-protobuf-data-type: uint64
+          description: |
+            Like `oldest_claimable_age_seconds`, but without the jobs that wait for a limit of their `concurrency_key`. Absent if there are
+            no others.
+          x-protobuf-index: 29
+          x-since: 1.10.0
       example:
         queue: validate
         paused: false
@@ -6205,6 +6751,34 @@ components:
             although the call is rejected. False for a new queue. Unchanged if omitted.
           x-protobuf-index: 19
           x-since: 1.9.0
+        fair:
+          type: boolean
+          description: |
+            If true, claims serve the queue's `concurrency_key` values in turn, and `priority` applies within each key. The jobs without a
+            key share one turn. The first fair queue of a database makes the server build an index. False for a new queue. Unchanged if
+            omitted.
+          x-protobuf-index: 20
+          x-since: 1.10.0
+        rate_limit_per_key:
+          type: integer
+          format: int32
+          minimum: 0
+          maximum: 10000
+          x-protobuf-data-type: uint32
+          description: |
+            The maximum number of jobs with the same `concurrency_key` claimed in any window of `rate_limit_per_key_period_seconds`, 1 to
+            10000, or 0 for unlimited. Requires a `fair` queue. Unchanged if omitted.
+          x-protobuf-index: 21
+          x-since: 1.10.0
+        rate_limit_per_key_period_seconds:
+          type: integer
+          format: int32
+          minimum: 1
+          maximum: 86400
+          x-protobuf-data-type: uint32
+          description: The length of the `rate_limit_per_key` window in seconds, 1 to 86400. Initially 1. Unchanged if omitted.
+          x-protobuf-index: 22
+          x-since: 1.10.0
       example:
         paused: true
 
@@ -6943,8 +7517,8 @@ components:
             granted after expiry), `integration_accepted`, `integration_moved` (the validation job finished or was retried) and
             `integration_refused`. Since 1.7.0: `database_restored`, `jobs_removed`, `records_removed` (attestations, leases,
             integrations or gates), `log_cut`, `schedule_updated`, `schedule_removed`, `jobs_changed` (a bulk operation started by changeJobs),
-            `job_moved`, `webhook_updated` and `webhook_removed`. Later releases may add values. If the server does not recognize the
-            event's format, only `seq`, `preimage` and the hashes are present.
+            `job_moved`, `webhook_updated` and `webhook_removed`. Since 1.10.0: `job_step_saved`. Later releases may add values. If the server
+            does not recognize the event's format, only `seq`, `preimage` and the hashes are present.
           x-protobuf-index: 2
           x-since: 1.4.0
         at:
@@ -7008,7 +7582,9 @@ components:
           x-since: 1.4.0
         result_digest:
           type: string
-          description: For `job_completed`, the SHA-256 of the stored result JSON, as `sha256:<hex>`. Absent if there is no result.
+          description: |
+            For `job_completed`, the SHA-256 of the stored result JSON, as `sha256:<hex>`. For `job_step_saved`, that of the step's value. Absent
+            if there is no result or value.
           x-protobuf-index: 13
           x-since: 1.4.0
         attestation_digest:
@@ -7029,6 +7605,7 @@ components:
             Details that no other field covers, if any. For `queue_updated`, the new settings. For a token or key, its owner. For
             `job_completed` (since 1.6.0), the attestation's defects as AttestationFaults kinds, for example
             `attestation_faults=other_job,other_subject`. For `job_enqueued` (since 1.9.0), the job's `subject`, as `subject=gitCommit:<hex>`.
+            For `job_step_saved`, the step, as `step=export revision=0 children=3`.
           x-protobuf-index: 16
           x-since: 1.4.0
         request_id:

@@ -58,7 +58,7 @@ type Job struct {
 	AttestationKeyId *string `json:"attestation_key_id,omitempty"`
 	// Jobs in the queue that share this key are claimed one at a time, or up to the queue's per-key limit.
 	ConcurrencyKey *string `json:"concurrency_key,omitempty"`
-	// Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). Since 1.10.0, `sequence` means that an earlier job of the `sequence_key` has not finished. Returned only by getJob, and absent if the job is claimable. Later releases may add values.
+	// Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). Since 1.10.0, `sequence` means that an earlier job of the `sequence_key` has not finished, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. Returned only by getJob, and absent if the job is claimable. Later releases may add values.
 	WaitingFor *string `json:"waiting_for,omitempty"`
 	// The trace in which the job was enqueued, in W3C Trace Context `traceparent` format. A worker that continues this trace appears in the same trace as the producer.
 	Traceparent *string `json:"traceparent,omitempty"`
@@ -106,6 +106,8 @@ type Job struct {
 	StartBy *time.Time `json:"start_by,omitempty"`
 	// The delay in seconds from which the server computed the first `run_at`.
 	DelaySeconds *int32 `json:"delay_seconds,omitempty"`
+	// The `job_id` of the job whose step enqueued this job.
+	ParentId *string `json:"parent_id,omitempty"`
 }
 
 // MarshalJSON omits unset fields, but keeps an explicitly empty object.
@@ -163,6 +165,7 @@ func (m Job) plain() any {
 		SupersededBy         *string    `json:"superseded_by,omitempty"`
 		StartBy              *time.Time `json:"start_by,omitempty"`
 		DelaySeconds         *int32     `json:"delay_seconds,omitempty"`
+		ParentId             *string    `json:"parent_id,omitempty"`
 		Payload              *Object    `json:"payload,omitempty"`
 		Result               *Object    `json:"result,omitempty"`
 	}{
@@ -216,6 +219,7 @@ func (m Job) plain() any {
 		SupersededBy:         m.SupersededBy,
 		StartBy:              m.StartBy,
 		DelaySeconds:         m.DelaySeconds,
+		ParentId:             m.ParentId,
 	}
 }
 

@@ -52,6 +52,16 @@ type Queue struct {
 	TimeoutSeconds *int32 `json:"timeout_seconds,omitempty"`
 	// True if a job that is cancelled while claimed keeps its `concurrency_key` until its worker stops; see UpdateQueueRequest. Absent if false.
 	KeepKeyAfterCancel *bool `json:"keep_key_after_cancel,omitempty"`
+	// True if the queue serves its concurrency keys in turn; see UpdateQueueRequest. Absent if false.
+	Fair *bool `json:"fair,omitempty"`
+	// How many jobs with the same `concurrency_key` can be claimed in any window of `rate_limit_per_key_period_seconds`. Absent if unlimited.
+	RateLimitPerKey *int32 `json:"rate_limit_per_key,omitempty"`
+	// The length of the `rate_limit_per_key` window in seconds. Absent if the queue has no such limit.
+	RateLimitPerKeyPeriodSeconds *int32 `json:"rate_limit_per_key_period_seconds,omitempty"`
+	// How many jobs could be running now, for autoscalers: the claimed jobs, plus up to 1,000 claimable jobs whose keys have room, within `concurrency_limit`. A paused queue counts only claimed jobs.
+	Demand *int32 `json:"demand,omitempty"`
+	// Like `oldest_claimable_age_seconds`, but without the jobs that wait for a limit of their `concurrency_key`. Absent if there are no others.
+	OldestReadyAgeSeconds *uint64 `json:"oldest_ready_age_seconds,omitempty"`
 }
 
 // MarshalJSON omits unset fields, but keeps an explicitly empty object.
@@ -61,55 +71,65 @@ func (m Queue) MarshalJSON() ([]byte, error) {
 
 func (m Queue) plain() any {
 	return struct {
-		Queue                     string     `json:"queue"`
-		Paused                    bool       `json:"paused"`
-		Depth                     QueueDepth `json:"depth"`
-		OldestClaimableAgeSeconds *uint64    `json:"oldest_claimable_age_seconds,omitempty"`
-		RequireFencing            *bool      `json:"require_fencing,omitempty"`
-		UnfencedCalls             []any      `json:"unfenced_calls,omitempty"`
-		Attestation               *string    `json:"attestation,omitempty"`
-		AttestationFaults         []any      `json:"attestation_faults,omitempty"`
-		RetainSucceededSeconds    *int32     `json:"retain_succeeded_seconds,omitempty"`
-		RetainDeadSeconds         *int32     `json:"retain_dead_seconds,omitempty"`
-		RetainCancelledSeconds    *int32     `json:"retain_cancelled_seconds,omitempty"`
-		RetainAttestationsSeconds *int32     `json:"retain_attestations_seconds,omitempty"`
-		ConcurrencyLimit          *int32     `json:"concurrency_limit,omitempty"`
-		ConcurrencyLimitPerKey    *int32     `json:"concurrency_limit_per_key,omitempty"`
-		RateLimit                 *int32     `json:"rate_limit,omitempty"`
-		RateLimitPeriodSeconds    *int32     `json:"rate_limit_period_seconds,omitempty"`
-		RetryDelaySeconds         *int32     `json:"retry_delay_seconds,omitempty"`
-		RetryDelayMaxSeconds      *int32     `json:"retry_delay_max_seconds,omitempty"`
-		NonRetryableReasons       *string    `json:"non_retryable_reasons,omitempty"`
-		MaxAttempts               *uint64    `json:"max_attempts,omitempty"`
-		DeadLetterQueue           *string    `json:"dead_letter_queue,omitempty"`
-		RetryJitterPercent        *int32     `json:"retry_jitter_percent,omitempty"`
-		TimeoutSeconds            *int32     `json:"timeout_seconds,omitempty"`
-		KeepKeyAfterCancel        *bool      `json:"keep_key_after_cancel,omitempty"`
+		Queue                        string     `json:"queue"`
+		Paused                       bool       `json:"paused"`
+		Depth                        QueueDepth `json:"depth"`
+		OldestClaimableAgeSeconds    *uint64    `json:"oldest_claimable_age_seconds,omitempty"`
+		RequireFencing               *bool      `json:"require_fencing,omitempty"`
+		UnfencedCalls                []any      `json:"unfenced_calls,omitempty"`
+		Attestation                  *string    `json:"attestation,omitempty"`
+		AttestationFaults            []any      `json:"attestation_faults,omitempty"`
+		RetainSucceededSeconds       *int32     `json:"retain_succeeded_seconds,omitempty"`
+		RetainDeadSeconds            *int32     `json:"retain_dead_seconds,omitempty"`
+		RetainCancelledSeconds       *int32     `json:"retain_cancelled_seconds,omitempty"`
+		RetainAttestationsSeconds    *int32     `json:"retain_attestations_seconds,omitempty"`
+		ConcurrencyLimit             *int32     `json:"concurrency_limit,omitempty"`
+		ConcurrencyLimitPerKey       *int32     `json:"concurrency_limit_per_key,omitempty"`
+		RateLimit                    *int32     `json:"rate_limit,omitempty"`
+		RateLimitPeriodSeconds       *int32     `json:"rate_limit_period_seconds,omitempty"`
+		RetryDelaySeconds            *int32     `json:"retry_delay_seconds,omitempty"`
+		RetryDelayMaxSeconds         *int32     `json:"retry_delay_max_seconds,omitempty"`
+		NonRetryableReasons          *string    `json:"non_retryable_reasons,omitempty"`
+		MaxAttempts                  *uint64    `json:"max_attempts,omitempty"`
+		DeadLetterQueue              *string    `json:"dead_letter_queue,omitempty"`
+		RetryJitterPercent           *int32     `json:"retry_jitter_percent,omitempty"`
+		TimeoutSeconds               *int32     `json:"timeout_seconds,omitempty"`
+		KeepKeyAfterCancel           *bool      `json:"keep_key_after_cancel,omitempty"`
+		Fair                         *bool      `json:"fair,omitempty"`
+		RateLimitPerKey              *int32     `json:"rate_limit_per_key,omitempty"`
+		RateLimitPerKeyPeriodSeconds *int32     `json:"rate_limit_per_key_period_seconds,omitempty"`
+		Demand                       *int32     `json:"demand,omitempty"`
+		OldestReadyAgeSeconds        *uint64    `json:"oldest_ready_age_seconds,omitempty"`
 	}{
-		Queue:                     m.Queue,
-		Paused:                    m.Paused,
-		Depth:                     m.Depth,
-		OldestClaimableAgeSeconds: m.OldestClaimableAgeSeconds,
-		RequireFencing:            m.RequireFencing,
-		UnfencedCalls:             eachPlain(m.UnfencedCalls),
-		Attestation:               m.Attestation,
-		AttestationFaults:         eachPlain(m.AttestationFaults),
-		RetainSucceededSeconds:    m.RetainSucceededSeconds,
-		RetainDeadSeconds:         m.RetainDeadSeconds,
-		RetainCancelledSeconds:    m.RetainCancelledSeconds,
-		RetainAttestationsSeconds: m.RetainAttestationsSeconds,
-		ConcurrencyLimit:          m.ConcurrencyLimit,
-		ConcurrencyLimitPerKey:    m.ConcurrencyLimitPerKey,
-		RateLimit:                 m.RateLimit,
-		RateLimitPeriodSeconds:    m.RateLimitPeriodSeconds,
-		RetryDelaySeconds:         m.RetryDelaySeconds,
-		RetryDelayMaxSeconds:      m.RetryDelayMaxSeconds,
-		NonRetryableReasons:       m.NonRetryableReasons,
-		MaxAttempts:               m.MaxAttempts,
-		DeadLetterQueue:           m.DeadLetterQueue,
-		RetryJitterPercent:        m.RetryJitterPercent,
-		TimeoutSeconds:            m.TimeoutSeconds,
-		KeepKeyAfterCancel:        m.KeepKeyAfterCancel,
+		Queue:                        m.Queue,
+		Paused:                       m.Paused,
+		Depth:                        m.Depth,
+		OldestClaimableAgeSeconds:    m.OldestClaimableAgeSeconds,
+		RequireFencing:               m.RequireFencing,
+		UnfencedCalls:                eachPlain(m.UnfencedCalls),
+		Attestation:                  m.Attestation,
+		AttestationFaults:            eachPlain(m.AttestationFaults),
+		RetainSucceededSeconds:       m.RetainSucceededSeconds,
+		RetainDeadSeconds:            m.RetainDeadSeconds,
+		RetainCancelledSeconds:       m.RetainCancelledSeconds,
+		RetainAttestationsSeconds:    m.RetainAttestationsSeconds,
+		ConcurrencyLimit:             m.ConcurrencyLimit,
+		ConcurrencyLimitPerKey:       m.ConcurrencyLimitPerKey,
+		RateLimit:                    m.RateLimit,
+		RateLimitPeriodSeconds:       m.RateLimitPeriodSeconds,
+		RetryDelaySeconds:            m.RetryDelaySeconds,
+		RetryDelayMaxSeconds:         m.RetryDelayMaxSeconds,
+		NonRetryableReasons:          m.NonRetryableReasons,
+		MaxAttempts:                  m.MaxAttempts,
+		DeadLetterQueue:              m.DeadLetterQueue,
+		RetryJitterPercent:           m.RetryJitterPercent,
+		TimeoutSeconds:               m.TimeoutSeconds,
+		KeepKeyAfterCancel:           m.KeepKeyAfterCancel,
+		Fair:                         m.Fair,
+		RateLimitPerKey:              m.RateLimitPerKey,
+		RateLimitPerKeyPeriodSeconds: m.RateLimitPerKeyPeriodSeconds,
+		Demand:                       m.Demand,
+		OldestReadyAgeSeconds:        m.OldestReadyAgeSeconds,
 	}
 }
 

@@ -42,6 +42,12 @@ type UpdateQueueRequest struct {
 	TimeoutSeconds *int32 `json:"timeout_seconds,omitempty"`
 	// If true, a job that is cancelled while claimed keeps its `concurrency_key` until its lease expires or its worker stops, so that the next job with that key does not overlap it. A worker reports that it has stopped with completeJob, failJob or releaseJob, although the call is rejected. False for a new queue. Unchanged if omitted.
 	KeepKeyAfterCancel *bool `json:"keep_key_after_cancel,omitempty"`
+	// If true, claims serve the queue's `concurrency_key` values in turn, and `priority` applies within each key. The jobs without a key share one turn. The first fair queue of a database makes the server build an index. False for a new queue. Unchanged if omitted.
+	Fair *bool `json:"fair,omitempty"`
+	// The maximum number of jobs with the same `concurrency_key` claimed in any window of `rate_limit_per_key_period_seconds`, 1 to 10000, or 0 for unlimited. Requires a `fair` queue. Unchanged if omitted.
+	RateLimitPerKey *int32 `json:"rate_limit_per_key,omitempty"`
+	// The length of the `rate_limit_per_key` window in seconds, 1 to 86400. Initially 1. Unchanged if omitted.
+	RateLimitPerKeyPeriodSeconds *int32 `json:"rate_limit_per_key_period_seconds,omitempty"`
 }
 
 // MarshalJSON omits unset fields, but keeps an explicitly empty object.
@@ -51,45 +57,51 @@ func (m UpdateQueueRequest) MarshalJSON() ([]byte, error) {
 
 func (m UpdateQueueRequest) plain() any {
 	return struct {
-		Paused                    *bool              `json:"paused,omitempty"`
-		RequireFencing            *bool              `json:"require_fencing,omitempty"`
-		Attestation               *AttestationPolicy `json:"attestation,omitempty"`
-		RetainSucceededSeconds    *int32             `json:"retain_succeeded_seconds,omitempty"`
-		RetainDeadSeconds         *int32             `json:"retain_dead_seconds,omitempty"`
-		RetainCancelledSeconds    *int32             `json:"retain_cancelled_seconds,omitempty"`
-		RetainAttestationsSeconds *int32             `json:"retain_attestations_seconds,omitempty"`
-		ConcurrencyLimit          *int32             `json:"concurrency_limit,omitempty"`
-		ConcurrencyLimitPerKey    *int32             `json:"concurrency_limit_per_key,omitempty"`
-		RateLimit                 *int32             `json:"rate_limit,omitempty"`
-		RateLimitPeriodSeconds    *int32             `json:"rate_limit_period_seconds,omitempty"`
-		RetryDelaySeconds         *int32             `json:"retry_delay_seconds,omitempty"`
-		RetryDelayMaxSeconds      *int32             `json:"retry_delay_max_seconds,omitempty"`
-		NonRetryableReasons       *string            `json:"non_retryable_reasons,omitempty"`
-		MaxAttempts               *uint64            `json:"max_attempts,omitempty"`
-		DeadLetterQueue           *string            `json:"dead_letter_queue,omitempty"`
-		RetryJitterPercent        *int32             `json:"retry_jitter_percent,omitempty"`
-		TimeoutSeconds            *int32             `json:"timeout_seconds,omitempty"`
-		KeepKeyAfterCancel        *bool              `json:"keep_key_after_cancel,omitempty"`
+		Paused                       *bool              `json:"paused,omitempty"`
+		RequireFencing               *bool              `json:"require_fencing,omitempty"`
+		Attestation                  *AttestationPolicy `json:"attestation,omitempty"`
+		RetainSucceededSeconds       *int32             `json:"retain_succeeded_seconds,omitempty"`
+		RetainDeadSeconds            *int32             `json:"retain_dead_seconds,omitempty"`
+		RetainCancelledSeconds       *int32             `json:"retain_cancelled_seconds,omitempty"`
+		RetainAttestationsSeconds    *int32             `json:"retain_attestations_seconds,omitempty"`
+		ConcurrencyLimit             *int32             `json:"concurrency_limit,omitempty"`
+		ConcurrencyLimitPerKey       *int32             `json:"concurrency_limit_per_key,omitempty"`
+		RateLimit                    *int32             `json:"rate_limit,omitempty"`
+		RateLimitPeriodSeconds       *int32             `json:"rate_limit_period_seconds,omitempty"`
+		RetryDelaySeconds            *int32             `json:"retry_delay_seconds,omitempty"`
+		RetryDelayMaxSeconds         *int32             `json:"retry_delay_max_seconds,omitempty"`
+		NonRetryableReasons          *string            `json:"non_retryable_reasons,omitempty"`
+		MaxAttempts                  *uint64            `json:"max_attempts,omitempty"`
+		DeadLetterQueue              *string            `json:"dead_letter_queue,omitempty"`
+		RetryJitterPercent           *int32             `json:"retry_jitter_percent,omitempty"`
+		TimeoutSeconds               *int32             `json:"timeout_seconds,omitempty"`
+		KeepKeyAfterCancel           *bool              `json:"keep_key_after_cancel,omitempty"`
+		Fair                         *bool              `json:"fair,omitempty"`
+		RateLimitPerKey              *int32             `json:"rate_limit_per_key,omitempty"`
+		RateLimitPerKeyPeriodSeconds *int32             `json:"rate_limit_per_key_period_seconds,omitempty"`
 	}{
-		Paused:                    m.Paused,
-		RequireFencing:            m.RequireFencing,
-		Attestation:               m.Attestation,
-		RetainSucceededSeconds:    m.RetainSucceededSeconds,
-		RetainDeadSeconds:         m.RetainDeadSeconds,
-		RetainCancelledSeconds:    m.RetainCancelledSeconds,
-		RetainAttestationsSeconds: m.RetainAttestationsSeconds,
-		ConcurrencyLimit:          m.ConcurrencyLimit,
-		ConcurrencyLimitPerKey:    m.ConcurrencyLimitPerKey,
-		RateLimit:                 m.RateLimit,
-		RateLimitPeriodSeconds:    m.RateLimitPeriodSeconds,
-		RetryDelaySeconds:         m.RetryDelaySeconds,
-		RetryDelayMaxSeconds:      m.RetryDelayMaxSeconds,
-		NonRetryableReasons:       m.NonRetryableReasons,
-		MaxAttempts:               m.MaxAttempts,
-		DeadLetterQueue:           m.DeadLetterQueue,
-		RetryJitterPercent:        m.RetryJitterPercent,
-		TimeoutSeconds:            m.TimeoutSeconds,
-		KeepKeyAfterCancel:        m.KeepKeyAfterCancel,
+		Paused:                       m.Paused,
+		RequireFencing:               m.RequireFencing,
+		Attestation:                  m.Attestation,
+		RetainSucceededSeconds:       m.RetainSucceededSeconds,
+		RetainDeadSeconds:            m.RetainDeadSeconds,
+		RetainCancelledSeconds:       m.RetainCancelledSeconds,
+		RetainAttestationsSeconds:    m.RetainAttestationsSeconds,
+		ConcurrencyLimit:             m.ConcurrencyLimit,
+		ConcurrencyLimitPerKey:       m.ConcurrencyLimitPerKey,
+		RateLimit:                    m.RateLimit,
+		RateLimitPeriodSeconds:       m.RateLimitPeriodSeconds,
+		RetryDelaySeconds:            m.RetryDelaySeconds,
+		RetryDelayMaxSeconds:         m.RetryDelayMaxSeconds,
+		NonRetryableReasons:          m.NonRetryableReasons,
+		MaxAttempts:                  m.MaxAttempts,
+		DeadLetterQueue:              m.DeadLetterQueue,
+		RetryJitterPercent:           m.RetryJitterPercent,
+		TimeoutSeconds:               m.TimeoutSeconds,
+		KeepKeyAfterCancel:           m.KeepKeyAfterCancel,
+		Fair:                         m.Fair,
+		RateLimitPerKey:              m.RateLimitPerKey,
+		RateLimitPerKeyPeriodSeconds: m.RateLimitPerKeyPeriodSeconds,
 	}
 }
 

@@ -752,6 +752,8 @@ type CountJobsQuery struct {
 	SequenceKey *string `json:"sequence_key,omitempty"`
 	// Only jobs whose `job_id` ends with this string, 1 to 64 characters of `A-Z a-z 0-9 _ -`.  Ignored by servers before 1.10.0.
 	IdSuffix *string `json:"id_suffix,omitempty"`
+	// Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.  Ignored by servers before 1.10.0.
+	ParentId *string `json:"parent_id,omitempty"`
 }
 
 /*
@@ -1018,6 +1020,50 @@ func (c *Client) HeartbeatJobsWith(ctx context.Context, request HeartbeatJobsReq
 	})
 }
 
+// ListDependenciesQuery holds the parameters of ListDependencies; nil fields are not sent.
+type ListDependenciesQuery struct {
+	// The maximum number of jobs per page, 1 to 1000. Pages are shorter if payloads, results or other strings are large. Defaults to 100.
+	PageSize *int32 `json:"page_size,omitempty"`
+	// The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
+	PageToken *string `json:"page_token,omitempty"`
+}
+
+/*
+ListDependencies: List the jobs that a job waits for.
+
+Returns one page of the jobs in this job's `after` and of the children that it has waited for, newest first, with their results. A
+credential restricted to specific queues sees only the jobs in those queues.
+
+jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+
+Requires server 1.10.0 or later.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `read` scope.
+  - invalid_argument: A parameter is malformed or out of range, or the page token was not issued by this operation.
+  - not_found: No job has this ID.
+*/
+func (c *Client) ListDependencies(ctx context.Context, jobId string, query ListDependenciesQuery) (*ListJobsResponse, error) {
+	return call[ListJobsResponse](ctx, c.transport, operation{
+		method: http.MethodGet,
+		path:   pathOf("/v1/jobs/{job_id}/dependencies", jobId),
+		query:  query,
+	})
+}
+
+// ListDependenciesAll iterates over all items of [Client.ListDependencies], fetching pages on demand.
+// Iteration stops after an error.
+func (c *Client) ListDependenciesAll(ctx context.Context, jobId string, query ListDependenciesQuery) iter.Seq2[Job, error] {
+	page := paging{next: "next_page_token", parameter: "page_token"}
+	items := func(answer *ListJobsResponse) []Job { return answer.Jobs }
+	return all(ctx, c.transport, operation{
+		method: http.MethodGet,
+		path:   pathOf("/v1/jobs/{job_id}/dependencies", jobId),
+		query:  query,
+	}, page, items)
+}
+
 // ListDependentsQuery holds the parameters of ListDependents; nil fields are not sent.
 type ListDependentsQuery struct {
 	// The maximum number of jobs per page, 1 to 1000. Pages are shorter if payloads, results or other strings are large. Defaults to 100.
@@ -1096,6 +1142,8 @@ type ListJobsQuery struct {
 	SequenceKey *string `json:"sequence_key,omitempty"`
 	// Only jobs whose `job_id` ends with this string, 1 to 64 characters of `A-Z a-z 0-9 _ -`.  Ignored by servers before 1.10.0.
 	IdSuffix *string `json:"id_suffix,omitempty"`
+	// Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.  Ignored by servers before 1.10.0.
+	ParentId *string `json:"parent_id,omitempty"`
 }
 
 /*
@@ -1564,6 +1612,7 @@ or one of these:
   - permission_denied: The credential lacks the `operate` scope or access to a queue in the request (since 1.4.0).
   - invalid_argument: A field is malformed; `errors` identifies the field.
   - not_found: The queue does not exist, and the request is empty or sets only `paused`.
+  - failed_precondition: The queue would have a `rate_limit_per_key` without being `fair`, or the index for `fair` cannot be built (since 1.10.0).
 */
 func (c *Client) UpdateQueue(ctx context.Context, queue string, request UpdateQueueRequest) (*Queue, error) {
 	return call[Queue](ctx, c.transport, operation{
@@ -1738,6 +1787,120 @@ func (c *Client) UpdateSchedule(ctx context.Context, schedule string, request Up
 		path:         pathOf("/v1/schedules/{schedule}", schedule),
 		body:         request.toSend(),
 		repeatAlways: true,
+	})
+}
+
+/*
+FindStep: Read a step of a held job, with its children.
+
+Returns the step with this name, if it exists, and one page of its children with their results. The call changes nothing, and is fenced
+like a heartbeat. The holder needs no access to the queues of the children.
+
+jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+
+If the response is lost, the request is retried automatically.
+Requires server 1.10.0 or later.
+A [LostClaimError] means that the caller does not hold the job.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+
+  - permission_denied: The credential lacks the `work` scope.
+
+  - invalid_argument: A field is missing, malformed or out of range, or the page token was not issued by this operation. Also returned with the reason
+    `removed` if retention has deleted a child, which it does only while the parent is finished.
+
+  - not_found: The job does not exist, or the caller does not currently hold it.
+*/
+func (c *Client) FindStep(ctx context.Context, jobId string, request FindStepRequest) (*FindStepResponse, error) {
+	return call[FindStepResponse](ctx, c.transport, operation{
+		method:       http.MethodPost,
+		path:         pathOf("/v1/jobs/{job_id}/steps/find", jobId),
+		body:         request.toSend(),
+		repeatAlways: true,
+		ofHolder:     true,
+	})
+}
+
+// ListJobStepsQuery holds the parameters of ListJobSteps; nil fields are not sent.
+type ListJobStepsQuery struct {
+	// The maximum number of steps per page, 1 to 1000. Pages are shorter if values are large. Defaults to 100.
+	PageSize *int32 `json:"page_size,omitempty"`
+	// The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
+	PageToken *string `json:"page_token,omitempty"`
+}
+
+/*
+ListJobSteps: List the steps of a job.
+
+Returns one page of a job's steps, in the order in which they were first saved.
+
+jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+
+Requires server 1.10.0 or later.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `read` scope.
+  - invalid_argument: A parameter is malformed or out of range, or the page token was not issued by this operation.
+  - not_found: No job has this ID.
+*/
+func (c *Client) ListJobSteps(ctx context.Context, jobId string, query ListJobStepsQuery) (*ListJobStepsResponse, error) {
+	return call[ListJobStepsResponse](ctx, c.transport, operation{
+		method: http.MethodGet,
+		path:   pathOf("/v1/jobs/{job_id}/steps", jobId),
+		query:  query,
+	})
+}
+
+// ListJobStepsAll iterates over all items of [Client.ListJobSteps], fetching pages on demand.
+// Iteration stops after an error.
+func (c *Client) ListJobStepsAll(ctx context.Context, jobId string, query ListJobStepsQuery) iter.Seq2[Step, error] {
+	page := paging{next: "next_page_token", parameter: "page_token"}
+	items := func(answer *ListJobStepsResponse) []Step { return answer.Steps }
+	return all(ctx, c.transport, operation{
+		method: http.MethodGet,
+		path:   pathOf("/v1/jobs/{job_id}/steps", jobId),
+		query:  query,
+	}, page, items)
+}
+
+/*
+SaveStep: Save a step, enqueue its children and wait for them.
+
+Stores a named value with a held job, where later attempts can find it. The first call for a name also enqueues `jobs` as children of
+the job. With `wait`, the call releases the claim until those children have finished. These changes commit together, and are fenced like
+a heartbeat.
+
+The call is idempotent. If the step exists, the call enqueues nothing and returns the stored step; only a higher `revision` overwrites
+the value. A job can have 1,000 steps, 1 MiB of values and 25,000 children.
+
+jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+
+If the response is lost, the request is retried automatically.
+Requires server 1.10.0 or later.
+A [LostClaimError] means that the caller does not hold the job.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+
+  - permission_denied: The credential lacks the `work` scope, or the request has children and it lacks the `enqueue` scope or access to their queues.
+
+  - invalid_argument: A field is missing, malformed or out of range, `wait` differs from that of the stored step, or a child's sequence rejects the child.
+
+  - not_found: The job does not exist, or the caller does not currently hold it.
+
+  - payload_too_large: The value exceeds 64 KiB, a payload exceeds 256 KiB, or the job would exceed a limit on its steps.
+*/
+func (c *Client) SaveStep(ctx context.Context, jobId string, request SaveStepRequest) (*SaveStepResponse, error) {
+	return call[SaveStepResponse](ctx, c.transport, operation{
+		method:       http.MethodPost,
+		path:         pathOf("/v1/jobs/{job_id}/steps", jobId),
+		body:         request.toSend(),
+		repeatAlways: true,
+		ofHolder:     true,
 	})
 }
 

@@ -127,6 +127,7 @@ pub(crate) async fn call(client: &Client, order: &Order) -> Told {
             let call = order.with::<_, String>(call, "concurrency_key", |call, value| call.concurrency_key(value))?;
             let call = order.with::<_, String>(call, "sequence_key", |call, value| call.sequence_key(value))?;
             let call = order.with::<_, String>(call, "id_suffix", |call, value| call.id_suffix(value))?;
+            let call = order.with::<_, String>(call, "parent_id", |call, value| call.parent_id(value))?;
             json(&call.await?)
         }
         "enqueueJob" => {
@@ -162,6 +163,12 @@ pub(crate) async fn call(client: &Client, order: &Order) -> Told {
             let call = client.heartbeat_jobs(order.request()?);
             json(&call.await?)
         }
+        "listDependencies" => {
+            let call = client.list_dependencies(order.in_path(1));
+            let call = order.with::<_, i32>(call, "page_size", |call, value| call.page_size(value))?;
+            let call = order.with::<_, String>(call, "page_token", |call, value| call.page_token(value))?;
+            json(&call.await?)
+        }
         "listDependents" => {
             let call = client.list_dependents(order.in_path(1));
             let call = order.with::<_, i32>(call, "page_size", |call, value| call.page_size(value))?;
@@ -186,6 +193,7 @@ pub(crate) async fn call(client: &Client, order: &Order) -> Told {
             let call = order.with::<_, String>(call, "concurrency_key", |call, value| call.concurrency_key(value))?;
             let call = order.with::<_, String>(call, "sequence_key", |call, value| call.sequence_key(value))?;
             let call = order.with::<_, String>(call, "id_suffix", |call, value| call.id_suffix(value))?;
+            let call = order.with::<_, String>(call, "parent_id", |call, value| call.parent_id(value))?;
             json(&call.await?)
         }
         "releaseJob" => {
@@ -272,6 +280,20 @@ pub(crate) async fn call(client: &Client, order: &Order) -> Told {
         }
         "updateSchedule" => {
             let call = client.update_schedule(order.in_path(1), order.request()?);
+            json(&call.await?)
+        }
+        "findStep" => {
+            let call = client.find_step(order.in_path(1), order.request()?);
+            json(&call.await?)
+        }
+        "listJobSteps" => {
+            let call = client.list_job_steps(order.in_path(1));
+            let call = order.with::<_, i32>(call, "page_size", |call, value| call.page_size(value))?;
+            let call = order.with::<_, String>(call, "page_token", |call, value| call.page_token(value))?;
+            json(&call.await?)
+        }
+        "saveStep" => {
+            let call = client.save_step(order.in_path(1), order.request()?);
             json(&call.await?)
         }
         "getWebhook" => {

@@ -799,6 +799,29 @@ is rejected.
         HeartbeatJobs(Call::new(self, Method::POST, "/v1/jobs/heartbeat", &[]).repeat(Repeat::Always).body(request))
     }
 
+    /// List the jobs that a job waits for.
+    ///
+    #[doc = r##"Returns one page of the jobs in this job's `after` and of the children that it has waited for, newest first, with their results. A
+credential restricted to specific queues sees only the jobs in those queues.
+"##]
+    ///
+    /// `job_id`: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+    ///
+    /// Requires server 1.10.0 or later.
+    ///
+    /// # Errors
+    ///
+    /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
+    /// or one of these:
+    ///
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `read` scope."##]
+    #[doc = r##"- `invalid_argument`: A parameter is malformed or out of range, or the page token was not issued by this operation."##]
+    #[doc = r##"- `not_found`: No job has this ID."##]
+    pub fn list_dependencies(&self, job_id: impl AsRef<str>) -> ListDependencies {
+        ListDependencies(Call::new(self, Method::GET, "/v1/jobs/{job_id}/dependencies", &[job_id.as_ref()]))
+    }
+
     /// List the jobs that depend on a job.
     ///
     #[doc = r##"Returns one page of the jobs that name this job in `after`, newest first. A credential restricted to specific queues sees only the
@@ -1182,6 +1205,7 @@ most 3 seconds, and a claim request that takes longer may still receive jobs (si
     #[doc = r##"- `permission_denied`: The credential lacks the `operate` scope or access to a queue in the request (since 1.4.0)."##]
     #[doc = r##"- `invalid_argument`: A field is malformed; `errors` identifies the field."##]
     #[doc = r##"- `not_found`: The queue does not exist, and the request is empty or sets only `paused`."##]
+    #[doc = r##"- `failed_precondition`: The queue would have a `rate_limit_per_key` without being `fair`, or the index for `fair` cannot be built (since 1.10.0)."##]
     pub fn update_queue(&self, queue: impl AsRef<str>, request: UpdateQueueRequest) -> UpdateQueue {
         UpdateQueue(Call::new(self, Method::PATCH, "/v1/queues/{queue}", &[queue.as_ref()]).repeat(Repeat::Always).body(request))
     }
@@ -1323,6 +1347,85 @@ update changes `job` and the new times do not include that run (since 1.8.0).
     #[doc = r##"- `payload_too_large`: The payload exceeds 256 KiB, or the body exceeds 4 MiB."##]
     pub fn update_schedule(&self, schedule: impl AsRef<str>, request: UpdateScheduleRequest) -> UpdateSchedule {
         UpdateSchedule(Call::new(self, Method::PATCH, "/v1/schedules/{schedule}", &[schedule.as_ref()]).repeat(Repeat::Always).body(request))
+    }
+
+    /// Read a step of a held job, with its children.
+    ///
+    #[doc = r##"Returns the step with this name, if it exists, and one page of its children with their results. The call changes nothing, and is fenced
+like a heartbeat. The holder needs no access to the queues of the children.
+"##]
+    ///
+    /// `job_id`: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+    ///
+    /// If the response is lost, the request is retried automatically.
+    /// Requires server 1.10.0 or later.
+    ///
+    /// # Errors
+    ///
+    /// [`Error::LostClaim`] means that the caller does not hold the job.
+    /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
+    /// or one of these:
+    ///
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `work` scope."##]
+    #[doc = r##"- `invalid_argument`: A field is missing, malformed or out of range, or the page token was not issued by this operation. Also returned with the reason
+    `removed` if retention has deleted a child, which it does only while the parent is finished.
+    "##]
+    #[doc = r##"- `not_found`: The job does not exist, or the caller does not currently hold it."##]
+    pub fn find_step(&self, job_id: impl AsRef<str>, request: FindStepRequest) -> FindStep {
+        FindStep(Call::new(self, Method::POST, "/v1/jobs/{job_id}/steps/find", &[job_id.as_ref()]).repeat(Repeat::Always).of_holder().body(request))
+    }
+
+    /// List the steps of a job.
+    ///
+    #[doc = r##"Returns one page of a job's steps, in the order in which they were first saved."##]
+    ///
+    /// `job_id`: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+    ///
+    /// Requires server 1.10.0 or later.
+    ///
+    /// # Errors
+    ///
+    /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
+    /// or one of these:
+    ///
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `read` scope."##]
+    #[doc = r##"- `invalid_argument`: A parameter is malformed or out of range, or the page token was not issued by this operation."##]
+    #[doc = r##"- `not_found`: No job has this ID."##]
+    pub fn list_job_steps(&self, job_id: impl AsRef<str>) -> ListJobSteps {
+        ListJobSteps(Call::new(self, Method::GET, "/v1/jobs/{job_id}/steps", &[job_id.as_ref()]))
+    }
+
+    /// Save a step, enqueue its children and wait for them.
+    ///
+    #[doc = r##"Stores a named value with a held job, where later attempts can find it. The first call for a name also enqueues `jobs` as children of
+the job. With `wait`, the call releases the claim until those children have finished. These changes commit together, and are fenced like
+a heartbeat.
+
+The call is idempotent. If the step exists, the call enqueues nothing and returns the stored step; only a higher `revision` overwrites
+the value. A job can have 1,000 steps, 1 MiB of values and 25,000 children.
+"##]
+    ///
+    /// `job_id`: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+    ///
+    /// If the response is lost, the request is retried automatically.
+    /// Requires server 1.10.0 or later.
+    ///
+    /// # Errors
+    ///
+    /// [`Error::LostClaim`] means that the caller does not hold the job.
+    /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
+    /// or one of these:
+    ///
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `work` scope, or the request has children and it lacks the `enqueue` scope or access to their queues."##]
+    #[doc = r##"- `invalid_argument`: A field is missing, malformed or out of range, `wait` differs from that of the stored step, or a child's sequence rejects the child.
+    "##]
+    #[doc = r##"- `not_found`: The job does not exist, or the caller does not currently hold it."##]
+    #[doc = r##"- `payload_too_large`: The value exceeds 64 KiB, a payload exceeds 256 KiB, or the job would exceed a limit on its steps."##]
+    pub fn save_step(&self, job_id: impl AsRef<str>, request: SaveStepRequest) -> SaveStep {
+        SaveStep(Call::new(self, Method::POST, "/v1/jobs/{job_id}/steps", &[job_id.as_ref()]).repeat(Repeat::Always).of_holder().body(request))
     }
 
     /// Get a webhook.
@@ -2204,6 +2307,11 @@ impl CountJobs {
         Self(self.0.parameter("id_suffix", [id_suffix.into()]))
     }
 
+    /// Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.  Ignored by servers before 1.10.0.
+    pub fn parent_id(self, parent_id: impl Into<String>) -> Self {
+        Self(self.0.parameter("parent_id", [parent_id.into()]))
+    }
+
     /// Streams all items, fetching pages on demand.
     pub fn items(self) -> Paged<JobGroup> {
         self.pages().items(|page| page.groups)
@@ -2447,6 +2555,52 @@ impl IntoFuture for HeartbeatJobs {
     }
 }
 
+/// The call that [`Client::list_dependencies`] returns. It resolves to [`ListJobsResponse`].
+#[derive(Clone, Debug)]
+#[must_use = "a call is sent only when it is awaited"]
+pub struct ListDependencies(Call);
+
+impl ListDependencies {
+    /// The maximum number of jobs per page, 1 to 1000. Pages are shorter if payloads, results or other strings are large. Defaults to 100.
+    pub fn page_size(self, page_size: i32) -> Self {
+        Self(self.0.parameter("page_size", [page_size.to_string()]))
+    }
+
+    /// The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
+    pub fn page_token(self, page_token: impl Into<String>) -> Self {
+        Self(self.0.parameter("page_token", [page_token.into()]))
+    }
+
+    /// Streams all items, fetching pages on demand.
+    pub fn items(self) -> Paged<Job> {
+        self.pages().items(|page| page.jobs)
+    }
+
+    /// Streams all pages, fetching each on demand.
+    pub fn pages(self) -> Paged<ListJobsResponse> {
+        self.0.pages(Paging { next: "next_page_token", parameter: "page_token" })
+    }
+
+    /// Overrides [`ClientBuilder::timeout`](crate::ClientBuilder::timeout) for this call.
+    pub fn timeout(self, timeout: Duration) -> Self {
+        Self(self.0.timeout(timeout))
+    }
+
+    /// Overrides [`ClientBuilder::tries_max`](crate::ClientBuilder::tries_max) for this call.
+    pub fn tries_max(self, tries: u32) -> Self {
+        Self(self.0.tries_max(tries))
+    }
+}
+
+impl IntoFuture for ListDependencies {
+    type Output = Result<ListJobsResponse, Error>;
+    type IntoFuture = Answer<ListJobsResponse>;
+
+    fn into_future(self) -> Self::IntoFuture {
+        self.0.json()
+    }
+}
+
 /// The call that [`Client::list_dependents`] returns. It resolves to [`ListJobsResponse`].
 #[derive(Clone, Debug)]
 #[must_use = "a call is sent only when it is awaited"]
@@ -2577,6 +2731,11 @@ impl ListJobs {
     /// Only jobs whose `job_id` ends with this string, 1 to 64 characters of `A-Z a-z 0-9 _ -`.  Ignored by servers before 1.10.0.
     pub fn id_suffix(self, id_suffix: impl Into<String>) -> Self {
         Self(self.0.parameter("id_suffix", [id_suffix.into()]))
+    }
+
+    /// Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.  Ignored by servers before 1.10.0.
+    pub fn parent_id(self, parent_id: impl Into<String>) -> Self {
+        Self(self.0.parameter("parent_id", [parent_id.into()]))
     }
 
     /// Streams all items, fetching pages on demand.
@@ -3177,6 +3336,104 @@ impl UpdateSchedule {
 impl IntoFuture for UpdateSchedule {
     type Output = Result<Schedule, Error>;
     type IntoFuture = Answer<Schedule>;
+
+    fn into_future(self) -> Self::IntoFuture {
+        self.0.json()
+    }
+}
+
+/// The call that [`Client::find_step`] returns. It resolves to [`FindStepResponse`].
+#[derive(Clone, Debug)]
+#[must_use = "a call is sent only when it is awaited"]
+pub struct FindStep(Call);
+
+impl FindStep {
+    /// Overrides [`ClientBuilder::timeout`](crate::ClientBuilder::timeout) for this call.
+    pub fn timeout(self, timeout: Duration) -> Self {
+        Self(self.0.timeout(timeout))
+    }
+
+    /// Overrides [`ClientBuilder::tries_max`](crate::ClientBuilder::tries_max) for this call.
+    pub fn tries_max(self, tries: u32) -> Self {
+        Self(self.0.tries_max(tries))
+    }
+}
+
+impl IntoFuture for FindStep {
+    type Output = Result<FindStepResponse, Error>;
+    type IntoFuture = Answer<FindStepResponse>;
+
+    fn into_future(self) -> Self::IntoFuture {
+        self.0.json()
+    }
+}
+
+/// The call that [`Client::list_job_steps`] returns. It resolves to [`ListJobStepsResponse`].
+#[derive(Clone, Debug)]
+#[must_use = "a call is sent only when it is awaited"]
+pub struct ListJobSteps(Call);
+
+impl ListJobSteps {
+    /// The maximum number of steps per page, 1 to 1000. Pages are shorter if values are large. Defaults to 100.
+    pub fn page_size(self, page_size: i32) -> Self {
+        Self(self.0.parameter("page_size", [page_size.to_string()]))
+    }
+
+    /// The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
+    pub fn page_token(self, page_token: impl Into<String>) -> Self {
+        Self(self.0.parameter("page_token", [page_token.into()]))
+    }
+
+    /// Streams all items, fetching pages on demand.
+    pub fn items(self) -> Paged<Step> {
+        self.pages().items(|page| page.steps)
+    }
+
+    /// Streams all pages, fetching each on demand.
+    pub fn pages(self) -> Paged<ListJobStepsResponse> {
+        self.0.pages(Paging { next: "next_page_token", parameter: "page_token" })
+    }
+
+    /// Overrides [`ClientBuilder::timeout`](crate::ClientBuilder::timeout) for this call.
+    pub fn timeout(self, timeout: Duration) -> Self {
+        Self(self.0.timeout(timeout))
+    }
+
+    /// Overrides [`ClientBuilder::tries_max`](crate::ClientBuilder::tries_max) for this call.
+    pub fn tries_max(self, tries: u32) -> Self {
+        Self(self.0.tries_max(tries))
+    }
+}
+
+impl IntoFuture for ListJobSteps {
+    type Output = Result<ListJobStepsResponse, Error>;
+    type IntoFuture = Answer<ListJobStepsResponse>;
+
+    fn into_future(self) -> Self::IntoFuture {
+        self.0.json()
+    }
+}
+
+/// The call that [`Client::save_step`] returns. It resolves to [`SaveStepResponse`].
+#[derive(Clone, Debug)]
+#[must_use = "a call is sent only when it is awaited"]
+pub struct SaveStep(Call);
+
+impl SaveStep {
+    /// Overrides [`ClientBuilder::timeout`](crate::ClientBuilder::timeout) for this call.
+    pub fn timeout(self, timeout: Duration) -> Self {
+        Self(self.0.timeout(timeout))
+    }
+
+    /// Overrides [`ClientBuilder::tries_max`](crate::ClientBuilder::tries_max) for this call.
+    pub fn tries_max(self, tries: u32) -> Self {
+        Self(self.0.tries_max(tries))
+    }
+}
+
+impl IntoFuture for SaveStep {
+    type Output = Result<SaveStepResponse, Error>;
+    type IntoFuture = Answer<SaveStepResponse>;
 
     fn into_future(self) -> Self::IntoFuture {
         self.0.json()

@@ -346,7 +346,7 @@ pub struct AuditEvent {
     /// The position of the event in the log, 1 to 9007199254740991, with no gaps.
     #[serde(rename = "seq")]
     pub seq: u64,
-    /// The event kind: `job_enqueued`, `job_claimed`, `job_heartbeat`, `job_completed`, `job_failed`, `job_released`, `job_cancelled`, `job_retried`, `job_lease_expired`, `completion_refused`, `queue_updated`, `token_created`, `token_revoked`, `key_added` or `key_revoked`. Since 1.5.0: `lease_acquired`, `lease_renewed`, `lease_released`, `lease_expired` (an overlapping lease was granted after expiry), `integration_accepted`, `integration_moved` (the validation job finished or was retried) and `integration_refused`. Since 1.7.0: `database_restored`, `jobs_removed`, `records_removed` (attestations, leases, integrations or gates), `log_cut`, `schedule_updated`, `schedule_removed`, `jobs_changed` (a bulk operation started by changeJobs), `job_moved`, `webhook_updated` and `webhook_removed`. Later releases may add values. If the server does not recognize the event's format, only `seq`, `preimage` and the hashes are present.
+    /// The event kind: `job_enqueued`, `job_claimed`, `job_heartbeat`, `job_completed`, `job_failed`, `job_released`, `job_cancelled`, `job_retried`, `job_lease_expired`, `completion_refused`, `queue_updated`, `token_created`, `token_revoked`, `key_added` or `key_revoked`. Since 1.5.0: `lease_acquired`, `lease_renewed`, `lease_released`, `lease_expired` (an overlapping lease was granted after expiry), `integration_accepted`, `integration_moved` (the validation job finished or was retried) and `integration_refused`. Since 1.7.0: `database_restored`, `jobs_removed`, `records_removed` (attestations, leases, integrations or gates), `log_cut`, `schedule_updated`, `schedule_removed`, `jobs_changed` (a bulk operation started by changeJobs), `job_moved`, `webhook_updated` and `webhook_removed`. Since 1.10.0: `job_step_saved`. Later releases may add values. If the server does not recognize the event's format, only `seq`, `preimage` and the hashes are present.
     #[serde(rename = "kind", default, skip_serializing_if = "Option::is_none")]
     pub kind: Option<String>,
     /// When the change was made, by the database clock. Concurrent changes can appear in either order.
@@ -379,7 +379,7 @@ pub struct AuditEvent {
     /// For `job_enqueued`, the SHA-256 of the stored payload JSON, as `sha256:<hex>`.
     #[serde(rename = "payload_digest", default, skip_serializing_if = "Option::is_none")]
     pub payload_digest: Option<String>,
-    /// For `job_completed`, the SHA-256 of the stored result JSON, as `sha256:<hex>`. Absent if there is no result.
+    /// For `job_completed`, the SHA-256 of the stored result JSON, as `sha256:<hex>`. For `job_step_saved`, that of the step's value. Absent if there is no result or value.
     #[serde(rename = "result_digest", default, skip_serializing_if = "Option::is_none")]
     pub result_digest: Option<String>,
     /// For `job_completed` and `completion_refused`, the SHA-256 of the attestation, as `sha256:<hex>`. Absent if there is no attestation.
@@ -388,7 +388,7 @@ pub struct AuditEvent {
     /// The ID of the token, key, lease or integration that was changed. Not used for jobs and queues.
     #[serde(rename = "subject", default, skip_serializing_if = "Option::is_none")]
     pub subject: Option<String>,
-    /// Details that no other field covers, if any. For `queue_updated`, the new settings. For a token or key, its owner. For `job_completed` (since 1.6.0), the attestation's defects as AttestationFaults kinds, for example `attestation_faults=other_job,other_subject`. For `job_enqueued` (since 1.9.0), the job's `subject`, as `subject=gitCommit:<hex>`.
+    /// Details that no other field covers, if any. For `queue_updated`, the new settings. For a token or key, its owner. For `job_completed` (since 1.6.0), the attestation's defects as AttestationFaults kinds, for example `attestation_faults=other_job,other_subject`. For `job_enqueued` (since 1.9.0), the job's `subject`, as `subject=gitCommit:<hex>`. For `job_step_saved`, the step, as `step=export revision=0 children=3`.
     #[serde(rename = "detail", default, skip_serializing_if = "Option::is_none")]
     pub detail: Option<String>,
     /// The `X-Request-Id` of the request that made the change. Absent if no request caused the change.
@@ -615,7 +615,7 @@ pub struct ClaimJobRequest {
     /// Seconds to wait for a job when none is claimable, 0 to 60. Defaults to 0, which does not wait.
     #[serde(rename = "wait_seconds", default, skip_serializing_if = "Option::is_none")]
     pub wait_seconds: Option<i32>,
-    /// The maximum number of jobs to claim, 1 to 100. Fewer are returned once their payloads total 8 MiB (less if the server is low on memory), or if consecutive jobs share a `concurrency_key`. Defaults to 1.
+    /// The maximum number of jobs to claim, 1 to 100. Fewer are returned once their payloads total 8 MiB (less if the server is low on memory). Defaults to 1.
     #[serde(rename = "max_jobs", default, skip_serializing_if = "Option::is_none")]
     pub max_jobs: Option<i32>,
     /// An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder returns the same jobs while they are still held. Since 1.8.0 a retry with `wait_seconds` 0 also ends the original call's wait. Send one when you abandon a long poll, because a proxy can hide the disconnect. A retry that arrives before the original call commits may return no jobs; the original call's jobs then stay claimed until their leases expire.
@@ -651,7 +651,7 @@ impl ClaimJobRequest {
         self
     }
 
-    /// The maximum number of jobs to claim, 1 to 100. Fewer are returned once their payloads total 8 MiB (less if the server is low on memory), or if consecutive jobs share a `concurrency_key`. Defaults to 1.
+    /// The maximum number of jobs to claim, 1 to 100. Fewer are returned once their payloads total 8 MiB (less if the server is low on memory). Defaults to 1.
     #[must_use]
     pub fn max_jobs(mut self, max_jobs: i32) -> Self {
         self.max_jobs = Some(max_jobs);
@@ -1566,6 +1566,66 @@ impl Message for FindReusableResultsResponse {
     fn name_calls(&mut self) {}
 }
 
+/// A holder's request for a step of its job.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct FindStepRequest {
+    /// The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+    #[serde(rename = "worker")]
+    pub worker: String,
+    /// The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. A decimal string is also accepted.
+    #[serde(rename = "fencing_token")]
+    pub fencing_token: u64,
+    /// The name of the step, unique within the job: 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
+    #[serde(rename = "page_token", default, skip_serializing_if = "Option::is_none")]
+    pub page_token: Option<String>,
+}
+
+impl FindStepRequest {
+    /// Creates a value from its required fields: [`worker`](field@Self::worker), [`fencing_token`](field@Self::fencing_token), [`name`](field@Self::name).
+    #[must_use]
+    pub fn new(worker: impl Into<String>, fencing_token: u64, name: impl Into<String>) -> Self {
+        Self { worker: worker.into(), fencing_token: fencing_token, name: name.into(), page_token: None }
+    }
+
+    /// The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
+    #[must_use]
+    pub fn page_token(mut self, page_token: impl Into<String>) -> Self {
+        self.page_token = Some(page_token.into());
+        self
+    }
+}
+
+impl Message for FindStepRequest {
+    fn name_calls(&mut self) {}
+}
+
+/// A step and a page of its children.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct FindStepResponse {
+    /// The step. Absent if the job has no step with this name.
+    #[serde(rename = "step", default, skip_serializing_if = "Option::is_none")]
+    pub step: Option<Box<Step>>,
+    /// The children on this page, in the order of their request.
+    #[serde(rename = "children")]
+    pub children: Vec<Job>,
+    /// Pass this value as `page_token` to get the next page. Absent on the last page.
+    #[serde(rename = "next_page_token", default, skip_serializing_if = "Option::is_none")]
+    pub next_page_token: Option<String>,
+    /// Fields from a newer server that this SDK does not know.
+    #[serde(flatten)]
+    pub unknown_fields: serde_json::Map<String, serde_json::Value>,
+}
+
+impl Message for FindStepResponse {
+    fn name_calls(&mut self) {}
+}
+
 /// The checks of a commit, and their decision.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
@@ -2149,7 +2209,7 @@ pub struct Job {
     /// Jobs in the queue that share this key are claimed one at a time, or up to the queue's per-key limit.
     #[serde(rename = "concurrency_key", default, skip_serializing_if = "Option::is_none")]
     pub concurrency_key: Option<String>,
-    /// Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). Since 1.10.0, `sequence` means that an earlier job of the `sequence_key` has not finished. Returned only by getJob, and absent if the job is claimable. Later releases may add values.
+    /// Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). Since 1.10.0, `sequence` means that an earlier job of the `sequence_key` has not finished, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. Returned only by getJob, and absent if the job is claimable. Later releases may add values.
     #[serde(rename = "waiting_for", default, skip_serializing_if = "Option::is_none")]
     pub waiting_for: Option<JobWait>,
     /// The trace in which the job was enqueued, in W3C Trace Context `traceparent` format. A worker that continues this trace appears in the same trace as the producer.
@@ -2221,6 +2281,9 @@ pub struct Job {
     /// The delay in seconds from which the server computed the first `run_at`.
     #[serde(rename = "delay_seconds", default, skip_serializing_if = "Option::is_none")]
     pub delay_seconds: Option<i32>,
+    /// The `job_id` of the job whose step enqueued this job.
+    #[serde(rename = "parent_id", default, skip_serializing_if = "Option::is_none")]
+    pub parent_id: Option<String>,
     /// Fields from a newer server that this SDK does not know.
     #[serde(flatten)]
     pub unknown_fields: serde_json::Map<String, serde_json::Value>,
@@ -2609,6 +2672,25 @@ impl Message for ListJobArtifactsResponse {
     fn name_calls(&mut self) {}
 }
 
+/// A page of a job's steps.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ListJobStepsResponse {
+    /// The steps on this page, in the order in which they were first saved.
+    #[serde(rename = "steps")]
+    pub steps: Vec<Step>,
+    /// Pass this value as `page_token` to get the next page. Absent on the last page.
+    #[serde(rename = "next_page_token", default, skip_serializing_if = "Option::is_none")]
+    pub next_page_token: Option<String>,
+    /// Fields from a newer server that this SDK does not know.
+    #[serde(flatten)]
+    pub unknown_fields: serde_json::Map<String, serde_json::Value>,
+}
+
+impl Message for ListJobStepsResponse {
+    fn name_calls(&mut self) {}
+}
+
 /// A page of jobs.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
@@ -2833,6 +2915,21 @@ pub struct Queue {
     /// True if a job that is cancelled while claimed keeps its `concurrency_key` until its worker stops; see UpdateQueueRequest. Absent if false.
     #[serde(rename = "keep_key_after_cancel", default, skip_serializing_if = "Option::is_none")]
     pub keep_key_after_cancel: Option<bool>,
+    /// True if the queue serves its concurrency keys in turn; see UpdateQueueRequest. Absent if false.
+    #[serde(rename = "fair", default, skip_serializing_if = "Option::is_none")]
+    pub fair: Option<bool>,
+    /// How many jobs with the same `concurrency_key` can be claimed in any window of `rate_limit_per_key_period_seconds`. Absent if unlimited.
+    #[serde(rename = "rate_limit_per_key", default, skip_serializing_if = "Option::is_none")]
+    pub rate_limit_per_key: Option<i32>,
+    /// The length of the `rate_limit_per_key` window in seconds. Absent if the queue has no such limit.
+    #[serde(rename = "rate_limit_per_key_period_seconds", default, skip_serializing_if = "Option::is_none")]
+    pub rate_limit_per_key_period_seconds: Option<i32>,
+    /// How many jobs could be running now, for autoscalers: the claimed jobs, plus up to 1,000 claimable jobs whose keys have room, within `concurrency_limit`. A paused queue counts only claimed jobs.
+    #[serde(rename = "demand", default, skip_serializing_if = "Option::is_none")]
+    pub demand: Option<i32>,
+    /// Like `oldest_claimable_age_seconds`, but without the jobs that wait for a limit of their `concurrency_key`. Absent if there are no others.
+    #[serde(rename = "oldest_ready_age_seconds", default, skip_serializing_if = "Option::is_none")]
+    pub oldest_ready_age_seconds: Option<u64>,
     /// Fields from a newer server that this SDK does not know.
     #[serde(flatten)]
     pub unknown_fields: serde_json::Map<String, serde_json::Value>,
@@ -3081,6 +3178,95 @@ impl Message for ReusableResultQuery {
     fn name_calls(&mut self) {}
 }
 
+/// A holder's step.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct SaveStepRequest {
+    /// The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+    #[serde(rename = "worker")]
+    pub worker: String,
+    /// The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. A decimal string is also accepted.
+    #[serde(rename = "fencing_token")]
+    pub fencing_token: u64,
+    /// The name of the step, unique within the job: 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// The revision of the value, 0 to 2147483647. Only a higher revision overwrites a stored value, so a delayed request cannot rewind a cursor. Defaults to 0, which saves the value once.
+    #[serde(rename = "revision", default, skip_serializing_if = "Option::is_none")]
+    pub revision: Option<i32>,
+    /// A JSON object of up to 64 KiB. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
+    #[serde(rename = "value", default, skip_serializing_if = "Option::is_none")]
+    pub value: Option<Object>,
+    /// Up to 1000 children, as in enqueueJobs but without `request_id`. Ignored if the step exists. With `wait`, a child cannot have a `unique_key` or `sequence_key`, and its `after` can name only other children of this step, because the parent could otherwise wait for itself.
+    #[serde(rename = "jobs", default, skip_serializing_if = "Option::is_none")]
+    pub jobs: Option<Vec<EnqueueJobRequest>>,
+    /// If true, and a child of this step is unfinished, the call releases the claim without using an attempt. The job becomes claimable again when all of those children have finished, with any outcome. Cancelling the job meanwhile cancels them. Defaults to false.
+    #[serde(rename = "wait", default, skip_serializing_if = "Option::is_none")]
+    pub wait: Option<bool>,
+}
+
+impl SaveStepRequest {
+    /// Creates a value from its required fields: [`worker`](field@Self::worker), [`fencing_token`](field@Self::fencing_token), [`name`](field@Self::name).
+    #[must_use]
+    pub fn new(worker: impl Into<String>, fencing_token: u64, name: impl Into<String>) -> Self {
+        Self { worker: worker.into(), fencing_token: fencing_token, name: name.into(), revision: None, value: None, jobs: None, wait: None }
+    }
+
+    /// The revision of the value, 0 to 2147483647. Only a higher revision overwrites a stored value, so a delayed request cannot rewind a cursor. Defaults to 0, which saves the value once.
+    #[must_use]
+    pub fn revision(mut self, revision: i32) -> Self {
+        self.revision = Some(revision);
+        self
+    }
+
+    /// A JSON object of up to 64 KiB. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
+    #[must_use]
+    pub fn value(mut self, value: impl Into<Object>) -> Self {
+        self.value = Some(value.into());
+        self
+    }
+
+    /// Up to 1000 children, as in enqueueJobs but without `request_id`. Ignored if the step exists. With `wait`, a child cannot have a `unique_key` or `sequence_key`, and its `after` can name only other children of this step, because the parent could otherwise wait for itself.
+    #[must_use]
+    pub fn jobs(mut self, jobs: impl IntoIterator<Item = EnqueueJobRequest>) -> Self {
+        self.jobs = Some(jobs.into_iter().collect::<Vec<_>>());
+        self
+    }
+
+    /// If true, and a child of this step is unfinished, the call releases the claim without using an attempt. The job becomes claimable again when all of those children have finished, with any outcome. Cancelling the job meanwhile cancels them. Defaults to false.
+    #[must_use]
+    pub fn wait(mut self, wait: bool) -> Self {
+        self.wait = Some(wait);
+        self
+    }
+}
+
+impl Message for SaveStepRequest {
+    fn name_calls(&mut self) {
+        self.jobs.name_calls();
+    }
+}
+
+/// The result of saving a step.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct SaveStepResponse {
+    /// The stored step, which an earlier call may have saved.
+    #[serde(rename = "step")]
+    pub step: Step,
+    /// True if the claim has been released to wait for the children. The worker must stop the attempt and report nothing.
+    #[serde(rename = "waiting")]
+    pub waiting: bool,
+    /// Fields from a newer server that this SDK does not know.
+    #[serde(flatten)]
+    pub unknown_fields: serde_json::Map<String, serde_json::Value>,
+}
+
+impl Message for SaveStepResponse {
+    fn name_calls(&mut self) {}
+}
+
 /// A cron schedule that enqueues jobs.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
@@ -3179,6 +3365,43 @@ pub struct ScheduledJob {
 }
 
 impl Message for ScheduledJob {
+    fn name_calls(&mut self) {}
+}
+
+/// A unit of a job's progress, which outlasts the attempt that saved it.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Step {
+    /// The name of the step, unique within the job.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// The revision of the value, 0 to 2147483647.
+    #[serde(rename = "revision")]
+    pub revision: i32,
+    /// The value as the holder sent it, or absent if it sent none. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
+    #[serde(rename = "value", default, skip_serializing_if = "Option::is_none")]
+    pub value: Option<Object>,
+    /// The `job_id` of each child, in request order. Absent if the step has no children.
+    #[serde(rename = "children", default, skip_serializing_if = "Option::is_none")]
+    pub children: Option<Vec<String>>,
+    /// True if the step was saved with `wait`.
+    #[serde(rename = "wait")]
+    pub wait: bool,
+    /// The fencing token of the claim that saved this revision, 1 to 4294967295.
+    #[serde(rename = "attempts")]
+    pub attempts: u64,
+    /// The holder that saved this revision, as `<principal>|<worker label>`.
+    #[serde(rename = "holder")]
+    pub holder: String,
+    /// When this revision was saved.
+    #[serde(rename = "saved_at")]
+    pub saved_at: Timestamp,
+    /// Fields from a newer server that this SDK does not know.
+    #[serde(flatten)]
+    pub unknown_fields: serde_json::Map<String, serde_json::Value>,
+}
+
+impl Message for Step {
     fn name_calls(&mut self) {}
 }
 
@@ -3294,6 +3517,15 @@ pub struct UpdateQueueRequest {
     /// If true, a job that is cancelled while claimed keeps its `concurrency_key` until its lease expires or its worker stops, so that the next job with that key does not overlap it. A worker reports that it has stopped with completeJob, failJob or releaseJob, although the call is rejected. False for a new queue. Unchanged if omitted.
     #[serde(rename = "keep_key_after_cancel", default, skip_serializing_if = "Option::is_none")]
     pub keep_key_after_cancel: Option<bool>,
+    /// If true, claims serve the queue's `concurrency_key` values in turn, and `priority` applies within each key. The jobs without a key share one turn. The first fair queue of a database makes the server build an index. False for a new queue. Unchanged if omitted.
+    #[serde(rename = "fair", default, skip_serializing_if = "Option::is_none")]
+    pub fair: Option<bool>,
+    /// The maximum number of jobs with the same `concurrency_key` claimed in any window of `rate_limit_per_key_period_seconds`, 1 to 10000, or 0 for unlimited. Requires a `fair` queue. Unchanged if omitted.
+    #[serde(rename = "rate_limit_per_key", default, skip_serializing_if = "Option::is_none")]
+    pub rate_limit_per_key: Option<i32>,
+    /// The length of the `rate_limit_per_key` window in seconds, 1 to 86400. Initially 1. Unchanged if omitted.
+    #[serde(rename = "rate_limit_per_key_period_seconds", default, skip_serializing_if = "Option::is_none")]
+    pub rate_limit_per_key_period_seconds: Option<i32>,
 }
 
 impl UpdateQueueRequest {
@@ -3320,6 +3552,9 @@ impl UpdateQueueRequest {
             retry_jitter_percent: None,
             timeout_seconds: None,
             keep_key_after_cancel: None,
+            fair: None,
+            rate_limit_per_key: None,
+            rate_limit_per_key_period_seconds: None,
         }
     }
 
@@ -3453,6 +3688,27 @@ impl UpdateQueueRequest {
     #[must_use]
     pub fn keep_key_after_cancel(mut self, keep_key_after_cancel: bool) -> Self {
         self.keep_key_after_cancel = Some(keep_key_after_cancel);
+        self
+    }
+
+    /// If true, claims serve the queue's `concurrency_key` values in turn, and `priority` applies within each key. The jobs without a key share one turn. The first fair queue of a database makes the server build an index. False for a new queue. Unchanged if omitted.
+    #[must_use]
+    pub fn fair(mut self, fair: bool) -> Self {
+        self.fair = Some(fair);
+        self
+    }
+
+    /// The maximum number of jobs with the same `concurrency_key` claimed in any window of `rate_limit_per_key_period_seconds`, 1 to 10000, or 0 for unlimited. Requires a `fair` queue. Unchanged if omitted.
+    #[must_use]
+    pub fn rate_limit_per_key(mut self, rate_limit_per_key: i32) -> Self {
+        self.rate_limit_per_key = Some(rate_limit_per_key);
+        self
+    }
+
+    /// The length of the `rate_limit_per_key` window in seconds, 1 to 86400. Initially 1. Unchanged if omitted.
+    #[must_use]
+    pub fn rate_limit_per_key_period_seconds(mut self, rate_limit_per_key_period_seconds: i32) -> Self {
+        self.rate_limit_per_key_period_seconds = Some(rate_limit_per_key_period_seconds);
         self
     }
 }

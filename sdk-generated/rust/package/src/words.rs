@@ -166,7 +166,7 @@ macro_rules! JobOutcome {
 }
 
 JobWait! {
-    /// Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). Since 1.10.0, `sequence` means that an earlier job of the `sequence_key` has not finished. Returned only by getJob, and absent if the job is claimable. Later releases may add values.
+    /// Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). Since 1.10.0, `sequence` means that an earlier job of the `sequence_key` has not finished, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. Returned only by getJob, and absent if the job is claimable. Later releases may add values.
     pub enum JobWait {
         RunAt = "run_at",
         Paused = "paused",
@@ -175,6 +175,8 @@ JobWait! {
         RateLimit = "rate_limit",
         After = "after",
         Sequence = "sequence",
+        Children = "children",
+        RateLimitPerKey = "rate_limit_per_key",
     }
 }
 macro_rules! JobWait {

@@ -218,6 +218,17 @@ export const SHAPES = {
     FindReusableResultsResponse: {
         results: { required: true, of: 'ReusableResult', list: true, },
     },
+    FindStepRequest: {
+        worker: { required: true, },
+        fencingToken: { required: true, },
+        name: { required: true, },
+        pageToken: {},
+    },
+    FindStepResponse: {
+        step: { of: 'Step', },
+        children: { required: true, of: 'Job', list: true, },
+        nextPageToken: {},
+    },
     Gate: {
         gateId: { required: true, },
         commit: { required: true, },
@@ -360,6 +371,7 @@ export const SHAPES = {
         supersededBy: {},
         startBy: {},
         delaySeconds: {},
+        parentId: {},
     },
     JobChange: {
         jobChangeId: { required: true, },
@@ -440,6 +452,10 @@ export const SHAPES = {
         artifacts: { required: true, of: 'Artifact', list: true, },
         nextPageToken: {},
     },
+    ListJobStepsResponse: {
+        steps: { required: true, of: 'Step', list: true, },
+        nextPageToken: {},
+    },
     ListJobsResponse: {
         jobs: { required: true, of: 'Job', list: true, },
         nextPageToken: {},
@@ -504,6 +520,11 @@ export const SHAPES = {
         retryJitterPercent: {},
         timeoutSeconds: {},
         keepKeyAfterCancel: {},
+        fair: {},
+        rateLimitPerKey: {},
+        rateLimitPerKeyPeriodSeconds: {},
+        demand: {},
+        oldestReadyAgeSeconds: {},
     },
     QueueDepth: {
         queued: { required: true, },
@@ -551,6 +572,19 @@ export const SHAPES = {
         queue: { required: true, },
         inputDigest: { required: true, },
     },
+    SaveStepRequest: {
+        worker: { required: true, },
+        fencingToken: { required: true, },
+        name: { required: true, },
+        revision: {},
+        value: {},
+        jobs: { of: 'EnqueueJobRequest', list: true, },
+        wait: {},
+    },
+    SaveStepResponse: {
+        step: { required: true, of: 'Step', },
+        waiting: { required: true, },
+    },
     Schedule: {
         schedule: { required: true, },
         cron: { required: true, },
@@ -579,6 +613,16 @@ export const SHAPES = {
         subject: {},
         sequenceKey: {},
         sequenceMode: {},
+    },
+    Step: {
+        name: { required: true, },
+        revision: { required: true, },
+        value: {},
+        children: { list: true, },
+        wait: { required: true, },
+        attempts: { required: true, },
+        holder: { required: true, },
+        savedAt: { required: true, },
     },
     TestResults: {
         total: { required: true, },
@@ -612,6 +656,9 @@ export const SHAPES = {
         retryJitterPercent: {},
         timeoutSeconds: {},
         keepKeyAfterCancel: {},
+        fair: {},
+        rateLimitPerKey: {},
+        rateLimitPerKeyPeriodSeconds: {},
     },
     UpdateScheduleRequest: {
         cron: {},

@@ -220,6 +220,17 @@ export const SHAPES: Record<string, Shape> = {
   FindReusableResultsResponse: {
     results: { required: true, of: 'ReusableResult', list: true, },
   },
+  FindStepRequest: {
+    worker: { required: true, },
+    fencingToken: { required: true, },
+    name: { required: true, },
+    pageToken: { },
+  },
+  FindStepResponse: {
+    step: { of: 'Step', },
+    children: { required: true, of: 'Job', list: true, },
+    nextPageToken: { },
+  },
   Gate: {
     gateId: { required: true, },
     commit: { required: true, },
@@ -362,6 +373,7 @@ export const SHAPES: Record<string, Shape> = {
     supersededBy: { },
     startBy: { },
     delaySeconds: { },
+    parentId: { },
   },
   JobChange: {
     jobChangeId: { required: true, },
@@ -442,6 +454,10 @@ export const SHAPES: Record<string, Shape> = {
     artifacts: { required: true, of: 'Artifact', list: true, },
     nextPageToken: { },
   },
+  ListJobStepsResponse: {
+    steps: { required: true, of: 'Step', list: true, },
+    nextPageToken: { },
+  },
   ListJobsResponse: {
     jobs: { required: true, of: 'Job', list: true, },
     nextPageToken: { },
@@ -506,6 +522,11 @@ export const SHAPES: Record<string, Shape> = {
     retryJitterPercent: { },
     timeoutSeconds: { },
     keepKeyAfterCancel: { },
+    fair: { },
+    rateLimitPerKey: { },
+    rateLimitPerKeyPeriodSeconds: { },
+    demand: { },
+    oldestReadyAgeSeconds: { },
   },
   QueueDepth: {
     queued: { required: true, },
@@ -553,6 +574,19 @@ export const SHAPES: Record<string, Shape> = {
     queue: { required: true, },
     inputDigest: { required: true, },
   },
+  SaveStepRequest: {
+    worker: { required: true, },
+    fencingToken: { required: true, },
+    name: { required: true, },
+    revision: { },
+    value: { },
+    jobs: { of: 'EnqueueJobRequest', list: true, },
+    wait: { },
+  },
+  SaveStepResponse: {
+    step: { required: true, of: 'Step', },
+    waiting: { required: true, },
+  },
   Schedule: {
     schedule: { required: true, },
     cron: { required: true, },
@@ -581,6 +615,16 @@ export const SHAPES: Record<string, Shape> = {
     subject: { },
     sequenceKey: { },
     sequenceMode: { },
+  },
+  Step: {
+    name: { required: true, },
+    revision: { required: true, },
+    value: { },
+    children: { list: true, },
+    wait: { required: true, },
+    attempts: { required: true, },
+    holder: { required: true, },
+    savedAt: { required: true, },
   },
   TestResults: {
     total: { required: true, },
@@ -614,6 +658,9 @@ export const SHAPES: Record<string, Shape> = {
     retryJitterPercent: { },
     timeoutSeconds: { },
     keepKeyAfterCancel: { },
+    fair: { },
+    rateLimitPerKey: { },
+    rateLimitPerKeyPeriodSeconds: { },
   },
   UpdateScheduleRequest: {
     cron: { },

@@ -34,6 +34,8 @@ export type { FailedTest } from './messages.js';
 export type { FieldError } from './messages.js';
 export type { FindReusableResultsRequest } from './messages.js';
 export type { FindReusableResultsResponse } from './messages.js';
+export type { FindStepRequest } from './messages.js';
+export type { FindStepResponse } from './messages.js';
 export type { Gate } from './messages.js';
 export type { GateCheck } from './messages.js';
 export type { GateCheckDefinition } from './messages.js';
@@ -60,6 +62,7 @@ export type { ListDependencyArtifactsRequest } from './messages.js';
 export type { ListGatesResponse } from './messages.js';
 export type { ListIntegrationsResponse } from './messages.js';
 export type { ListJobArtifactsResponse } from './messages.js';
+export type { ListJobStepsResponse } from './messages.js';
 export type { ListJobsResponse } from './messages.js';
 export type { ListLeasesResponse } from './messages.js';
 export type { ListQueuesResponse } from './messages.js';
@@ -78,9 +81,12 @@ export type { ReleaseLeaseRequest } from './messages.js';
 export type { RenewLeaseRequest } from './messages.js';
 export type { ReusableResult } from './messages.js';
 export type { ReusableResultQuery } from './messages.js';
+export type { SaveStepRequest } from './messages.js';
+export type { SaveStepResponse } from './messages.js';
 export type { Schedule } from './messages.js';
 export type { ScheduledJob } from './messages.js';
 export { SequenceMode } from './messages.js';
+export type { Step } from './messages.js';
 export type { TestResults } from './messages.js';
 export type { UnfencedCalls } from './messages.js';
 export type { UpdateQueueRequest } from './messages.js';
@@ -288,6 +294,12 @@ export interface CountJobsQuery {
      * Ignored by servers before 1.10.0.
      */
     idSuffix?: string;
+    /**
+     * Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     *
+     * Ignored by servers before 1.10.0.
+     */
+    parentId?: string;
 }
 
 /** The parameters of getJob. */
@@ -297,6 +309,20 @@ export interface GetJobQuery {
      * Ignored by servers before 1.7.0.
      */
     waitSeconds?: number;
+}
+
+/** The parameters of listDependencies. */
+export interface ListDependenciesQuery {
+    /**
+     * The maximum number of jobs per page, 1 to 1000. Pages are shorter if payloads, results or other strings are large.
+     * Defaults to 100.
+     *
+     */
+    pageSize?: number;
+    /**
+     * The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
+     */
+    pageToken?: string;
 }
 
 /** The parameters of listDependents. */
@@ -403,6 +429,12 @@ export interface ListJobsQuery {
      * Ignored by servers before 1.10.0.
      */
     idSuffix?: string;
+    /**
+     * Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     *
+     * Ignored by servers before 1.10.0.
+     */
+    parentId?: string;
 }
 
 /** The parameters of listLeases. */
@@ -467,6 +499,18 @@ export interface ListQueuesQuery {
 export interface ListSchedulesQuery {
     /**
      * The maximum number of schedules per page, 1 to 1000. Pages are shorter if payloads are large. Defaults to 100.
+     */
+    pageSize?: number;
+    /**
+     * The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
+     */
+    pageToken?: string;
+}
+
+/** The parameters of listJobSteps. */
+export interface ListJobStepsQuery {
+    /**
+     * The maximum number of steps per page, 1 to 1000. Pages are shorter if values are large. Defaults to 100.
      */
     pageSize?: number;
     /**

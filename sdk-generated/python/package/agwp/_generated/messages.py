@@ -39,6 +39,8 @@ if TYPE_CHECKING:
     from agwp._generated.models.failed_test import FailedTest
     from agwp._generated.models.find_reusable_results_request import FindReusableResultsRequest
     from agwp._generated.models.find_reusable_results_response import FindReusableResultsResponse
+    from agwp._generated.models.find_step_request import FindStepRequest
+    from agwp._generated.models.find_step_response import FindStepResponse
     from agwp._generated.models.gate import Gate
     from agwp._generated.models.gate_check import GateCheck
     from agwp._generated.models.gate_check_definition import GateCheckDefinition
@@ -63,6 +65,7 @@ if TYPE_CHECKING:
     from agwp._generated.models.list_gates_response import ListGatesResponse
     from agwp._generated.models.list_integrations_response import ListIntegrationsResponse
     from agwp._generated.models.list_job_artifacts_response import ListJobArtifactsResponse
+    from agwp._generated.models.list_job_steps_response import ListJobStepsResponse
     from agwp._generated.models.list_jobs_response import ListJobsResponse
     from agwp._generated.models.list_leases_response import ListLeasesResponse
     from agwp._generated.models.list_queues_response import ListQueuesResponse
@@ -79,9 +82,12 @@ if TYPE_CHECKING:
     from agwp._generated.models.renew_lease_request import RenewLeaseRequest
     from agwp._generated.models.reusable_result import ReusableResult
     from agwp._generated.models.reusable_result_query import ReusableResultQuery
+    from agwp._generated.models.save_step_request import SaveStepRequest
+    from agwp._generated.models.save_step_response import SaveStepResponse
     from agwp._generated.models.schedule import Schedule
     from agwp._generated.models.scheduled_job import ScheduledJob
     from agwp._generated.models.sequence_mode import SequenceMode
+    from agwp._generated.models.step import Step
     from agwp._generated.models.test_results import TestResults
     from agwp._generated.models.unfenced_calls import UnfencedCalls
     from agwp._generated.models.update_queue_request import UpdateQueueRequest
@@ -126,6 +132,8 @@ __all__ = [
     "FailedTest",
     "FindReusableResultsRequest",
     "FindReusableResultsResponse",
+    "FindStepRequest",
+    "FindStepResponse",
     "Gate",
     "GateCheck",
     "GateCheckDefinition",
@@ -150,6 +158,7 @@ __all__ = [
     "ListGatesResponse",
     "ListIntegrationsResponse",
     "ListJobArtifactsResponse",
+    "ListJobStepsResponse",
     "ListJobsResponse",
     "ListLeasesResponse",
     "ListQueuesResponse",
@@ -166,9 +175,12 @@ __all__ = [
     "RenewLeaseRequest",
     "ReusableResult",
     "ReusableResultQuery",
+    "SaveStepRequest",
+    "SaveStepResponse",
     "Schedule",
     "ScheduledJob",
     "SequenceMode",
+    "Step",
     "TestResults",
     "UnfencedCalls",
     "UpdateQueueRequest",
@@ -214,6 +226,8 @@ _HOMES = {
     "FailedTest": "failed_test",
     "FindReusableResultsRequest": "find_reusable_results_request",
     "FindReusableResultsResponse": "find_reusable_results_response",
+    "FindStepRequest": "find_step_request",
+    "FindStepResponse": "find_step_response",
     "Gate": "gate",
     "GateCheck": "gate_check",
     "GateCheckDefinition": "gate_check_definition",
@@ -238,6 +252,7 @@ _HOMES = {
     "ListGatesResponse": "list_gates_response",
     "ListIntegrationsResponse": "list_integrations_response",
     "ListJobArtifactsResponse": "list_job_artifacts_response",
+    "ListJobStepsResponse": "list_job_steps_response",
     "ListJobsResponse": "list_jobs_response",
     "ListLeasesResponse": "list_leases_response",
     "ListQueuesResponse": "list_queues_response",
@@ -254,9 +269,12 @@ _HOMES = {
     "RenewLeaseRequest": "renew_lease_request",
     "ReusableResult": "reusable_result",
     "ReusableResultQuery": "reusable_result_query",
+    "SaveStepRequest": "save_step_request",
+    "SaveStepResponse": "save_step_response",
     "Schedule": "schedule",
     "ScheduledJob": "scheduled_job",
     "SequenceMode": "sequence_mode",
+    "Step": "step",
     "TestResults": "test_results",
     "UnfencedCalls": "unfenced_calls",
     "UpdateQueueRequest": "update_queue_request",

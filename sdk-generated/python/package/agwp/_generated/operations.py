@@ -1128,7 +1128,7 @@ class Operations:
             lease_seconds: The lease duration in seconds, 1 to 86400. Heartbeats extend the lease. Defaults to 60.
             wait_seconds: Seconds to wait for a job when none is claimable, 0 to 60. Defaults to 0, which does not wait.
             max_jobs: The maximum number of jobs to claim, 1 to 100. Fewer are returned once their payloads total 8 MiB (less if the server is low on
-                memory), or if consecutive jobs share a `concurrency_key`. Defaults to 1.
+                memory). Defaults to 1.
 
             request_id: An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder
                 returns the same jobs while they are still held. Since 1.8.0 a retry with `wait_seconds` 0 also ends the original call's wait.
@@ -1338,6 +1338,7 @@ class Operations:
         concurrency_key: Optional[str] = None,
         sequence_key: Optional[str] = None,
         id_suffix: Optional[str] = None,
+        parent_id: Optional[str] = None,
         timeout: Optional[float] = None,
         tries_max: Optional[int] = None,
     ) -> agwp.CountJobsResponse:
@@ -1381,6 +1382,8 @@ class Operations:
 
             id_suffix: Only jobs whose `job_id` ends with this string, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
+            parent_id: Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
 
@@ -1397,7 +1400,7 @@ class Operations:
             agwp.CountJobsResponse,
             "GET",
             "/v1/job-counts",
-            parameters=parameters.count_jobs()(group_by=group_by, queue=queue, state=state, page_token=page_token, labels=labels, worker=worker, outcome=outcome, error_reason=error_reason, text=text, created_after=created_after, created_before=created_before, name=name, unique_key=unique_key, concurrency_key=concurrency_key, sequence_key=sequence_key, id_suffix=id_suffix),
+            parameters=parameters.count_jobs()(group_by=group_by, queue=queue, state=state, page_token=page_token, labels=labels, worker=worker, outcome=outcome, error_reason=error_reason, text=text, created_after=created_after, created_before=created_before, name=name, unique_key=unique_key, concurrency_key=concurrency_key, sequence_key=sequence_key, id_suffix=id_suffix, parent_id=parent_id),
             timeout=timeout,
             tries_max=tries_max,
         ))
@@ -2013,6 +2016,53 @@ class Operations:
             tries_max=tries_max,
         ))
 
+    def list_dependencies(
+        self,
+        job_id: str,
+        *,
+        page_size: Optional[int] = None,
+        page_token: Optional[str] = None,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+    ) -> agwp.ListJobsResponse:
+        r"""List the jobs that a job waits for.
+
+        Returns one page of the jobs in this job's `after` and of the children that it has waited for, newest first, with their results. A
+        credential restricted to specific queues sees only the jobs in those queues.
+
+
+        Iterating over the response yields the items of all pages; ``jobs`` holds only this page.
+
+        Requires server 1.10.0 or later.
+
+        Args:
+            job_id: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+            page_size: The maximum number of jobs per page, 1 to 1000. Pages are shorter if payloads, results or other strings are large.
+                Defaults to 100.
+
+            page_token: The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
+            timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
+            tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
+
+        Raises:
+            NoAnswer: no response arrived; the request may have taken effect.
+            AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `read` scope.
+                invalid_argument: A parameter is malformed or out of range, or the page token was not issued by this operation.
+                not_found: No job has this ID.
+        """
+        from agwp._generated import parameters
+
+        return self._call(Call(
+            agwp.ListJobsResponse,
+            "GET",
+            "/v1/jobs/{job_id}/dependencies",
+            parameters=parameters.list_dependencies()(job_id=job_id, page_size=page_size, page_token=page_token),
+            timeout=timeout,
+            tries_max=tries_max,
+        ))
+
     def list_dependents(
         self,
         job_id: str,
@@ -2079,6 +2129,7 @@ class Operations:
         concurrency_key: Optional[str] = None,
         sequence_key: Optional[str] = None,
         id_suffix: Optional[str] = None,
+        parent_id: Optional[str] = None,
         timeout: Optional[float] = None,
         tries_max: Optional[int] = None,
     ) -> agwp.ListJobsResponse:
@@ -2124,6 +2175,8 @@ class Operations:
 
             id_suffix: Only jobs whose `job_id` ends with this string, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
+            parent_id: Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
 
@@ -2140,7 +2193,7 @@ class Operations:
             agwp.ListJobsResponse,
             "GET",
             "/v1/jobs",
-            parameters=parameters.list_jobs()(queue=queue, state=state, page_size=page_size, page_token=page_token, labels=labels, worker=worker, outcome=outcome, error_reason=error_reason, text=text, created_after=created_after, created_before=created_before, name=name, unique_key=unique_key, concurrency_key=concurrency_key, sequence_key=sequence_key, id_suffix=id_suffix),
+            parameters=parameters.list_jobs()(queue=queue, state=state, page_size=page_size, page_token=page_token, labels=labels, worker=worker, outcome=outcome, error_reason=error_reason, text=text, created_after=created_after, created_before=created_before, name=name, unique_key=unique_key, concurrency_key=concurrency_key, sequence_key=sequence_key, id_suffix=id_suffix, parent_id=parent_id),
             timeout=timeout,
             tries_max=tries_max,
         ))
@@ -2884,6 +2937,9 @@ class Operations:
         retry_jitter_percent: Optional[int] = None,
         timeout_seconds: Optional[int] = None,
         keep_key_after_cancel: Optional[bool] = None,
+        fair: Optional[bool] = None,
+        rate_limit_per_key: Optional[int] = None,
+        rate_limit_per_key_period_seconds: Optional[int] = None,
         timeout: Optional[float] = None,
         tries_max: Optional[int] = None,
     ) -> agwp.Queue: ...
@@ -2972,6 +3028,14 @@ class Operations:
                 the next job with that key does not overlap it. A worker reports that it has stopped with completeJob, failJob or releaseJob,
                 although the call is rejected. False for a new queue. Unchanged if omitted.
 
+            fair: If true, claims serve the queue's `concurrency_key` values in turn, and `priority` applies within each key. The jobs without a
+                key share one turn. The first fair queue of a database makes the server build an index. False for a new queue. Unchanged if
+                omitted.
+
+            rate_limit_per_key: The maximum number of jobs with the same `concurrency_key` claimed in any window of `rate_limit_per_key_period_seconds`, 1 to
+                10000, or 0 for unlimited. Requires a `fair` queue. Unchanged if omitted.
+
+            rate_limit_per_key_period_seconds: The length of the `rate_limit_per_key` window in seconds, 1 to 86400. Initially 1. Unchanged if omitted.
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
 
@@ -2982,6 +3046,7 @@ class Operations:
                 permission_denied: The credential lacks the `operate` scope or access to a queue in the request (since 1.4.0).
                 invalid_argument: A field is malformed; `errors` identifies the field.
                 not_found: The queue does not exist, and the request is empty or sets only `paused`.
+                failed_precondition: The queue would have a `rate_limit_per_key` without being `fair`, or the index for `fair` cannot be built (since 1.10.0).
         """
         from agwp._generated import parameters
 
@@ -3318,6 +3383,228 @@ class Operations:
             parameters=parameters.update_schedule()(schedule=schedule),
             body=message_of(agwp.UpdateScheduleRequest, request, fields),
             repeat=True,
+            timeout=timeout,
+            tries_max=tries_max,
+        ))
+
+    @overload
+    def find_step(
+        self,
+        job_id: str,
+        request: agwp.FindStepRequest,
+        *,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+    ) -> agwp.FindStepResponse: ...
+
+    @overload
+    def find_step(
+        self,
+        job_id: str,
+        *,
+        worker: str,
+        fencing_token: int,
+        name: str,
+        page_token: Optional[str] = None,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+    ) -> agwp.FindStepResponse: ...
+
+    def find_step(
+        self,
+        job_id: str,
+        request: Optional[agwp.FindStepRequest] = None,
+        *,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+        **fields: Any,
+    ) -> agwp.FindStepResponse:
+        r"""Read a step of a held job, with its children.
+
+        Returns the step with this name, if it exists, and one page of its children with their results. The call changes nothing, and is fenced
+        like a heartbeat. The holder needs no access to the queues of the children.
+
+
+        If the response is lost, the request is retried automatically.
+
+        Requires server 1.10.0 or later.
+
+        Args:
+            job_id: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+            request: a request object, as an alternative to the fields below.
+            worker: The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+
+            fencing_token: The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current,
+                the call returns `not_found` and changes nothing. A decimal string is also accepted.
+
+            name: The name of the step, unique within the job: 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+
+            page_token: The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
+            timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
+            tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
+
+        Raises:
+            LostClaim: the caller does not hold the job.
+            NoAnswer: no response arrived; the request may have taken effect.
+            AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `work` scope.
+                invalid_argument: A field is missing, malformed or out of range, or the page token was not issued by this operation. Also returned with the reason
+                `removed` if retention has deleted a child, which it does only while the parent is finished.
+
+                not_found: The job does not exist, or the caller does not currently hold it.
+        """
+        from agwp._generated import parameters
+
+        return self._call(Call(
+            agwp.FindStepResponse,
+            "POST",
+            "/v1/jobs/{job_id}/steps/find",
+            parameters=parameters.find_step()(job_id=job_id),
+            body=message_of(agwp.FindStepRequest, request, fields),
+            repeat=True,
+            of_holder=True,
+            timeout=timeout,
+            tries_max=tries_max,
+        ))
+
+    def list_job_steps(
+        self,
+        job_id: str,
+        *,
+        page_size: Optional[int] = None,
+        page_token: Optional[str] = None,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+    ) -> agwp.ListJobStepsResponse:
+        r"""List the steps of a job.
+
+        Returns one page of a job's steps, in the order in which they were first saved.
+
+        Iterating over the response yields the items of all pages; ``steps`` holds only this page.
+
+        Requires server 1.10.0 or later.
+
+        Args:
+            job_id: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+            page_size: The maximum number of steps per page, 1 to 1000. Pages are shorter if values are large. Defaults to 100.
+            page_token: The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
+            timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
+            tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
+
+        Raises:
+            NoAnswer: no response arrived; the request may have taken effect.
+            AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `read` scope.
+                invalid_argument: A parameter is malformed or out of range, or the page token was not issued by this operation.
+                not_found: No job has this ID.
+        """
+        from agwp._generated import parameters
+
+        return self._call(Call(
+            agwp.ListJobStepsResponse,
+            "GET",
+            "/v1/jobs/{job_id}/steps",
+            parameters=parameters.list_job_steps()(job_id=job_id, page_size=page_size, page_token=page_token),
+            timeout=timeout,
+            tries_max=tries_max,
+        ))
+
+    @overload
+    def save_step(
+        self,
+        job_id: str,
+        request: agwp.SaveStepRequest,
+        *,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+    ) -> agwp.SaveStepResponse: ...
+
+    @overload
+    def save_step(
+        self,
+        job_id: str,
+        *,
+        worker: str,
+        fencing_token: int,
+        name: str,
+        revision: Optional[int] = None,
+        value: Optional[Dict[str, Any]] = None,
+        jobs: Optional[List[agwp.EnqueueJobRequest]] = None,
+        wait: Optional[bool] = None,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+    ) -> agwp.SaveStepResponse: ...
+
+    def save_step(
+        self,
+        job_id: str,
+        request: Optional[agwp.SaveStepRequest] = None,
+        *,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+        **fields: Any,
+    ) -> agwp.SaveStepResponse:
+        r"""Save a step, enqueue its children and wait for them.
+
+        Stores a named value with a held job, where later attempts can find it. The first call for a name also enqueues `jobs` as children of
+        the job. With `wait`, the call releases the claim until those children have finished. These changes commit together, and are fenced like
+        a heartbeat.
+
+        The call is idempotent. If the step exists, the call enqueues nothing and returns the stored step; only a higher `revision` overwrites
+        the value. A job can have 1,000 steps, 1 MiB of values and 25,000 children.
+
+
+        If the response is lost, the request is retried automatically.
+
+        Requires server 1.10.0 or later.
+
+        Args:
+            job_id: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+            request: a request object, as an alternative to the fields below.
+            worker: The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+
+            fencing_token: The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current,
+                the call returns `not_found` and changes nothing. A decimal string is also accepted.
+
+            name: The name of the step, unique within the job: 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+
+            revision: The revision of the value, 0 to 2147483647. Only a higher revision overwrites a stored value, so a delayed request cannot rewind
+                a cursor. Defaults to 0, which saves the value once.
+
+            value: A JSON object of up to 64 KiB. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
+            jobs: Up to 1000 children, as in enqueueJobs but without `request_id`. Ignored if the step exists. With `wait`, a child cannot have a
+                `unique_key` or `sequence_key`, and its `after` can name only other children of this step, because the parent could otherwise
+                wait for itself.
+
+            wait: If true, and a child of this step is unfinished, the call releases the claim without using an attempt. The job becomes claimable
+                again when all of those children have finished, with any outcome. Cancelling the job meanwhile cancels them. Defaults to false.
+
+            timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
+            tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
+
+        Raises:
+            LostClaim: the caller does not hold the job.
+            NoAnswer: no response arrived; the request may have taken effect.
+            AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `work` scope, or the request has children and it lacks the `enqueue` scope or access to their queues.
+                invalid_argument: A field is missing, malformed or out of range, `wait` differs from that of the stored step, or a child's sequence rejects the child.
+
+                not_found: The job does not exist, or the caller does not currently hold it.
+                payload_too_large: The value exceeds 64 KiB, a payload exceeds 256 KiB, or the job would exceed a limit on its steps.
+        """
+        from agwp._generated import parameters
+
+        return self._call(Call(
+            agwp.SaveStepResponse,
+            "POST",
+            "/v1/jobs/{job_id}/steps",
+            parameters=parameters.save_step()(job_id=job_id),
+            body=message_of(agwp.SaveStepRequest, request, fields),
+            repeat=True,
+            of_holder=True,
             timeout=timeout,
             tries_max=tries_max,
         ))

@@ -164,6 +164,7 @@ def count_jobs() -> Callable[..., Message]:
         concurrency_key: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=256)]] = None
         sequence_key: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=256)]] = None
         id_suffix: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=64, pattern=r"^[A-Za-z0-9_-]+$")]] = None
+        parent_id: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=64, pattern=r"^[A-Za-z0-9_-]+$")]] = None
 
     return _CountJobs
 
@@ -202,6 +203,16 @@ def heartbeat_job() -> Callable[..., Message]:
 
 
 @cache
+def list_dependencies() -> Callable[..., Message]:
+    class _ListDependencies(Message, title="list_dependencies"):
+        job_id: Annotated[str, Field(strict=True, min_length=1, max_length=64, pattern=r"^[A-Za-z0-9_-]+$")]
+        page_size: Optional[Annotated[int, Field(strict=True, ge=1, le=1000)]] = None
+        page_token: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=256)]] = None
+
+    return _ListDependencies
+
+
+@cache
 def list_dependents() -> Callable[..., Message]:
     class _ListDependents(Message, title="list_dependents"):
         job_id: Annotated[str, Field(strict=True, min_length=1, max_length=64, pattern=r"^[A-Za-z0-9_-]+$")]
@@ -230,6 +241,7 @@ def list_jobs() -> Callable[..., Message]:
         concurrency_key: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=256)]] = None
         sequence_key: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=256)]] = None
         id_suffix: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=64, pattern=r"^[A-Za-z0-9_-]+$")]] = None
+        parent_id: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=64, pattern=r"^[A-Za-z0-9_-]+$")]] = None
 
     return _ListJobs
 
@@ -376,6 +388,32 @@ def update_schedule() -> Callable[..., Message]:
         schedule: Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]
 
     return _UpdateSchedule
+
+
+@cache
+def find_step() -> Callable[..., Message]:
+    class _FindStep(Message, title="find_step"):
+        job_id: Annotated[str, Field(strict=True, min_length=1, max_length=64, pattern=r"^[A-Za-z0-9_-]+$")]
+
+    return _FindStep
+
+
+@cache
+def list_job_steps() -> Callable[..., Message]:
+    class _ListJobSteps(Message, title="list_job_steps"):
+        job_id: Annotated[str, Field(strict=True, min_length=1, max_length=64, pattern=r"^[A-Za-z0-9_-]+$")]
+        page_size: Optional[Annotated[int, Field(strict=True, ge=1, le=1000)]] = None
+        page_token: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=256)]] = None
+
+    return _ListJobSteps
+
+
+@cache
+def save_step() -> Callable[..., Message]:
+    class _SaveStep(Message, title="save_step"):
+        job_id: Annotated[str, Field(strict=True, min_length=1, max_length=64, pattern=r"^[A-Za-z0-9_-]+$")]
+
+    return _SaveStep
 
 
 @cache

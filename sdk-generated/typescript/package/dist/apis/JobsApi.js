@@ -251,6 +251,9 @@ export class JobsApi extends runtime.BaseAPI {
         if (requestParameters['idSuffix'] != null) {
             queryParameters['id_suffix'] = requestParameters['idSuffix'];
         }
+        if (requestParameters['parentId'] != null) {
+            queryParameters['parent_id'] = requestParameters['parentId'];
+        }
         const headerParameters = {};
         if (this.configuration && this.configuration.accessToken) {
             const token = this.configuration.accessToken;
@@ -638,6 +641,54 @@ export class JobsApi extends runtime.BaseAPI {
         return await response.value();
     }
     /**
+     * Creates request options for listDependencies without sending the request
+     */
+    async listDependenciesRequestOpts(requestParameters) {
+        if (requestParameters['jobId'] == null) {
+            throw new runtime.RequiredError('jobId', 'Required parameter "jobId" was null or undefined when calling listDependencies().');
+        }
+        const queryParameters = {};
+        if (requestParameters['pageSize'] != null) {
+            queryParameters['page_size'] = requestParameters['pageSize'];
+        }
+        if (requestParameters['pageToken'] != null) {
+            queryParameters['page_token'] = requestParameters['pageToken'];
+        }
+        const headerParameters = {};
+        if (this.configuration && this.configuration.accessToken) {
+            const token = this.configuration.accessToken;
+            const tokenString = await token("bearer", []);
+            if (tokenString) {
+                headerParameters["Authorization"] = `Bearer ${tokenString}`;
+            }
+        }
+        let urlPath = `/v1/jobs/{job_id}/dependencies`;
+        urlPath = urlPath.replace('{job_id}', encodeURIComponent(String(requestParameters['jobId'])));
+        return {
+            path: urlPath,
+            method: 'GET',
+            headers: headerParameters,
+            query: queryParameters,
+        };
+    }
+    /**
+     * Returns one page of the jobs in this job\'s `after` and of the children that it has waited for, newest first, with their results. A credential restricted to specific queues sees only the jobs in those queues.
+     * List the jobs that a job waits for
+     */
+    async listDependenciesRaw(requestParameters, initOverrides) {
+        const requestOptions = await this.listDependenciesRequestOpts(requestParameters);
+        const response = await this.request(requestOptions, initOverrides);
+        return new runtime.JSONApiResponse(response, (jsonValue) => ListJobsResponseFromJSON(jsonValue));
+    }
+    /**
+     * Returns one page of the jobs in this job\'s `after` and of the children that it has waited for, newest first, with their results. A credential restricted to specific queues sees only the jobs in those queues.
+     * List the jobs that a job waits for
+     */
+    async listDependencies(requestParameters, initOverrides) {
+        const response = await this.listDependenciesRaw(requestParameters, initOverrides);
+        return await response.value();
+    }
+    /**
      * Creates request options for listDependents without sending the request
      */
     async listDependentsRequestOpts(requestParameters) {
@@ -737,6 +788,9 @@ export class JobsApi extends runtime.BaseAPI {
         }
         if (requestParameters['idSuffix'] != null) {
             queryParameters['id_suffix'] = requestParameters['idSuffix'];
+        }
+        if (requestParameters['parentId'] != null) {
+            queryParameters['parent_id'] = requestParameters['parentId'];
         }
         const headerParameters = {};
         if (this.configuration && this.configuration.accessToken) {

@@ -650,6 +650,26 @@ export declare class Operations {
      */
     heartbeatJobs(request: messages.HeartbeatJobsRequest, options?: CallOptions): Promise<messages.JobResults>;
     /**
+     * List the jobs that a job waits for.
+     *
+     * Returns one page of the jobs in this job's `after` and of the children that it has waited for, newest first, with their results. A
+     * credential restricted to specific queues sees only the jobs in those queues.
+     *
+     *
+     * `await` returns one page; `for await` yields the items of all pages.
+     *
+     * Requires server 1.10.0 or later.
+     *
+     * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `read` scope.
+     * - `invalid_argument`: A parameter is malformed or out of range, or the page token was not issued by this operation.
+     * - `not_found`: No job has this ID.
+     */
+    listDependencies(jobId: string, query?: types.ListDependenciesQuery, options?: CallOptions): Paged<messages.ListJobsResponse, messages.Job>;
+    /**
      * List the jobs that depend on a job.
      *
      * Returns one page of the jobs that name this job in `after`, newest first. A credential restricted to specific queues sees only the
@@ -970,6 +990,7 @@ export declare class Operations {
      * - `permission_denied`: The credential lacks the `operate` scope or access to a queue in the request (since 1.4.0).
      * - `invalid_argument`: A field is malformed; `errors` identifies the field.
      * - `not_found`: The queue does not exist, and the request is empty or sets only `paused`.
+     * - `failed_precondition`: The queue would have a `rate_limit_per_key` without being `fair`, or the index for `fair` cannot be built (since 1.10.0).
      */
     updateQueue(queue: string, request: messages.UpdateQueueRequest, options?: CallOptions): Promise<messages.Queue>;
     /**
@@ -1089,6 +1110,74 @@ export declare class Operations {
      * - `payload_too_large`: The payload exceeds 256 KiB, or the body exceeds 4 MiB.
      */
     updateSchedule(schedule: string, request: messages.UpdateScheduleRequest, options?: CallOptions): Promise<messages.Schedule>;
+    /**
+     * Read a step of a held job, with its children.
+     *
+     * Returns the step with this name, if it exists, and one page of its children with their results. The call changes nothing, and is fenced
+     * like a heartbeat. The holder needs no access to the queues of the children.
+     *
+     *
+     * If the response is lost, the request is retried automatically.
+     *
+     * Requires server 1.10.0 or later.
+     *
+     * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * @throws LostClaim when the caller does not hold the job
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `work` scope.
+     * - `invalid_argument`: A field is missing, malformed or out of range, or the page token was not issued by this operation. Also returned with the reason
+     * `removed` if retention has deleted a child, which it does only while the parent is finished.
+     *
+     * - `not_found`: The job does not exist, or the caller does not currently hold it.
+     */
+    findStep(jobId: string, request: messages.FindStepRequest, options?: CallOptions): Promise<messages.FindStepResponse>;
+    /**
+     * List the steps of a job.
+     *
+     * Returns one page of a job's steps, in the order in which they were first saved.
+     *
+     * `await` returns one page; `for await` yields the items of all pages.
+     *
+     * Requires server 1.10.0 or later.
+     *
+     * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `read` scope.
+     * - `invalid_argument`: A parameter is malformed or out of range, or the page token was not issued by this operation.
+     * - `not_found`: No job has this ID.
+     */
+    listJobSteps(jobId: string, query?: types.ListJobStepsQuery, options?: CallOptions): Paged<messages.ListJobStepsResponse, messages.Step>;
+    /**
+     * Save a step, enqueue its children and wait for them.
+     *
+     * Stores a named value with a held job, where later attempts can find it. The first call for a name also enqueues `jobs` as children of
+     * the job. With `wait`, the call releases the claim until those children have finished. These changes commit together, and are fenced like
+     * a heartbeat.
+     *
+     * The call is idempotent. If the step exists, the call enqueues nothing and returns the stored step; only a higher `revision` overwrites
+     * the value. A job can have 1,000 steps, 1 MiB of values and 25,000 children.
+     *
+     *
+     * If the response is lost, the request is retried automatically.
+     *
+     * Requires server 1.10.0 or later.
+     *
+     * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * @throws LostClaim when the caller does not hold the job
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `work` scope, or the request has children and it lacks the `enqueue` scope or access to their queues.
+     * - `invalid_argument`: A field is missing, malformed or out of range, `wait` differs from that of the stored step, or a child's sequence rejects the child.
+     *
+     * - `not_found`: The job does not exist, or the caller does not currently hold it.
+     * - `payload_too_large`: The value exceeds 64 KiB, a payload exceeds 256 KiB, or the job would exceed a limit on its steps.
+     */
+    saveStep(jobId: string, request: messages.SaveStepRequest, options?: CallOptions): Promise<messages.SaveStepResponse>;
     /**
      * Get a webhook.
      *

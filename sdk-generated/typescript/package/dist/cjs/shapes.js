@@ -221,6 +221,17 @@ exports.SHAPES = {
     FindReusableResultsResponse: {
         results: { required: true, of: 'ReusableResult', list: true, },
     },
+    FindStepRequest: {
+        worker: { required: true, },
+        fencingToken: { required: true, },
+        name: { required: true, },
+        pageToken: {},
+    },
+    FindStepResponse: {
+        step: { of: 'Step', },
+        children: { required: true, of: 'Job', list: true, },
+        nextPageToken: {},
+    },
     Gate: {
         gateId: { required: true, },
         commit: { required: true, },
@@ -363,6 +374,7 @@ exports.SHAPES = {
         supersededBy: {},
         startBy: {},
         delaySeconds: {},
+        parentId: {},
     },
     JobChange: {
         jobChangeId: { required: true, },
@@ -443,6 +455,10 @@ exports.SHAPES = {
         artifacts: { required: true, of: 'Artifact', list: true, },
         nextPageToken: {},
     },
+    ListJobStepsResponse: {
+        steps: { required: true, of: 'Step', list: true, },
+        nextPageToken: {},
+    },
     ListJobsResponse: {
         jobs: { required: true, of: 'Job', list: true, },
         nextPageToken: {},
@@ -507,6 +523,11 @@ exports.SHAPES = {
         retryJitterPercent: {},
         timeoutSeconds: {},
         keepKeyAfterCancel: {},
+        fair: {},
+        rateLimitPerKey: {},
+        rateLimitPerKeyPeriodSeconds: {},
+        demand: {},
+        oldestReadyAgeSeconds: {},
     },
     QueueDepth: {
         queued: { required: true, },
@@ -554,6 +575,19 @@ exports.SHAPES = {
         queue: { required: true, },
         inputDigest: { required: true, },
     },
+    SaveStepRequest: {
+        worker: { required: true, },
+        fencingToken: { required: true, },
+        name: { required: true, },
+        revision: {},
+        value: {},
+        jobs: { of: 'EnqueueJobRequest', list: true, },
+        wait: {},
+    },
+    SaveStepResponse: {
+        step: { required: true, of: 'Step', },
+        waiting: { required: true, },
+    },
     Schedule: {
         schedule: { required: true, },
         cron: { required: true, },
@@ -582,6 +616,16 @@ exports.SHAPES = {
         subject: {},
         sequenceKey: {},
         sequenceMode: {},
+    },
+    Step: {
+        name: { required: true, },
+        revision: { required: true, },
+        value: {},
+        children: { list: true, },
+        wait: { required: true, },
+        attempts: { required: true, },
+        holder: { required: true, },
+        savedAt: { required: true, },
     },
     TestResults: {
         total: { required: true, },
@@ -615,6 +659,9 @@ exports.SHAPES = {
         retryJitterPercent: {},
         timeoutSeconds: {},
         keepKeyAfterCancel: {},
+        fair: {},
+        rateLimitPerKey: {},
+        rateLimitPerKeyPeriodSeconds: {},
     },
     UpdateScheduleRequest: {
         cron: {},

@@ -86,6 +86,7 @@ export function JobFromJSONTyped(json, ignoreDiscriminator) {
         'supersededBy': json['superseded_by'] == null ? undefined : json['superseded_by'],
         'startBy': json['start_by'] == null ? undefined : (parseDateTime(json['start_by'])),
         'delaySeconds': json['delay_seconds'] == null ? undefined : json['delay_seconds'],
+        'parentId': json['parent_id'] == null ? undefined : json['parent_id'],
     };
 }
 export function JobToJSON(json) {
@@ -146,5 +147,6 @@ export function JobToJSONTyped(value, ignoreDiscriminator = false) {
         'superseded_by': value['supersededBy'],
         'start_by': value['startBy'] == null ? value['startBy'] : serializeDateTime(value['startBy']),
         'delay_seconds': value['delaySeconds'],
+        'parent_id': value['parentId'],
     };
 }

@@ -49,6 +49,11 @@ export function QueueFromJSONTyped(json, ignoreDiscriminator) {
         'retryJitterPercent': json['retry_jitter_percent'] == null ? undefined : json['retry_jitter_percent'],
         'timeoutSeconds': json['timeout_seconds'] == null ? undefined : json['timeout_seconds'],
         'keepKeyAfterCancel': json['keep_key_after_cancel'] == null ? undefined : json['keep_key_after_cancel'],
+        'fair': json['fair'] == null ? undefined : json['fair'],
+        'rateLimitPerKey': json['rate_limit_per_key'] == null ? undefined : json['rate_limit_per_key'],
+        'rateLimitPerKeyPeriodSeconds': json['rate_limit_per_key_period_seconds'] == null ? undefined : json['rate_limit_per_key_period_seconds'],
+        'demand': json['demand'] == null ? undefined : json['demand'],
+        'oldestReadyAgeSeconds': json['oldest_ready_age_seconds'] == null ? undefined : json['oldest_ready_age_seconds'],
     };
 }
 export function QueueToJSON(json) {
@@ -83,5 +88,10 @@ export function QueueToJSONTyped(value, ignoreDiscriminator = false) {
         'retry_jitter_percent': value['retryJitterPercent'],
         'timeout_seconds': value['timeoutSeconds'],
         'keep_key_after_cancel': value['keepKeyAfterCancel'],
+        'fair': value['fair'],
+        'rate_limit_per_key': value['rateLimitPerKey'],
+        'rate_limit_per_key_period_seconds': value['rateLimitPerKeyPeriodSeconds'],
+        'demand': value['demand'],
+        'oldest_ready_age_seconds': value['oldestReadyAgeSeconds'],
     };
 }

@@ -36,6 +36,9 @@ export function UpdateQueueRequestFromJSONTyped(json, ignoreDiscriminator) {
         'retryJitterPercent': json['retry_jitter_percent'] == null ? undefined : json['retry_jitter_percent'],
         'timeoutSeconds': json['timeout_seconds'] == null ? undefined : json['timeout_seconds'],
         'keepKeyAfterCancel': json['keep_key_after_cancel'] == null ? undefined : json['keep_key_after_cancel'],
+        'fair': json['fair'] == null ? undefined : json['fair'],
+        'rateLimitPerKey': json['rate_limit_per_key'] == null ? undefined : json['rate_limit_per_key'],
+        'rateLimitPerKeyPeriodSeconds': json['rate_limit_per_key_period_seconds'] == null ? undefined : json['rate_limit_per_key_period_seconds'],
     };
 }
 export function UpdateQueueRequestToJSON(json) {
@@ -65,5 +68,8 @@ export function UpdateQueueRequestToJSONTyped(value, ignoreDiscriminator = false
         'retry_jitter_percent': value['retryJitterPercent'],
         'timeout_seconds': value['timeoutSeconds'],
         'keep_key_after_cancel': value['keepKeyAfterCancel'],
+        'fair': value['fair'],
+        'rate_limit_per_key': value['rateLimitPerKey'],
+        'rate_limit_per_key_period_seconds': value['rateLimitPerKeyPeriodSeconds'],
     };
 }

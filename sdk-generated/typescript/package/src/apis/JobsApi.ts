@@ -199,6 +199,11 @@ export interface CountJobsRequest {
      *
      */
     idSuffix?: string;
+    /**
+     * Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     *
+     */
+    parentId?: string;
 }
 
 export interface EnqueueJobOperationRequest {
@@ -267,6 +272,23 @@ export interface HeartbeatJobsOperationRequest {
      *
      */
     heartbeatJobsRequest: HeartbeatJobsRequest;
+}
+
+export interface ListDependenciesRequest {
+    /**
+     * The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     */
+    jobId: string;
+    /**
+     * The maximum number of jobs per page, 1 to 1000. Pages are shorter if payloads, results or other strings are large.
+     * Defaults to 100.
+     *
+     */
+    pageSize?: number;
+    /**
+     * The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
+     */
+    pageToken?: string;
 }
 
 export interface ListDependentsRequest {
@@ -363,6 +385,11 @@ export interface ListJobsRequest {
      *
      */
     idSuffix?: string;
+    /**
+     * Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     *
+     */
+    parentId?: string;
 }
 
 export interface ReleaseJobOperationRequest {
@@ -697,6 +724,10 @@ export class JobsApi extends runtime.BaseAPI {
 
         if (requestParameters['idSuffix'] != null) {
             queryParameters['id_suffix'] = requestParameters['idSuffix'];
+        }
+
+        if (requestParameters['parentId'] != null) {
+            queryParameters['parent_id'] = requestParameters['parentId'];
         }
 
         const headerParameters: runtime.HTTPHeaders = {};
@@ -1213,6 +1244,69 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
+     * Creates request options for listDependencies without sending the request
+     */
+    async listDependenciesRequestOpts(requestParameters: ListDependenciesRequest): Promise<runtime.RequestOpts> {
+        if (requestParameters['jobId'] == null) {
+            throw new runtime.RequiredError(
+                'jobId',
+                'Required parameter "jobId" was null or undefined when calling listDependencies().'
+            );
+        }
+
+        const queryParameters: any = {};
+
+        if (requestParameters['pageSize'] != null) {
+            queryParameters['page_size'] = requestParameters['pageSize'];
+        }
+
+        if (requestParameters['pageToken'] != null) {
+            queryParameters['page_token'] = requestParameters['pageToken'];
+        }
+
+        const headerParameters: runtime.HTTPHeaders = {};
+
+        if (this.configuration && this.configuration.accessToken) {
+            const token = this.configuration.accessToken;
+            const tokenString = await token("bearer", []);
+
+            if (tokenString) {
+                headerParameters["Authorization"] = `Bearer ${tokenString}`;
+            }
+        }
+
+        let urlPath = `/v1/jobs/{job_id}/dependencies`;
+        urlPath = urlPath.replace('{job_id}', encodeURIComponent(String(requestParameters['jobId'])));
+
+        return {
+            path: urlPath,
+            method: 'GET',
+            headers: headerParameters,
+            query: queryParameters,
+        };
+    }
+
+    /**
+     * Returns one page of the jobs in this job\'s `after` and of the children that it has waited for, newest first, with their results. A credential restricted to specific queues sees only the jobs in those queues.
+     * List the jobs that a job waits for
+     */
+    async listDependenciesRaw(requestParameters: ListDependenciesRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<ListJobsResponse>> {
+        const requestOptions = await this.listDependenciesRequestOpts(requestParameters);
+        const response = await this.request(requestOptions, initOverrides);
+
+        return new runtime.JSONApiResponse(response, (jsonValue) => ListJobsResponseFromJSON(jsonValue));
+    }
+
+    /**
+     * Returns one page of the jobs in this job\'s `after` and of the children that it has waited for, newest first, with their results. A credential restricted to specific queues sees only the jobs in those queues.
+     * List the jobs that a job waits for
+     */
+    async listDependencies(requestParameters: ListDependenciesRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<ListJobsResponse> {
+        const response = await this.listDependenciesRaw(requestParameters, initOverrides);
+        return await response.value();
+    }
+
+    /**
      * Creates request options for listDependents without sending the request
      */
     async listDependentsRequestOpts(requestParameters: ListDependentsRequest): Promise<runtime.RequestOpts> {
@@ -1343,6 +1437,10 @@ export class JobsApi extends runtime.BaseAPI {
 
         if (requestParameters['idSuffix'] != null) {
             queryParameters['id_suffix'] = requestParameters['idSuffix'];
+        }
+
+        if (requestParameters['parentId'] != null) {
+            queryParameters['parent_id'] = requestParameters['parentId'];
         }
 
         const headerParameters: runtime.HTTPHeaders = {};

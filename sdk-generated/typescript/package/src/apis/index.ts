@@ -14,5 +14,6 @@ export * from './LogsApi.js';
 export * from './QueuesApi.js';
 export * from './ReusableResultsApi.js';
 export * from './SchedulesApi.js';
+export * from './StepsApi.js';
 export * from './WebhooksApi.js';
 export * from './WorkersApi.js';

@@ -21,8 +21,8 @@ export interface AuditEvent {
      * granted after expiry), `integration_accepted`, `integration_moved` (the validation job finished or was retried) and
      * `integration_refused`. Since 1.7.0: `database_restored`, `jobs_removed`, `records_removed` (attestations, leases,
      * integrations or gates), `log_cut`, `schedule_updated`, `schedule_removed`, `jobs_changed` (a bulk operation started by changeJobs),
-     * `job_moved`, `webhook_updated` and `webhook_removed`. Later releases may add values. If the server does not recognize the
-     * event's format, only `seq`, `preimage` and the hashes are present.
+     * `job_moved`, `webhook_updated` and `webhook_removed`. Since 1.10.0: `job_step_saved`. Later releases may add values. If the server
+     * does not recognize the event's format, only `seq`, `preimage` and the hashes are present.
      *
      */
     kind?: string;
@@ -73,7 +73,9 @@ export interface AuditEvent {
      */
     payloadDigest?: string;
     /**
-     * For `job_completed`, the SHA-256 of the stored result JSON, as `sha256:<hex>`. Absent if there is no result.
+     * For `job_completed`, the SHA-256 of the stored result JSON, as `sha256:<hex>`. For `job_step_saved`, that of the step's value. Absent
+     * if there is no result or value.
+     *
      */
     resultDigest?: string;
     /**
@@ -90,6 +92,7 @@ export interface AuditEvent {
      * Details that no other field covers, if any. For `queue_updated`, the new settings. For a token or key, its owner. For
      * `job_completed` (since 1.6.0), the attestation's defects as AttestationFaults kinds, for example
      * `attestation_faults=other_job,other_subject`. For `job_enqueued` (since 1.9.0), the job's `subject`, as `subject=gitCommit:<hex>`.
+     * For `job_step_saved`, the step, as `step=export revision=0 children=3`.
      *
      */
     detail?: string;

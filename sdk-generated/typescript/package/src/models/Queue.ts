@@ -154,6 +154,32 @@ export interface Queue {
      *
      */
     keepKeyAfterCancel?: boolean;
+    /**
+     * True if the queue serves its concurrency keys in turn; see UpdateQueueRequest. Absent if false.
+     */
+    fair?: boolean;
+    /**
+     * How many jobs with the same `concurrency_key` can be claimed in any window of `rate_limit_per_key_period_seconds`. Absent if
+     * unlimited.
+     *
+     */
+    rateLimitPerKey?: number;
+    /**
+     * The length of the `rate_limit_per_key` window in seconds. Absent if the queue has no such limit.
+     */
+    rateLimitPerKeyPeriodSeconds?: number;
+    /**
+     * How many jobs could be running now, for autoscalers: the claimed jobs, plus up to 1,000 claimable jobs whose keys have room,
+     * within `concurrency_limit`. A paused queue counts only claimed jobs.
+     *
+     */
+    demand?: number;
+    /**
+     * Like `oldest_claimable_age_seconds`, but without the jobs that wait for a limit of their `concurrency_key`. Absent if there are
+     * no others.
+     *
+     */
+    oldestReadyAgeSeconds?: number | bigint;
 }
 
 /**
@@ -200,6 +226,11 @@ export function QueueFromJSONTyped(json: any, ignoreDiscriminator: boolean): Que
         'retryJitterPercent': json['retry_jitter_percent'] == null ? undefined : json['retry_jitter_percent'],
         'timeoutSeconds': json['timeout_seconds'] == null ? undefined : json['timeout_seconds'],
         'keepKeyAfterCancel': json['keep_key_after_cancel'] == null ? undefined : json['keep_key_after_cancel'],
+        'fair': json['fair'] == null ? undefined : json['fair'],
+        'rateLimitPerKey': json['rate_limit_per_key'] == null ? undefined : json['rate_limit_per_key'],
+        'rateLimitPerKeyPeriodSeconds': json['rate_limit_per_key_period_seconds'] == null ? undefined : json['rate_limit_per_key_period_seconds'],
+        'demand': json['demand'] == null ? undefined : json['demand'],
+        'oldestReadyAgeSeconds': json['oldest_ready_age_seconds'] == null ? undefined : json['oldest_ready_age_seconds'],
     };
 }
 
@@ -238,5 +269,10 @@ export function QueueToJSONTyped(value?: Queue | null, ignoreDiscriminator: bool
         'retry_jitter_percent': value['retryJitterPercent'],
         'timeout_seconds': value['timeoutSeconds'],
         'keep_key_after_cancel': value['keepKeyAfterCancel'],
+        'fair': value['fair'],
+        'rate_limit_per_key': value['rateLimitPerKey'],
+        'rate_limit_per_key_period_seconds': value['rateLimitPerKeyPeriodSeconds'],
+        'demand': value['demand'],
+        'oldest_ready_age_seconds': value['oldestReadyAgeSeconds'],
     };
 }

@@ -134,6 +134,23 @@ export interface UpdateQueueRequest {
      *
      */
     keepKeyAfterCancel?: boolean;
+    /**
+     * If true, claims serve the queue's `concurrency_key` values in turn, and `priority` applies within each key. The jobs without a
+     * key share one turn. The first fair queue of a database makes the server build an index. False for a new queue. Unchanged if
+     * omitted.
+     *
+     */
+    fair?: boolean;
+    /**
+     * The maximum number of jobs with the same `concurrency_key` claimed in any window of `rate_limit_per_key_period_seconds`, 1 to
+     * 10000, or 0 for unlimited. Requires a `fair` queue. Unchanged if omitted.
+     *
+     */
+    rateLimitPerKey?: number;
+    /**
+     * The length of the `rate_limit_per_key` window in seconds, 1 to 86400. Initially 1. Unchanged if omitted.
+     */
+    rateLimitPerKeyPeriodSeconds?: number;
 }
 
 
@@ -174,6 +191,9 @@ export function UpdateQueueRequestFromJSONTyped(json: any, ignoreDiscriminator: 
         'retryJitterPercent': json['retry_jitter_percent'] == null ? undefined : json['retry_jitter_percent'],
         'timeoutSeconds': json['timeout_seconds'] == null ? undefined : json['timeout_seconds'],
         'keepKeyAfterCancel': json['keep_key_after_cancel'] == null ? undefined : json['keep_key_after_cancel'],
+        'fair': json['fair'] == null ? undefined : json['fair'],
+        'rateLimitPerKey': json['rate_limit_per_key'] == null ? undefined : json['rate_limit_per_key'],
+        'rateLimitPerKeyPeriodSeconds': json['rate_limit_per_key_period_seconds'] == null ? undefined : json['rate_limit_per_key_period_seconds'],
     };
 }
 
@@ -207,5 +227,8 @@ export function UpdateQueueRequestToJSONTyped(value?: UpdateQueueRequest | null,
         'retry_jitter_percent': value['retryJitterPercent'],
         'timeout_seconds': value['timeoutSeconds'],
         'keep_key_after_cancel': value['keepKeyAfterCancel'],
+        'fair': value['fair'],
+        'rate_limit_per_key': value['rateLimitPerKey'],
+        'rate_limit_per_key_period_seconds': value['rateLimitPerKeyPeriodSeconds'],
     };
 }

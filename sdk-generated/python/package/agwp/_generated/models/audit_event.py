@@ -19,8 +19,8 @@ class AuditEvent(Answer):
     granted after expiry), `integration_accepted`, `integration_moved` (the validation job finished or was retried) and
     `integration_refused`. Since 1.7.0: `database_restored`, `jobs_removed`, `records_removed` (attestations, leases,
     integrations or gates), `log_cut`, `schedule_updated`, `schedule_removed`, `jobs_changed` (a bulk operation started by changeJobs),
-    `job_moved`, `webhook_updated` and `webhook_removed`. Later releases may add values. If the server does not recognize the
-    event's format, only `seq`, `preimage` and the hashes are present.
+    `job_moved`, `webhook_updated` and `webhook_removed`. Since 1.10.0: `job_step_saved`. Later releases may add values. If the server
+    does not recognize the event's format, only `seq`, `preimage` and the hashes are present.
 
     """
     at: Optional[datetime] = None
@@ -60,7 +60,9 @@ class AuditEvent(Answer):
     r"""For `job_enqueued`, the SHA-256 of the stored payload JSON, as `sha256:<hex>`.
     """
     result_digest: Optional[Annotated[str, Field(strict=True)]] = None
-    r"""For `job_completed`, the SHA-256 of the stored result JSON, as `sha256:<hex>`. Absent if there is no result.
+    r"""For `job_completed`, the SHA-256 of the stored result JSON, as `sha256:<hex>`. For `job_step_saved`, that of the step's value. Absent
+    if there is no result or value.
+
     """
     attestation_digest: Optional[Annotated[str, Field(strict=True)]] = None
     r"""For `job_completed` and `completion_refused`, the SHA-256 of the attestation, as `sha256:<hex>`. Absent if there is no
@@ -74,6 +76,7 @@ class AuditEvent(Answer):
     r"""Details that no other field covers, if any. For `queue_updated`, the new settings. For a token or key, its owner. For
     `job_completed` (since 1.6.0), the attestation's defects as AttestationFaults kinds, for example
     `attestation_faults=other_job,other_subject`. For `job_enqueued` (since 1.9.0), the job's `subject`, as `subject=gitCommit:<hex>`.
+    For `job_step_saved`, the step, as `step=export revision=0 children=3`.
 
     """
     request_id: Optional[Annotated[str, Field(strict=True)]] = None

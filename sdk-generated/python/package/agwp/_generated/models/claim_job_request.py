@@ -26,7 +26,7 @@ class ClaimJobRequest(Message):
     """
     max_jobs: Optional[Annotated[int, Field(strict=True, ge=1, le=100)]] = None
     r"""The maximum number of jobs to claim, 1 to 100. Fewer are returned once their payloads total 8 MiB (less if the server is low on
-    memory), or if consecutive jobs share a `concurrency_key`. Defaults to 1.
+    memory). Defaults to 1.
 
     """
     request_id: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]] = None

@@ -108,7 +108,8 @@ class Job(Answer):
     waiting_for: Optional[Annotated[str, Field(strict=True)]] = None
     r"""Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is
     `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's
-    `concurrency_key`). Since 1.10.0, `sequence` means that an earlier job of the `sequence_key` has not finished. Returned only by
+    `concurrency_key`). Since 1.10.0, `sequence` means that an earlier job of the `sequence_key` has not finished, `children`
+    that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. Returned only by
     getJob, and absent if the job is claimable. Later releases may add values.
 
     """
@@ -194,4 +195,7 @@ class Job(Answer):
     delay_seconds: Optional[Annotated[int, Field(strict=True)]] = None
     r"""The delay in seconds from which the server computed the first `run_at`.
 
+    """
+    parent_id: Optional[Annotated[str, Field(strict=True)]] = None
+    r"""The `job_id` of the job whose step enqueued this job.
     """

@@ -110,3 +110,24 @@ class Queue(Answer):
     if false.
 
     """
+    fair: Optional[StrictBool] = None
+    r"""True if the queue serves its concurrency keys in turn; see UpdateQueueRequest. Absent if false.
+    """
+    rate_limit_per_key: Optional[Annotated[int, Field(strict=True)]] = None
+    r"""How many jobs with the same `concurrency_key` can be claimed in any window of `rate_limit_per_key_period_seconds`. Absent if
+    unlimited.
+
+    """
+    rate_limit_per_key_period_seconds: Optional[Annotated[int, Field(strict=True)]] = None
+    r"""The length of the `rate_limit_per_key` window in seconds. Absent if the queue has no such limit.
+    """
+    demand: Optional[Annotated[int, Field(strict=True)]] = None
+    r"""How many jobs could be running now, for autoscalers: the claimed jobs, plus up to 1,000 claimable jobs whose keys have room,
+    within `concurrency_limit`. A paused queue counts only claimed jobs.
+
+    """
+    oldest_ready_age_seconds: Optional[Annotated[int, Field(strict=True)]] = None
+    r"""Like `oldest_claimable_age_seconds`, but without the jobs that wait for a limit of their `concurrency_key`. Absent if there are
+    no others.
+
+    """

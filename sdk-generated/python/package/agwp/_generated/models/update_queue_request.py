@@ -107,3 +107,17 @@ class UpdateQueueRequest(Message):
     although the call is rejected. False for a new queue. Unchanged if omitted.
 
     """
+    fair: Optional[StrictBool] = None
+    r"""If true, claims serve the queue's `concurrency_key` values in turn, and `priority` applies within each key. The jobs without a
+    key share one turn. The first fair queue of a database makes the server build an index. False for a new queue. Unchanged if
+    omitted.
+
+    """
+    rate_limit_per_key: Optional[Annotated[int, Field(strict=True, ge=0, le=10000)]] = None
+    r"""The maximum number of jobs with the same `concurrency_key` claimed in any window of `rate_limit_per_key_period_seconds`, 1 to
+    10000, or 0 for unlimited. Requires a `fair` queue. Unchanged if omitted.
+
+    """
+    rate_limit_per_key_period_seconds: Optional[Annotated[int, Field(strict=True, ge=1, le=86400)]] = None
+    r"""The length of the `rate_limit_per_key` window in seconds, 1 to 86400. Initially 1. Unchanged if omitted.
+    """

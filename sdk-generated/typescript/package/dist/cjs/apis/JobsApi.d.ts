@@ -122,6 +122,11 @@ export interface CountJobsRequest {
      *
      */
     idSuffix?: string;
+    /**
+     * Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     *
+     */
+    parentId?: string;
 }
 export interface EnqueueJobOperationRequest {
     /**
@@ -182,6 +187,22 @@ export interface HeartbeatJobsOperationRequest {
      *
      */
     heartbeatJobsRequest: HeartbeatJobsRequest;
+}
+export interface ListDependenciesRequest {
+    /**
+     * The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     */
+    jobId: string;
+    /**
+     * The maximum number of jobs per page, 1 to 1000. Pages are shorter if payloads, results or other strings are large.
+     * Defaults to 100.
+     *
+     */
+    pageSize?: number;
+    /**
+     * The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
+     */
+    pageToken?: string;
 }
 export interface ListDependentsRequest {
     /**
@@ -276,6 +297,11 @@ export interface ListJobsRequest {
      *
      */
     idSuffix?: string;
+    /**
+     * Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     *
+     */
+    parentId?: string;
 }
 export interface ReleaseJobOperationRequest {
     /**
@@ -485,6 +511,20 @@ export declare class JobsApi extends runtime.BaseAPI {
      * Extend the leases of up to 100 claims
      */
     heartbeatJobs(requestParameters: HeartbeatJobsOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<JobResults>;
+    /**
+     * Creates request options for listDependencies without sending the request
+     */
+    listDependenciesRequestOpts(requestParameters: ListDependenciesRequest): Promise<runtime.RequestOpts>;
+    /**
+     * Returns one page of the jobs in this job\'s `after` and of the children that it has waited for, newest first, with their results. A credential restricted to specific queues sees only the jobs in those queues.
+     * List the jobs that a job waits for
+     */
+    listDependenciesRaw(requestParameters: ListDependenciesRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<ListJobsResponse>>;
+    /**
+     * Returns one page of the jobs in this job\'s `after` and of the children that it has waited for, newest first, with their results. A credential restricted to specific queues sees only the jobs in those queues.
+     * List the jobs that a job waits for
+     */
+    listDependencies(requestParameters: ListDependenciesRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<ListJobsResponse>;
     /**
      * Creates request options for listDependents without sending the request
      */

@@ -30,5 +30,6 @@ __exportStar(require("./LogsApi.js"), exports);
 __exportStar(require("./QueuesApi.js"), exports);
 __exportStar(require("./ReusableResultsApi.js"), exports);
 __exportStar(require("./SchedulesApi.js"), exports);
+__exportStar(require("./StepsApi.js"), exports);
 __exportStar(require("./WebhooksApi.js"), exports);
 __exportStar(require("./WorkersApi.js"), exports);

@@ -27,7 +27,7 @@ export interface ClaimJobRequest {
     waitSeconds?: number;
     /**
      * The maximum number of jobs to claim, 1 to 100. Fewer are returned once their payloads total 8 MiB (less if the server is low on
-     * memory), or if consecutive jobs share a `concurrency_key`. Defaults to 1.
+     * memory). Defaults to 1.
      *
      */
     maxJobs?: number;

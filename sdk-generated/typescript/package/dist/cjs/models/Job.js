@@ -93,6 +93,7 @@ function JobFromJSONTyped(json, ignoreDiscriminator) {
         'supersededBy': json['superseded_by'] == null ? undefined : json['superseded_by'],
         'startBy': json['start_by'] == null ? undefined : ((0, runtime_js_1.parseDateTime)(json['start_by'])),
         'delaySeconds': json['delay_seconds'] == null ? undefined : json['delay_seconds'],
+        'parentId': json['parent_id'] == null ? undefined : json['parent_id'],
     };
 }
 function JobToJSON(json) {
@@ -153,5 +154,6 @@ function JobToJSONTyped(value, ignoreDiscriminator = false) {
         'superseded_by': value['supersededBy'],
         'start_by': value['startBy'] == null ? value['startBy'] : (0, runtime_js_1.serializeDateTime)(value['startBy']),
         'delay_seconds': value['delaySeconds'],
+        'parent_id': value['parentId'],
     };
 }

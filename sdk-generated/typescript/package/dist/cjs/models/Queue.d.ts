@@ -131,6 +131,32 @@ export interface Queue {
      *
      */
     keepKeyAfterCancel?: boolean;
+    /**
+     * True if the queue serves its concurrency keys in turn; see UpdateQueueRequest. Absent if false.
+     */
+    fair?: boolean;
+    /**
+     * How many jobs with the same `concurrency_key` can be claimed in any window of `rate_limit_per_key_period_seconds`. Absent if
+     * unlimited.
+     *
+     */
+    rateLimitPerKey?: number;
+    /**
+     * The length of the `rate_limit_per_key` window in seconds. Absent if the queue has no such limit.
+     */
+    rateLimitPerKeyPeriodSeconds?: number;
+    /**
+     * How many jobs could be running now, for autoscalers: the claimed jobs, plus up to 1,000 claimable jobs whose keys have room,
+     * within `concurrency_limit`. A paused queue counts only claimed jobs.
+     *
+     */
+    demand?: number;
+    /**
+     * Like `oldest_claimable_age_seconds`, but without the jobs that wait for a limit of their `concurrency_key`. Absent if there are
+     * no others.
+     *
+     */
+    oldestReadyAgeSeconds?: number | bigint;
 }
 /**
  * Check if a given object implements the Queue interface.

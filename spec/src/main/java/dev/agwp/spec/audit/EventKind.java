@@ -35,7 +35,8 @@ public enum EventKind {
   JOBS_CHANGED,
   JOB_MOVED,
   WEBHOOK_UPDATED,
-  WEBHOOK_REMOVED;
+  WEBHOOK_REMOVED,
+  JOB_STEP_SAVED;
 
   /** The kind as the contract writes it, for example {@code job_claimed}. */
   public String word() {

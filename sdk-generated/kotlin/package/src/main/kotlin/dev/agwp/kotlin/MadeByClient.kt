@@ -69,6 +69,9 @@ internal fun filled(message: FindReusableResultsRequest): FindReusableResultsReq
   queries = message.queries.map { filled(it) },
 )
 
+internal fun filled(message: FindStepRequest): FindStepRequest = message.copy(
+)
+
 internal fun filled(message: GateCheckDefinition): GateCheckDefinition = message.copy(
   payload = message.payload?.inPlainJson("payload"),
 )
@@ -113,6 +116,11 @@ internal fun filled(message: RenewLeaseRequest): RenewLeaseRequest = message.cop
 )
 
 internal fun filled(message: ReusableResultQuery): ReusableResultQuery = message.copy(
+)
+
+internal fun filled(message: SaveStepRequest): SaveStepRequest = message.copy(
+  `value` = message.`value`?.inPlainJson("value"),
+  jobs = message.jobs?.map { filled(it) },
 )
 
 internal fun filled(message: UpdateQueueRequest): UpdateQueueRequest = message.copy(

@@ -488,7 +488,7 @@ open class Operations internal constructor(internal val transport: Transport) {
    * @param worker The worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Concurrent workers with the same principal need different labels.
    * @param leaseSeconds The lease duration in seconds, 1 to 86400. Heartbeats extend the lease. Defaults to 60.
    * @param waitSeconds Seconds to wait for a job when none is claimable, 0 to 60. Defaults to 0, which does not wait.
-   * @param maxJobs The maximum number of jobs to claim, 1 to 100. Fewer are returned once their payloads total 8 MiB (less if the server is low on memory), or if consecutive jobs share a `concurrency_key`. Defaults to 1.
+   * @param maxJobs The maximum number of jobs to claim, 1 to 100. Fewer are returned once their payloads total 8 MiB (less if the server is low on memory). Defaults to 1.
    * @param requestId An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder returns the same jobs while they are still held. Since 1.8.0 a retry with `wait_seconds` 0 also ends the original call's wait. Send one when you abandon a long poll, because a proxy can hide the disconnect. A retry that arrives before the original call commits may return no jobs; the original call's jobs then stay claimed until their leases expire.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
@@ -591,20 +591,21 @@ open class Operations internal constructor(internal val transport: Transport) {
    * @param concurrencyKey Only jobs with this `concurrency_key`, 1 to 256 characters.
    * @param sequenceKey Only jobs with this `sequence_key`, 1 to 256 characters.
    * @param idSuffix Only jobs whose `job_id` ends with this string, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+   * @param parentId Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
    */
-  suspend fun countJobs(groupBy: kotlin.String? = null, queue: kotlin.String? = null, state: kotlin.String? = null, pageToken: kotlin.String? = null, labels: kotlin.String? = null, worker: kotlin.String? = null, outcome: kotlin.String? = null, errorReason: kotlin.String? = null, text: kotlin.String? = null, createdAfter: java.time.OffsetDateTime? = null, createdBefore: java.time.OffsetDateTime? = null, name: kotlin.String? = null, uniqueKey: kotlin.String? = null, concurrencyKey: kotlin.String? = null, sequenceKey: kotlin.String? = null, idSuffix: kotlin.String? = null, ): CountJobsResponse =
+  suspend fun countJobs(groupBy: kotlin.String? = null, queue: kotlin.String? = null, state: kotlin.String? = null, pageToken: kotlin.String? = null, labels: kotlin.String? = null, worker: kotlin.String? = null, outcome: kotlin.String? = null, errorReason: kotlin.String? = null, text: kotlin.String? = null, createdAfter: java.time.OffsetDateTime? = null, createdBefore: java.time.OffsetDateTime? = null, name: kotlin.String? = null, uniqueKey: kotlin.String? = null, concurrencyKey: kotlin.String? = null, sequenceKey: kotlin.String? = null, idSuffix: kotlin.String? = null, parentId: kotlin.String? = null, ): CountJobsResponse =
     transport.carry(Call(CountJobsResponse::class.java, "GET", "/v1/job-counts")
-      .query(given("group_by" to groupBy, "queue" to queue, "state" to state, "page_token" to pageToken, "labels" to labels, "worker" to worker, "outcome" to outcome, "error_reason" to errorReason, "text" to text, "created_after" to createdAfter, "created_before" to createdBefore, "name" to name, "unique_key" to uniqueKey, "concurrency_key" to concurrencyKey, "sequence_key" to sequenceKey, "id_suffix" to idSuffix, )))
+      .query(given("group_by" to groupBy, "queue" to queue, "state" to state, "page_token" to pageToken, "labels" to labels, "worker" to worker, "outcome" to outcome, "error_reason" to errorReason, "text" to text, "created_after" to createdAfter, "created_before" to createdBefore, "name" to name, "unique_key" to uniqueKey, "concurrency_key" to concurrencyKey, "sequence_key" to sequenceKey, "id_suffix" to idSuffix, "parent_id" to parentId, )))
 
   /** Emits all items of [countJobs] as a cold flow that fetches pages on demand. */
-  fun countJobsAll(groupBy: kotlin.String? = null, queue: kotlin.String? = null, state: kotlin.String? = null, pageToken: kotlin.String? = null, labels: kotlin.String? = null, worker: kotlin.String? = null, outcome: kotlin.String? = null, errorReason: kotlin.String? = null, text: kotlin.String? = null, createdAfter: java.time.OffsetDateTime? = null, createdBefore: java.time.OffsetDateTime? = null, name: kotlin.String? = null, uniqueKey: kotlin.String? = null, concurrencyKey: kotlin.String? = null, sequenceKey: kotlin.String? = null, idSuffix: kotlin.String? = null, ): Flow<JobGroup> =
+  fun countJobsAll(groupBy: kotlin.String? = null, queue: kotlin.String? = null, state: kotlin.String? = null, pageToken: kotlin.String? = null, labels: kotlin.String? = null, worker: kotlin.String? = null, outcome: kotlin.String? = null, errorReason: kotlin.String? = null, text: kotlin.String? = null, createdAfter: java.time.OffsetDateTime? = null, createdBefore: java.time.OffsetDateTime? = null, name: kotlin.String? = null, uniqueKey: kotlin.String? = null, concurrencyKey: kotlin.String? = null, sequenceKey: kotlin.String? = null, idSuffix: kotlin.String? = null, parentId: kotlin.String? = null, ): Flow<JobGroup> =
     transport.items(Call(CountJobsResponse::class.java, "GET", "/v1/job-counts")
-      .query(given("group_by" to groupBy, "queue" to queue, "state" to state, "page_token" to pageToken, "labels" to labels, "worker" to worker, "outcome" to outcome, "error_reason" to errorReason, "text" to text, "created_after" to createdAfter, "created_before" to createdBefore, "name" to name, "unique_key" to uniqueKey, "concurrency_key" to concurrencyKey, "sequence_key" to sequenceKey, "id_suffix" to idSuffix, )), "next_page_token", "page_token") { it.groups }
+      .query(given("group_by" to groupBy, "queue" to queue, "state" to state, "page_token" to pageToken, "labels" to labels, "worker" to worker, "outcome" to outcome, "error_reason" to errorReason, "text" to text, "created_after" to createdAfter, "created_before" to createdBefore, "name" to name, "unique_key" to uniqueKey, "concurrency_key" to concurrencyKey, "sequence_key" to sequenceKey, "id_suffix" to idSuffix, "parent_id" to parentId, )), "next_page_token", "page_token") { it.groups }
 
   /**
    * Enqueue a job.
@@ -835,6 +836,32 @@ open class Operations internal constructor(internal val transport: Transport) {
       .repeatAlways())
 
   /**
+   * List the jobs that a job waits for.
+   *
+   * Returns one page of the jobs in this job's `after` and of the children that it has waited for, newest first, with their results. A credential restricted to specific queues sees only the jobs in those queues.
+   *
+   * Requires server 1.10.0 or later.
+   *
+   * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+   * @param pageSize The maximum number of jobs per page, 1 to 1000. Pages are shorter if payloads, results or other strings are large. Defaults to 100.
+   * @param pageToken The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
+   * - `unauthenticated`:
+   * - `permission_denied`:
+   * - `invalid_argument`:
+   * - `not_found`:
+   */
+  suspend fun listDependencies(jobId: String, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): ListJobsResponse =
+    transport.carry(Call(ListJobsResponse::class.java, "GET", "/v1/jobs/{job_id}/dependencies", jobId)
+      .query(given("page_size" to pageSize, "page_token" to pageToken, )))
+
+  /** Emits all items of [listDependencies] as a cold flow that fetches pages on demand. */
+  fun listDependenciesAll(jobId: String, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): Flow<Job> =
+    transport.items(Call(ListJobsResponse::class.java, "GET", "/v1/jobs/{job_id}/dependencies", jobId)
+      .query(given("page_size" to pageSize, "page_token" to pageToken, )), "next_page_token", "page_token") { it.jobs }
+
+  /**
    * List the jobs that depend on a job.
    *
    * Returns one page of the jobs that name this job in `after`, newest first. A credential restricted to specific queues sees only the dependents in those queues.
@@ -881,20 +908,21 @@ open class Operations internal constructor(internal val transport: Transport) {
    * @param concurrencyKey Only jobs with this `concurrency_key`, 1 to 256 characters.
    * @param sequenceKey Only jobs with this `sequence_key`, 1 to 256 characters.
    * @param idSuffix Only jobs whose `job_id` ends with this string, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+   * @param parentId Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
    */
-  suspend fun listJobs(queue: kotlin.String? = null, state: kotlin.String? = null, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, labels: kotlin.String? = null, worker: kotlin.String? = null, outcome: kotlin.String? = null, errorReason: kotlin.String? = null, text: kotlin.String? = null, createdAfter: java.time.OffsetDateTime? = null, createdBefore: java.time.OffsetDateTime? = null, name: kotlin.String? = null, uniqueKey: kotlin.String? = null, concurrencyKey: kotlin.String? = null, sequenceKey: kotlin.String? = null, idSuffix: kotlin.String? = null, ): ListJobsResponse =
+  suspend fun listJobs(queue: kotlin.String? = null, state: kotlin.String? = null, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, labels: kotlin.String? = null, worker: kotlin.String? = null, outcome: kotlin.String? = null, errorReason: kotlin.String? = null, text: kotlin.String? = null, createdAfter: java.time.OffsetDateTime? = null, createdBefore: java.time.OffsetDateTime? = null, name: kotlin.String? = null, uniqueKey: kotlin.String? = null, concurrencyKey: kotlin.String? = null, sequenceKey: kotlin.String? = null, idSuffix: kotlin.String? = null, parentId: kotlin.String? = null, ): ListJobsResponse =
     transport.carry(Call(ListJobsResponse::class.java, "GET", "/v1/jobs")
-      .query(given("queue" to queue, "state" to state, "page_size" to pageSize, "page_token" to pageToken, "labels" to labels, "worker" to worker, "outcome" to outcome, "error_reason" to errorReason, "text" to text, "created_after" to createdAfter, "created_before" to createdBefore, "name" to name, "unique_key" to uniqueKey, "concurrency_key" to concurrencyKey, "sequence_key" to sequenceKey, "id_suffix" to idSuffix, )))
+      .query(given("queue" to queue, "state" to state, "page_size" to pageSize, "page_token" to pageToken, "labels" to labels, "worker" to worker, "outcome" to outcome, "error_reason" to errorReason, "text" to text, "created_after" to createdAfter, "created_before" to createdBefore, "name" to name, "unique_key" to uniqueKey, "concurrency_key" to concurrencyKey, "sequence_key" to sequenceKey, "id_suffix" to idSuffix, "parent_id" to parentId, )))
 
   /** Emits all items of [listJobs] as a cold flow that fetches pages on demand. */
-  fun listJobsAll(queue: kotlin.String? = null, state: kotlin.String? = null, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, labels: kotlin.String? = null, worker: kotlin.String? = null, outcome: kotlin.String? = null, errorReason: kotlin.String? = null, text: kotlin.String? = null, createdAfter: java.time.OffsetDateTime? = null, createdBefore: java.time.OffsetDateTime? = null, name: kotlin.String? = null, uniqueKey: kotlin.String? = null, concurrencyKey: kotlin.String? = null, sequenceKey: kotlin.String? = null, idSuffix: kotlin.String? = null, ): Flow<Job> =
+  fun listJobsAll(queue: kotlin.String? = null, state: kotlin.String? = null, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, labels: kotlin.String? = null, worker: kotlin.String? = null, outcome: kotlin.String? = null, errorReason: kotlin.String? = null, text: kotlin.String? = null, createdAfter: java.time.OffsetDateTime? = null, createdBefore: java.time.OffsetDateTime? = null, name: kotlin.String? = null, uniqueKey: kotlin.String? = null, concurrencyKey: kotlin.String? = null, sequenceKey: kotlin.String? = null, idSuffix: kotlin.String? = null, parentId: kotlin.String? = null, ): Flow<Job> =
     transport.items(Call(ListJobsResponse::class.java, "GET", "/v1/jobs")
-      .query(given("queue" to queue, "state" to state, "page_size" to pageSize, "page_token" to pageToken, "labels" to labels, "worker" to worker, "outcome" to outcome, "error_reason" to errorReason, "text" to text, "created_after" to createdAfter, "created_before" to createdBefore, "name" to name, "unique_key" to uniqueKey, "concurrency_key" to concurrencyKey, "sequence_key" to sequenceKey, "id_suffix" to idSuffix, )), "next_page_token", "page_token") { it.jobs }
+      .query(given("queue" to queue, "state" to state, "page_size" to pageSize, "page_token" to pageToken, "labels" to labels, "worker" to worker, "outcome" to outcome, "error_reason" to errorReason, "text" to text, "created_after" to createdAfter, "created_before" to createdBefore, "name" to name, "unique_key" to uniqueKey, "concurrency_key" to concurrencyKey, "sequence_key" to sequenceKey, "id_suffix" to idSuffix, "parent_id" to parentId, )), "next_page_token", "page_token") { it.jobs }
 
   /**
    * Release a claim without using an attempt.
@@ -1227,15 +1255,19 @@ open class Operations internal constructor(internal val transport: Transport) {
    * @param retryJitterPercent The maximum percentage by which the retry delay after a failure is randomly shortened, 0 to 100. Jitter spreads out the retries of jobs that failed together; 0 disables it. Initially 50. Unchanged if omitted.
    * @param timeoutSeconds How many seconds each attempt may run, 1 to 2592000, for jobs without their own timeout. The value applies to jobs that are enqueued from now on. 0 removes the default. Unchanged if omitted.
    * @param keepKeyAfterCancel If true, a job that is cancelled while claimed keeps its `concurrency_key` until its lease expires or its worker stops, so that the next job with that key does not overlap it. A worker reports that it has stopped with completeJob, failJob or releaseJob, although the call is rejected. False for a new queue. Unchanged if omitted.
+   * @param fair If true, claims serve the queue's `concurrency_key` values in turn, and `priority` applies within each key. The jobs without a key share one turn. The first fair queue of a database makes the server build an index. False for a new queue. Unchanged if omitted.
+   * @param rateLimitPerKey The maximum number of jobs with the same `concurrency_key` claimed in any window of `rate_limit_per_key_period_seconds`, 1 to 10000, or 0 for unlimited. Requires a `fair` queue. Unchanged if omitted.
+   * @param rateLimitPerKeyPeriodSeconds The length of the `rate_limit_per_key` window in seconds, 1 to 86400. Initially 1. Unchanged if omitted.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
    * - `not_found`:
+   * - `failed_precondition`:
    */
-  suspend fun updateQueue(queue: String, paused: kotlin.Boolean? = null, requireFencing: kotlin.Boolean? = null, attestation: AttestationPolicy? = null, retainSucceededSeconds: kotlin.Int? = null, retainDeadSeconds: kotlin.Int? = null, retainCancelledSeconds: kotlin.Int? = null, retainAttestationsSeconds: kotlin.Int? = null, concurrencyLimit: kotlin.Int? = null, concurrencyLimitPerKey: kotlin.Int? = null, rateLimit: kotlin.Int? = null, rateLimitPeriodSeconds: kotlin.Int? = null, retryDelaySeconds: kotlin.Int? = null, retryDelayMaxSeconds: kotlin.Int? = null, nonRetryableReasons: kotlin.String? = null, maxAttempts: kotlin.Long? = null, deadLetterQueue: kotlin.String? = null, retryJitterPercent: kotlin.Int? = null, timeoutSeconds: kotlin.Int? = null, keepKeyAfterCancel: kotlin.Boolean? = null, ): Queue =
-    updateQueue(queue, UpdateQueueRequest(paused = paused, requireFencing = requireFencing, attestation = attestation, retainSucceededSeconds = retainSucceededSeconds, retainDeadSeconds = retainDeadSeconds, retainCancelledSeconds = retainCancelledSeconds, retainAttestationsSeconds = retainAttestationsSeconds, concurrencyLimit = concurrencyLimit, concurrencyLimitPerKey = concurrencyLimitPerKey, rateLimit = rateLimit, rateLimitPeriodSeconds = rateLimitPeriodSeconds, retryDelaySeconds = retryDelaySeconds, retryDelayMaxSeconds = retryDelayMaxSeconds, nonRetryableReasons = nonRetryableReasons, maxAttempts = maxAttempts, deadLetterQueue = deadLetterQueue, retryJitterPercent = retryJitterPercent, timeoutSeconds = timeoutSeconds, keepKeyAfterCancel = keepKeyAfterCancel, ))
+  suspend fun updateQueue(queue: String, paused: kotlin.Boolean? = null, requireFencing: kotlin.Boolean? = null, attestation: AttestationPolicy? = null, retainSucceededSeconds: kotlin.Int? = null, retainDeadSeconds: kotlin.Int? = null, retainCancelledSeconds: kotlin.Int? = null, retainAttestationsSeconds: kotlin.Int? = null, concurrencyLimit: kotlin.Int? = null, concurrencyLimitPerKey: kotlin.Int? = null, rateLimit: kotlin.Int? = null, rateLimitPeriodSeconds: kotlin.Int? = null, retryDelaySeconds: kotlin.Int? = null, retryDelayMaxSeconds: kotlin.Int? = null, nonRetryableReasons: kotlin.String? = null, maxAttempts: kotlin.Long? = null, deadLetterQueue: kotlin.String? = null, retryJitterPercent: kotlin.Int? = null, timeoutSeconds: kotlin.Int? = null, keepKeyAfterCancel: kotlin.Boolean? = null, fair: kotlin.Boolean? = null, rateLimitPerKey: kotlin.Int? = null, rateLimitPerKeyPeriodSeconds: kotlin.Int? = null, ): Queue =
+    updateQueue(queue, UpdateQueueRequest(paused = paused, requireFencing = requireFencing, attestation = attestation, retainSucceededSeconds = retainSucceededSeconds, retainDeadSeconds = retainDeadSeconds, retainCancelledSeconds = retainCancelledSeconds, retainAttestationsSeconds = retainAttestationsSeconds, concurrencyLimit = concurrencyLimit, concurrencyLimitPerKey = concurrencyLimitPerKey, rateLimit = rateLimit, rateLimitPeriodSeconds = rateLimitPeriodSeconds, retryDelaySeconds = retryDelaySeconds, retryDelayMaxSeconds = retryDelayMaxSeconds, nonRetryableReasons = nonRetryableReasons, maxAttempts = maxAttempts, deadLetterQueue = deadLetterQueue, retryJitterPercent = retryJitterPercent, timeoutSeconds = timeoutSeconds, keepKeyAfterCancel = keepKeyAfterCancel, fair = fair, rateLimitPerKey = rateLimitPerKey, rateLimitPerKeyPeriodSeconds = rateLimitPerKeyPeriodSeconds, ))
 
   /** Pause, resume or configure a queue, using a request object. */
   suspend fun updateQueue(queue: String, request: UpdateQueueRequest): Queue =
@@ -1384,6 +1416,100 @@ open class Operations internal constructor(internal val transport: Transport) {
     transport.carry(Call(Schedule::class.java, "PATCH", "/v1/schedules/{schedule}", schedule)
       .body(filled(request))
       .repeatAlways())
+
+  /**
+   * Read a step of a held job, with its children.
+   *
+   * Returns the step with this name, if it exists, and one page of its children with their results. The call changes nothing, and is fenced like a heartbeat. The holder needs no access to the queues of the children.
+   *
+   * If the response is lost, the request is retried automatically.
+   *
+   * Requires server 1.10.0 or later.
+   *
+   * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+   * @param worker The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+   * @param fencingToken The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. A decimal string is also accepted.
+   * @param name The name of the step, unique within the job: 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+   * @param pageToken The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
+   * @throws LostClaimException when the caller does not hold the job
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
+   * - `unauthenticated`:
+   * - `permission_denied`:
+   * - `invalid_argument`:
+   * - `not_found`:
+   */
+  suspend fun findStep(jobId: String, worker: kotlin.String, fencingToken: kotlin.Long, name: kotlin.String, pageToken: kotlin.String? = null, ): FindStepResponse =
+    findStep(jobId, FindStepRequest(worker = worker, fencingToken = fencingToken, name = name, pageToken = pageToken, ))
+
+  /** Read a step of a held job, with its children, using a request object. */
+  suspend fun findStep(jobId: String, request: FindStepRequest): FindStepResponse =
+    transport.carry(Call(FindStepResponse::class.java, "POST", "/v1/jobs/{job_id}/steps/find", jobId)
+      .body(filled(request))
+      .repeatAlways()
+      .ofHolder())
+
+  /**
+   * List the steps of a job.
+   *
+   * Returns one page of a job's steps, in the order in which they were first saved.
+   *
+   * Requires server 1.10.0 or later.
+   *
+   * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+   * @param pageSize The maximum number of steps per page, 1 to 1000. Pages are shorter if values are large. Defaults to 100.
+   * @param pageToken The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
+   * - `unauthenticated`:
+   * - `permission_denied`:
+   * - `invalid_argument`:
+   * - `not_found`:
+   */
+  suspend fun listJobSteps(jobId: String, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): ListJobStepsResponse =
+    transport.carry(Call(ListJobStepsResponse::class.java, "GET", "/v1/jobs/{job_id}/steps", jobId)
+      .query(given("page_size" to pageSize, "page_token" to pageToken, )))
+
+  /** Emits all items of [listJobSteps] as a cold flow that fetches pages on demand. */
+  fun listJobStepsAll(jobId: String, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): Flow<Step> =
+    transport.items(Call(ListJobStepsResponse::class.java, "GET", "/v1/jobs/{job_id}/steps", jobId)
+      .query(given("page_size" to pageSize, "page_token" to pageToken, )), "next_page_token", "page_token") { it.steps }
+
+  /**
+   * Save a step, enqueue its children and wait for them.
+   *
+   * Stores a named value with a held job, where later attempts can find it. The first call for a name also enqueues `jobs` as children of the job. With `wait`, the call releases the claim until those children have finished. These changes commit together, and are fenced like a heartbeat.  The call is idempotent. If the step exists, the call enqueues nothing and returns the stored step; only a higher `revision` overwrites the value. A job can have 1,000 steps, 1 MiB of values and 25,000 children.
+   *
+   * If the response is lost, the request is retried automatically.
+   *
+   * Requires server 1.10.0 or later.
+   *
+   * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+   * @param worker The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+   * @param fencingToken The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. A decimal string is also accepted.
+   * @param name The name of the step, unique within the job: 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+   * @param revision The revision of the value, 0 to 2147483647. Only a higher revision overwrites a stored value, so a delayed request cannot rewind a cursor. Defaults to 0, which saves the value once.
+   * @param `value` A JSON object of up to 64 KiB. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
+   * @param jobs Up to 1000 children, as in enqueueJobs but without `request_id`. Ignored if the step exists. With `wait`, a child cannot have a `unique_key` or `sequence_key`, and its `after` can name only other children of this step, because the parent could otherwise wait for itself.
+   * @param wait If true, and a child of this step is unfinished, the call releases the claim without using an attempt. The job becomes claimable again when all of those children have finished, with any outcome. Cancelling the job meanwhile cancels them. Defaults to false.
+   * @throws LostClaimException when the caller does not hold the job
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
+   * - `unauthenticated`:
+   * - `permission_denied`:
+   * - `invalid_argument`:
+   * - `not_found`:
+   * - `payload_too_large`:
+   */
+  suspend fun saveStep(jobId: String, worker: kotlin.String, fencingToken: kotlin.Long, name: kotlin.String, revision: kotlin.Int? = null, `value`: Map<String, Any?>? = null, jobs: kotlin.collections.List<EnqueueJobRequest>? = null, wait: kotlin.Boolean? = null, ): SaveStepResponse =
+    saveStep(jobId, SaveStepRequest(worker = worker, fencingToken = fencingToken, name = name, revision = revision, `value` = `value`?.withItsNulls(), jobs = jobs, wait = wait, ))
+
+  /** Save a step, enqueue its children and wait for them, using a request object. */
+  suspend fun saveStep(jobId: String, request: SaveStepRequest): SaveStepResponse =
+    transport.carry(Call(SaveStepResponse::class.java, "POST", "/v1/jobs/{job_id}/steps", jobId)
+      .body(filled(request))
+      .repeatAlways()
+      .ofHolder())
 
   /**
    * Get a webhook.

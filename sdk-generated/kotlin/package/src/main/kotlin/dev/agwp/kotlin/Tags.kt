@@ -19,6 +19,7 @@ abstract class Tags internal constructor(client: ApiClient) {
   val queues: QueuesApi = client.createService(QueuesApi::class.java)
   val reusableResults: ReusableResultsApi = client.createService(ReusableResultsApi::class.java)
   val schedules: SchedulesApi = client.createService(SchedulesApi::class.java)
+  val steps: StepsApi = client.createService(StepsApi::class.java)
   val webhooks: WebhooksApi = client.createService(WebhooksApi::class.java)
   val workers: WorkersApi = client.createService(WorkersApi::class.java)
 }

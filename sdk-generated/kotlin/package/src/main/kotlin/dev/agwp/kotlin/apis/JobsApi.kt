@@ -119,14 +119,15 @@ interface JobsApi {
      * @param concurrencyKey Only jobs with this &#x60;concurrency_key&#x60;, 1 to 256 characters.  (optional)
      * @param sequenceKey Only jobs with this &#x60;sequence_key&#x60;, 1 to 256 characters.  (optional)
      * @param idSuffix Only jobs whose &#x60;job_id&#x60; ends with this string, 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.  (optional)
+     * @param parentId Only jobs that the steps of this job enqueued: a &#x60;job_id&#x60; of 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.  (optional)
      * @return [Call]<[CountJobsResponse]>
      */
     @GET("v1/job-counts")
-    fun countJobs(@Query("group_by") groupBy: kotlin.String? = null, @Query("queue") queue: kotlin.String? = null, @Query("state") state: kotlin.String? = null, @Query("page_token") pageToken: kotlin.String? = null, @Query("labels") labels: kotlin.String? = null, @Query("worker") worker: kotlin.String? = null, @Query("outcome") outcome: kotlin.String? = null, @Query("error_reason") errorReason: kotlin.String? = null, @Query("text") text: kotlin.String? = null, @Query("created_after") createdAfter: java.time.OffsetDateTime? = null, @Query("created_before") createdBefore: java.time.OffsetDateTime? = null, @Query("name") name: kotlin.String? = null, @Query("unique_key") uniqueKey: kotlin.String? = null, @Query("concurrency_key") concurrencyKey: kotlin.String? = null, @Query("sequence_key") sequenceKey: kotlin.String? = null, @Query("id_suffix") idSuffix: kotlin.String? = null): Call<CountJobsResponse>
+    fun countJobs(@Query("group_by") groupBy: kotlin.String? = null, @Query("queue") queue: kotlin.String? = null, @Query("state") state: kotlin.String? = null, @Query("page_token") pageToken: kotlin.String? = null, @Query("labels") labels: kotlin.String? = null, @Query("worker") worker: kotlin.String? = null, @Query("outcome") outcome: kotlin.String? = null, @Query("error_reason") errorReason: kotlin.String? = null, @Query("text") text: kotlin.String? = null, @Query("created_after") createdAfter: java.time.OffsetDateTime? = null, @Query("created_before") createdBefore: java.time.OffsetDateTime? = null, @Query("name") name: kotlin.String? = null, @Query("unique_key") uniqueKey: kotlin.String? = null, @Query("concurrency_key") concurrencyKey: kotlin.String? = null, @Query("sequence_key") sequenceKey: kotlin.String? = null, @Query("id_suffix") idSuffix: kotlin.String? = null, @Query("parent_id") parentId: kotlin.String? = null): Call<CountJobsResponse>
 
     /** Overload with the operation's original parameters. */
     fun countJobs(@Query("group_by") groupBy: kotlin.String? = null, @Query("queue") queue: kotlin.String? = null, @Query("state") state: kotlin.String? = null, @Query("page_token") pageToken: kotlin.String? = null, @Query("labels") labels: kotlin.String? = null, @Query("worker") worker: kotlin.String? = null, @Query("outcome") outcome: kotlin.String? = null, @Query("error_reason") errorReason: kotlin.String? = null, @Query("text") text: kotlin.String? = null, @Query("created_after") createdAfter: java.time.OffsetDateTime? = null, @Query("created_before") createdBefore: java.time.OffsetDateTime? = null): Call<CountJobsResponse> =
-        countJobs(groupBy, queue, state, pageToken, labels, worker, outcome, errorReason, text, createdAfter, createdBefore, null, null, null, null, null)
+        countJobs(groupBy, queue, state, pageToken, labels, worker, outcome, errorReason, text, createdAfter, createdBefore, null, null, null, null, null, null)
 
     /**
      * POST v1/jobs
@@ -249,6 +250,22 @@ interface JobsApi {
     fun heartbeatJobs(@Body heartbeatJobsRequest: HeartbeatJobsRequest): Call<JobResults>
 
     /**
+     * GET v1/jobs/{job_id}/dependencies
+     * List the jobs that a job waits for
+     * Returns one page of the jobs in this job&#39;s &#x60;after&#x60; and of the children that it has waited for, newest first, with their results. A credential restricted to specific queues sees only the jobs in those queues.
+     * Responses:
+     *  - 200: A page of jobs.
+     *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
+     *
+     * @param jobId The &#x60;job_id&#x60; returned by enqueueJob, 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.
+     * @param pageSize The maximum number of jobs per page, 1 to 1000. Pages are shorter if payloads, results or other strings are large. Defaults to 100.  (optional)
+     * @param pageToken The &#x60;next_page_token&#x60; from the previous page, 1 to 256 characters. Omit it to get the first page. (optional)
+     * @return [Call]<[ListJobsResponse]>
+     */
+    @GET("v1/jobs/{job_id}/dependencies")
+    fun listDependencies(@Path("job_id") jobId: kotlin.String, @Query("page_size") pageSize: kotlin.Int? = null, @Query("page_token") pageToken: kotlin.String? = null): Call<ListJobsResponse>
+
+    /**
      * GET v1/jobs/{job_id}/dependents
      * List the jobs that depend on a job
      * Returns one page of the jobs that name this job in &#x60;after&#x60;, newest first. A credential restricted to specific queues sees only the dependents in those queues.
@@ -288,14 +305,15 @@ interface JobsApi {
      * @param concurrencyKey Only jobs with this &#x60;concurrency_key&#x60;, 1 to 256 characters.  (optional)
      * @param sequenceKey Only jobs with this &#x60;sequence_key&#x60;, 1 to 256 characters.  (optional)
      * @param idSuffix Only jobs whose &#x60;job_id&#x60; ends with this string, 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.  (optional)
+     * @param parentId Only jobs that the steps of this job enqueued: a &#x60;job_id&#x60; of 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.  (optional)
      * @return [Call]<[ListJobsResponse]>
      */
     @GET("v1/jobs")
-    fun listJobs(@Query("queue") queue: kotlin.String? = null, @Query("state") state: kotlin.String? = null, @Query("page_size") pageSize: kotlin.Int? = null, @Query("page_token") pageToken: kotlin.String? = null, @Query("labels") labels: kotlin.String? = null, @Query("worker") worker: kotlin.String? = null, @Query("outcome") outcome: kotlin.String? = null, @Query("error_reason") errorReason: kotlin.String? = null, @Query("text") text: kotlin.String? = null, @Query("created_after") createdAfter: java.time.OffsetDateTime? = null, @Query("created_before") createdBefore: java.time.OffsetDateTime? = null, @Query("name") name: kotlin.String? = null, @Query("unique_key") uniqueKey: kotlin.String? = null, @Query("concurrency_key") concurrencyKey: kotlin.String? = null, @Query("sequence_key") sequenceKey: kotlin.String? = null, @Query("id_suffix") idSuffix: kotlin.String? = null): Call<ListJobsResponse>
+    fun listJobs(@Query("queue") queue: kotlin.String? = null, @Query("state") state: kotlin.String? = null, @Query("page_size") pageSize: kotlin.Int? = null, @Query("page_token") pageToken: kotlin.String? = null, @Query("labels") labels: kotlin.String? = null, @Query("worker") worker: kotlin.String? = null, @Query("outcome") outcome: kotlin.String? = null, @Query("error_reason") errorReason: kotlin.String? = null, @Query("text") text: kotlin.String? = null, @Query("created_after") createdAfter: java.time.OffsetDateTime? = null, @Query("created_before") createdBefore: java.time.OffsetDateTime? = null, @Query("name") name: kotlin.String? = null, @Query("unique_key") uniqueKey: kotlin.String? = null, @Query("concurrency_key") concurrencyKey: kotlin.String? = null, @Query("sequence_key") sequenceKey: kotlin.String? = null, @Query("id_suffix") idSuffix: kotlin.String? = null, @Query("parent_id") parentId: kotlin.String? = null): Call<ListJobsResponse>
 
     /** Overload with the operation's original parameters. */
     fun listJobs(@Query("queue") queue: kotlin.String? = null, @Query("state") state: kotlin.String? = null, @Query("page_size") pageSize: kotlin.Int? = null, @Query("page_token") pageToken: kotlin.String? = null): Call<ListJobsResponse> =
-        listJobs(queue, state, pageSize, pageToken, null, null, null, null, null, null, null, null, null, null, null, null)
+        listJobs(queue, state, pageSize, pageToken, null, null, null, null, null, null, null, null, null, null, null, null, null)
 
     /**
      * POST v1/jobs/{job_id}/release

@@ -35,7 +35,7 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param preimage The hashed bytes: all fields except `seq` and the hashes, in the audit format described in the server manual. Less than 64 KiB.
  * @param leafHash The hash of this event alone, `sha256:<hex>`.
  * @param chainHash The hash of this event and all before it, `sha256:<hex>`.
- * @param kind The event kind: `job_enqueued`, `job_claimed`, `job_heartbeat`, `job_completed`, `job_failed`, `job_released`, `job_cancelled`, `job_retried`, `job_lease_expired`, `completion_refused`, `queue_updated`, `token_created`, `token_revoked`, `key_added` or `key_revoked`. Since 1.5.0: `lease_acquired`, `lease_renewed`, `lease_released`, `lease_expired` (an overlapping lease was granted after expiry), `integration_accepted`, `integration_moved` (the validation job finished or was retried) and `integration_refused`. Since 1.7.0: `database_restored`, `jobs_removed`, `records_removed` (attestations, leases, integrations or gates), `log_cut`, `schedule_updated`, `schedule_removed`, `jobs_changed` (a bulk operation started by changeJobs), `job_moved`, `webhook_updated` and `webhook_removed`. Later releases may add values. If the server does not recognize the event's format, only `seq`, `preimage` and the hashes are present.
+ * @param kind The event kind: `job_enqueued`, `job_claimed`, `job_heartbeat`, `job_completed`, `job_failed`, `job_released`, `job_cancelled`, `job_retried`, `job_lease_expired`, `completion_refused`, `queue_updated`, `token_created`, `token_revoked`, `key_added` or `key_revoked`. Since 1.5.0: `lease_acquired`, `lease_renewed`, `lease_released`, `lease_expired` (an overlapping lease was granted after expiry), `integration_accepted`, `integration_moved` (the validation job finished or was retried) and `integration_refused`. Since 1.7.0: `database_restored`, `jobs_removed`, `records_removed` (attestations, leases, integrations or gates), `log_cut`, `schedule_updated`, `schedule_removed`, `jobs_changed` (a bulk operation started by changeJobs), `job_moved`, `webhook_updated` and `webhook_removed`. Since 1.10.0: `job_step_saved`. Later releases may add values. If the server does not recognize the event's format, only `seq`, `preimage` and the hashes are present.
  * @param at When the change was made, by the database clock. Concurrent changes can appear in either order.
  * @param principal The principal that made the change or, for `job_lease_expired`, held the claim. Absent if a command changed the database directly.
  * @param worker The worker label of the caller or, for `job_lease_expired`, of the holder. Absent if the call has no worker label.
@@ -46,10 +46,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param reason For `job_failed`, the worker's reason. For `completion_refused`, the `reason` or `code` of the error.
  * @param subjectDigest For `job_enqueued`, the digest of the artifact to validate, as the producer sent it.
  * @param payloadDigest For `job_enqueued`, the SHA-256 of the stored payload JSON, as `sha256:<hex>`.
- * @param resultDigest For `job_completed`, the SHA-256 of the stored result JSON, as `sha256:<hex>`. Absent if there is no result.
+ * @param resultDigest For `job_completed`, the SHA-256 of the stored result JSON, as `sha256:<hex>`. For `job_step_saved`, that of the step's value. Absent if there is no result or value.
  * @param attestationDigest For `job_completed` and `completion_refused`, the SHA-256 of the attestation, as `sha256:<hex>`. Absent if there is no attestation.
  * @param subject The ID of the token, key, lease or integration that was changed. Not used for jobs and queues.
- * @param detail Details that no other field covers, if any. For `queue_updated`, the new settings. For a token or key, its owner. For `job_completed` (since 1.6.0), the attestation's defects as AttestationFaults kinds, for example `attestation_faults=other_job,other_subject`. For `job_enqueued` (since 1.9.0), the job's `subject`, as `subject=gitCommit:<hex>`.
+ * @param detail Details that no other field covers, if any. For `queue_updated`, the new settings. For a token or key, its owner. For `job_completed` (since 1.6.0), the attestation's defects as AttestationFaults kinds, for example `attestation_faults=other_job,other_subject`. For `job_enqueued` (since 1.9.0), the job's `subject`, as `subject=gitCommit:<hex>`. For `job_step_saved`, the step, as `step=export revision=0 children=3`.
  * @param requestId The `X-Request-Id` of the request that made the change. Absent if no request caused the change.
  */
 data class AuditEvent(
@@ -73,7 +73,7 @@ data class AuditEvent(
     @get:JsonProperty("chain_hash")
     val chainHash: kotlin.String,
 
-    /* The event kind: `job_enqueued`, `job_claimed`, `job_heartbeat`, `job_completed`, `job_failed`, `job_released`, `job_cancelled`, `job_retried`, `job_lease_expired`, `completion_refused`, `queue_updated`, `token_created`, `token_revoked`, `key_added` or `key_revoked`. Since 1.5.0: `lease_acquired`, `lease_renewed`, `lease_released`, `lease_expired` (an overlapping lease was granted after expiry), `integration_accepted`, `integration_moved` (the validation job finished or was retried) and `integration_refused`. Since 1.7.0: `database_restored`, `jobs_removed`, `records_removed` (attestations, leases, integrations or gates), `log_cut`, `schedule_updated`, `schedule_removed`, `jobs_changed` (a bulk operation started by changeJobs), `job_moved`, `webhook_updated` and `webhook_removed`. Later releases may add values. If the server does not recognize the event's format, only `seq`, `preimage` and the hashes are present.  */
+    /* The event kind: `job_enqueued`, `job_claimed`, `job_heartbeat`, `job_completed`, `job_failed`, `job_released`, `job_cancelled`, `job_retried`, `job_lease_expired`, `completion_refused`, `queue_updated`, `token_created`, `token_revoked`, `key_added` or `key_revoked`. Since 1.5.0: `lease_acquired`, `lease_renewed`, `lease_released`, `lease_expired` (an overlapping lease was granted after expiry), `integration_accepted`, `integration_moved` (the validation job finished or was retried) and `integration_refused`. Since 1.7.0: `database_restored`, `jobs_removed`, `records_removed` (attestations, leases, integrations or gates), `log_cut`, `schedule_updated`, `schedule_removed`, `jobs_changed` (a bulk operation started by changeJobs), `job_moved`, `webhook_updated` and `webhook_removed`. Since 1.10.0: `job_step_saved`. Later releases may add values. If the server does not recognize the event's format, only `seq`, `preimage` and the hashes are present.  */
     @param:JsonProperty("kind")
     @get:JsonProperty("kind")
     val kind: kotlin.String? = null,
@@ -128,7 +128,7 @@ data class AuditEvent(
     @get:JsonProperty("payload_digest")
     val payloadDigest: kotlin.String? = null,
 
-    /* For `job_completed`, the SHA-256 of the stored result JSON, as `sha256:<hex>`. Absent if there is no result. */
+    /* For `job_completed`, the SHA-256 of the stored result JSON, as `sha256:<hex>`. For `job_step_saved`, that of the step's value. Absent if there is no result or value.  */
     @param:JsonProperty("result_digest")
     @get:JsonProperty("result_digest")
     val resultDigest: kotlin.String? = null,
@@ -143,7 +143,7 @@ data class AuditEvent(
     @get:JsonProperty("subject")
     val subject: kotlin.String? = null,
 
-    /* Details that no other field covers, if any. For `queue_updated`, the new settings. For a token or key, its owner. For `job_completed` (since 1.6.0), the attestation's defects as AttestationFaults kinds, for example `attestation_faults=other_job,other_subject`. For `job_enqueued` (since 1.9.0), the job's `subject`, as `subject=gitCommit:<hex>`.  */
+    /* Details that no other field covers, if any. For `queue_updated`, the new settings. For a token or key, its owner. For `job_completed` (since 1.6.0), the attestation's defects as AttestationFaults kinds, for example `attestation_faults=other_job,other_subject`. For `job_enqueued` (since 1.9.0), the job's `subject`, as `subject=gitCommit:<hex>`. For `job_step_saved`, the step, as `step=export revision=0 children=3`.  */
     @param:JsonProperty("detail")
     @get:JsonProperty("detail")
     val detail: kotlin.String? = null,

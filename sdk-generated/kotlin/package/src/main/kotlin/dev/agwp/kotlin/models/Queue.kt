@@ -58,6 +58,11 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param retryJitterPercent The maximum percentage by which the retry delay after a failure is randomly shortened. If absent, the value is 50.
  * @param timeoutSeconds How many seconds each attempt may run, for jobs without their own timeout. Absent if not set.
  * @param keepKeyAfterCancel True if a job that is cancelled while claimed keeps its `concurrency_key` until its worker stops; see UpdateQueueRequest. Absent if false.
+ * @param fair True if the queue serves its concurrency keys in turn; see UpdateQueueRequest. Absent if false.
+ * @param rateLimitPerKey How many jobs with the same `concurrency_key` can be claimed in any window of `rate_limit_per_key_period_seconds`. Absent if unlimited.
+ * @param rateLimitPerKeyPeriodSeconds The length of the `rate_limit_per_key` window in seconds. Absent if the queue has no such limit.
+ * @param demand How many jobs could be running now, for autoscalers: the claimed jobs, plus up to 1,000 claimable jobs whose keys have room, within `concurrency_limit`. A paused queue counts only claimed jobs.
+ * @param oldestReadyAgeSeconds Like `oldest_claimable_age_seconds`, but without the jobs that wait for a limit of their `concurrency_key`. Absent if there are no others.
  */
 data class Queue(
     /* The name of the queue. */
@@ -178,7 +183,32 @@ data class Queue(
     /* True if a job that is cancelled while claimed keeps its `concurrency_key` until its worker stops; see UpdateQueueRequest. Absent if false.  */
     @param:JsonProperty("keep_key_after_cancel")
     @get:JsonProperty("keep_key_after_cancel")
-    val keepKeyAfterCancel: kotlin.Boolean? = null
+    val keepKeyAfterCancel: kotlin.Boolean? = null,
+
+    /* True if the queue serves its concurrency keys in turn; see UpdateQueueRequest. Absent if false. */
+    @param:JsonProperty("fair")
+    @get:JsonProperty("fair")
+    val fair: kotlin.Boolean? = null,
+
+    /* How many jobs with the same `concurrency_key` can be claimed in any window of `rate_limit_per_key_period_seconds`. Absent if unlimited.  */
+    @param:JsonProperty("rate_limit_per_key")
+    @get:JsonProperty("rate_limit_per_key")
+    val rateLimitPerKey: kotlin.Int? = null,
+
+    /* The length of the `rate_limit_per_key` window in seconds. Absent if the queue has no such limit. */
+    @param:JsonProperty("rate_limit_per_key_period_seconds")
+    @get:JsonProperty("rate_limit_per_key_period_seconds")
+    val rateLimitPerKeyPeriodSeconds: kotlin.Int? = null,
+
+    /* How many jobs could be running now, for autoscalers: the claimed jobs, plus up to 1,000 claimable jobs whose keys have room, within `concurrency_limit`. A paused queue counts only claimed jobs.  */
+    @param:JsonProperty("demand")
+    @get:JsonProperty("demand")
+    val demand: kotlin.Int? = null,
+
+    /* Like `oldest_claimable_age_seconds`, but without the jobs that wait for a limit of their `concurrency_key`. Absent if there are no others.  */
+    @param:JsonProperty("oldest_ready_age_seconds")
+    @get:JsonProperty("oldest_ready_age_seconds")
+    val oldestReadyAgeSeconds: kotlin.Long? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
     /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
@@ -208,5 +238,10 @@ data class Queue(
         deadLetterQueue: kotlin.String? = null,
         retryJitterPercent: kotlin.Int? = null,
         timeoutSeconds: kotlin.Int? = null,
-    ) : this(queue, paused, depth, oldestClaimableAgeSeconds, requireFencing, unfencedCalls, attestation, attestationFaults, retainSucceededSeconds, retainDeadSeconds, retainCancelledSeconds, retainAttestationsSeconds, concurrencyLimit, concurrencyLimitPerKey, rateLimit, rateLimitPeriodSeconds, retryDelaySeconds, retryDelayMaxSeconds, nonRetryableReasons, maxAttempts, deadLetterQueue, retryJitterPercent, timeoutSeconds, null)
+        keepKeyAfterCancel: kotlin.Boolean? = null,
+        fair: kotlin.Boolean? = null,
+        rateLimitPerKey: kotlin.Int? = null,
+        rateLimitPerKeyPeriodSeconds: kotlin.Int? = null,
+        demand: kotlin.Int? = null,
+    ) : this(queue, paused, depth, oldestClaimableAgeSeconds, requireFencing, unfencedCalls, attestation, attestationFaults, retainSucceededSeconds, retainDeadSeconds, retainCancelledSeconds, retainAttestationsSeconds, concurrencyLimit, concurrencyLimitPerKey, rateLimit, rateLimitPeriodSeconds, retryDelaySeconds, retryDelayMaxSeconds, nonRetryableReasons, maxAttempts, deadLetterQueue, retryJitterPercent, timeoutSeconds, keepKeyAfterCancel, fair, rateLimitPerKey, rateLimitPerKeyPeriodSeconds, demand, null)
 }

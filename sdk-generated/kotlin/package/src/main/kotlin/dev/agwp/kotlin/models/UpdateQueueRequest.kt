@@ -51,6 +51,9 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param retryJitterPercent The maximum percentage by which the retry delay after a failure is randomly shortened, 0 to 100. Jitter spreads out the retries of jobs that failed together; 0 disables it. Initially 50. Unchanged if omitted.
  * @param timeoutSeconds How many seconds each attempt may run, 1 to 2592000, for jobs without their own timeout. The value applies to jobs that are enqueued from now on. 0 removes the default. Unchanged if omitted.
  * @param keepKeyAfterCancel If true, a job that is cancelled while claimed keeps its `concurrency_key` until its lease expires or its worker stops, so that the next job with that key does not overlap it. A worker reports that it has stopped with completeJob, failJob or releaseJob, although the call is rejected. False for a new queue. Unchanged if omitted.
+ * @param fair If true, claims serve the queue's `concurrency_key` values in turn, and `priority` applies within each key. The jobs without a key share one turn. The first fair queue of a database makes the server build an index. False for a new queue. Unchanged if omitted.
+ * @param rateLimitPerKey The maximum number of jobs with the same `concurrency_key` claimed in any window of `rate_limit_per_key_period_seconds`, 1 to 10000, or 0 for unlimited. Requires a `fair` queue. Unchanged if omitted.
+ * @param rateLimitPerKeyPeriodSeconds The length of the `rate_limit_per_key` window in seconds, 1 to 86400. Initially 1. Unchanged if omitted.
  */
 data class UpdateQueueRequest(
     /* True pauses claims on this queue, and false resumes them. Unchanged if omitted. */
@@ -146,7 +149,22 @@ data class UpdateQueueRequest(
     /* If true, a job that is cancelled while claimed keeps its `concurrency_key` until its lease expires or its worker stops, so that the next job with that key does not overlap it. A worker reports that it has stopped with completeJob, failJob or releaseJob, although the call is rejected. False for a new queue. Unchanged if omitted.  */
     @param:JsonProperty("keep_key_after_cancel")
     @get:JsonProperty("keep_key_after_cancel")
-    val keepKeyAfterCancel: kotlin.Boolean? = null
+    val keepKeyAfterCancel: kotlin.Boolean? = null,
+
+    /* If true, claims serve the queue's `concurrency_key` values in turn, and `priority` applies within each key. The jobs without a key share one turn. The first fair queue of a database makes the server build an index. False for a new queue. Unchanged if omitted.  */
+    @param:JsonProperty("fair")
+    @get:JsonProperty("fair")
+    val fair: kotlin.Boolean? = null,
+
+    /* The maximum number of jobs with the same `concurrency_key` claimed in any window of `rate_limit_per_key_period_seconds`, 1 to 10000, or 0 for unlimited. Requires a `fair` queue. Unchanged if omitted.  */
+    @param:JsonProperty("rate_limit_per_key")
+    @get:JsonProperty("rate_limit_per_key")
+    val rateLimitPerKey: kotlin.Int? = null,
+
+    /* The length of the `rate_limit_per_key` window in seconds, 1 to 86400. Initially 1. Unchanged if omitted. */
+    @param:JsonProperty("rate_limit_per_key_period_seconds")
+    @get:JsonProperty("rate_limit_per_key_period_seconds")
+    val rateLimitPerKeyPeriodSeconds: kotlin.Int? = null
 
 ) {
     /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
@@ -171,5 +189,8 @@ data class UpdateQueueRequest(
         deadLetterQueue: kotlin.String? = null,
         retryJitterPercent: kotlin.Int? = null,
         timeoutSeconds: kotlin.Int? = null,
-    ) : this(paused, requireFencing, attestation, retainSucceededSeconds, retainDeadSeconds, retainCancelledSeconds, retainAttestationsSeconds, concurrencyLimit, concurrencyLimitPerKey, rateLimit, rateLimitPeriodSeconds, retryDelaySeconds, retryDelayMaxSeconds, nonRetryableReasons, maxAttempts, deadLetterQueue, retryJitterPercent, timeoutSeconds, null)
+        keepKeyAfterCancel: kotlin.Boolean? = null,
+        fair: kotlin.Boolean? = null,
+        rateLimitPerKey: kotlin.Int? = null,
+    ) : this(paused, requireFencing, attestation, retainSucceededSeconds, retainDeadSeconds, retainCancelledSeconds, retainAttestationsSeconds, concurrencyLimit, concurrencyLimitPerKey, rateLimit, rateLimitPeriodSeconds, retryDelaySeconds, retryDelayMaxSeconds, nonRetryableReasons, maxAttempts, deadLetterQueue, retryJitterPercent, timeoutSeconds, keepKeyAfterCancel, fair, rateLimitPerKey, null)
 }
