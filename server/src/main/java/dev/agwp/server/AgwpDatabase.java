@@ -14,6 +14,7 @@ import dev.agwp.server.job.graph.DependencyMapper;
 import dev.agwp.server.job.idempotency.RequestMapper;
 import dev.agwp.server.job.log.LogMapper;
 import dev.agwp.server.job.sequence.SequenceMapper;
+import dev.agwp.server.job.step.StepMapper;
 import dev.agwp.server.job.store.ClaimMapper;
 import dev.agwp.server.job.store.DueJobMapper;
 import dev.agwp.server.job.store.HolderMapper;
@@ -77,7 +78,8 @@ public final class AgwpDatabase {
             QueueMapper.class, AttestationMapper.class, KeyMapper.class, TokenMapper.class, AuditMapper.class, WorkerMapper.class, LogMapper.class,
             LeaseMapper.class, IntegrationMapper.class, RemovedMapper.class, RetentionMapper.class, DatabaseMapper.class, ScheduleMapper.class,
             JobChangeMapper.class, DependencyMapper.class, WebhookMapper.class, BookmarkMapper.class, KeptKeyMapper.class, HistoryMapper.class,
-            ArtifactMapper.class, ReuseMapper.class, GateMapper.class, RequestMapper.class, SequenceMapper.class, DeadlineMapper.class),
+            ArtifactMapper.class, ReuseMapper.class, GateMapper.class, RequestMapper.class, SequenceMapper.class, DeadlineMapper.class,
+            StepMapper.class),
         Map.of(NewQueues.class, () -> new NewQueues(knownQueues), AfterCommit.class, AfterCommit::new, AuditLog.class, AuditLog::new,
             SettledPortion.class, SettledPortion::new));
   }

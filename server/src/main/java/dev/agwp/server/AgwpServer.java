@@ -32,6 +32,7 @@ import dev.agwp.server.job.log.LogResource;
 import dev.agwp.server.job.log.LogWaiters;
 import dev.agwp.server.job.log.LogWakeups;
 import dev.agwp.server.job.sequence.SequenceRetries;
+import dev.agwp.server.job.step.StepResource;
 import dev.agwp.server.job.write.Bookmarks;
 import dev.agwp.server.job.write.DueJobs;
 import dev.agwp.server.job.write.JobMeters;
@@ -167,6 +168,7 @@ public final class AgwpServer implements RunningServer {
         new JobChangeResource(database),
         new LogResource(database, logWaiters, options.jobLogBytesMax(), options.requireFencing()),
         new ArtifactResource(database, options.artifacts()),
+        new StepResource(database, writes, jobs.enqueue()),
         new ReusableResultResource(database),
         new GateResource(database),
         new UnknownFields(contract),

@@ -24,7 +24,7 @@ final class PinnedContractTest {
         "attestation_key_id", "concurrency_key", "waiting_for", "traceparent", "claimed_at", "labels",
         "retry_delay_seconds", "retry_delay_max_seconds", "non_retryable_reasons", "dead_letter_of", "name", "after", "on_dependency_failure",
         "retry_jitter_percent", "timeout_seconds", "rerun_of", "attempts_used", "subject", "request_id", "sequence_key", "sequence_mode",
-        "sequence_version", "max_delay_seconds", "superseded_by", "start_by", "delay_seconds");
+        "sequence_version", "max_delay_seconds", "superseded_by", "start_by", "delay_seconds", "parent_id");
     assertThat(numbers("EnqueueJobRequest"))
         .containsExactly("queue", "payload", "priority", "run_at", "max_attempts", "unique_key", "subject_digest", "concurrency_key",
             "traceparent", "labels", "retry_delay_seconds", "retry_delay_max_seconds", "non_retryable_reasons", "name", "after",
@@ -44,7 +44,8 @@ final class PinnedContractTest {
         "unfenced_calls", "attestation", "attestation_faults", "retain_succeeded_seconds", "retain_dead_seconds", "retain_cancelled_seconds",
         "retain_attestations_seconds", "concurrency_limit", "concurrency_limit_per_key", "rate_limit", "rate_limit_period_seconds",
         "retry_delay_seconds", "retry_delay_max_seconds", "non_retryable_reasons",
-        "max_attempts", "dead_letter_queue", "retry_jitter_percent", "timeout_seconds", "keep_key_after_cancel");
+        "max_attempts", "dead_letter_queue", "retry_jitter_percent", "timeout_seconds", "keep_key_after_cancel",
+        "fair", "rate_limit_per_key", "rate_limit_per_key_period_seconds", "demand", "oldest_ready_age_seconds");
     assertThat(numbers("AttestationFaults")).containsExactly("principal", "worker", "kind", "completions", "last_at");
     assertThat(contract.schema("AttestationFaults").at("/properties/kind/x-protobuf-enum").toString())
         .isEqualTo("{\"malformed\":1,\"over_limit\":2,\"not_a_statement\":3,\"old_statement\":4,\"other_job\":5,\"other_principal\":6,"
@@ -52,7 +53,8 @@ final class PinnedContractTest {
     assertThat(numbers("UpdateQueueRequest")).containsExactly("paused", "require_fencing", "attestation", "retain_succeeded_seconds",
         "retain_dead_seconds", "retain_cancelled_seconds", "retain_attestations_seconds", "concurrency_limit", "concurrency_limit_per_key",
         "rate_limit", "rate_limit_period_seconds", "retry_delay_seconds", "retry_delay_max_seconds", "non_retryable_reasons",
-        "max_attempts", "dead_letter_queue", "retry_jitter_percent", "timeout_seconds", "keep_key_after_cancel");
+        "max_attempts", "dead_letter_queue", "retry_jitter_percent", "timeout_seconds", "keep_key_after_cancel",
+        "fair", "rate_limit_per_key", "rate_limit_per_key_period_seconds");
     assertThat(numbers("ReleaseJobRequest")).containsExactly("worker", "fencing_token", "delay_seconds");
     assertThat(numbers("JobError")).containsExactly("reason", "message", "at");
     assertThat(numbers("Error")).containsExactly("code", "detail", "errors", "reason");
@@ -146,6 +148,16 @@ final class PinnedContractTest {
   }
 
   @Test
+  void the_field_numbers_of_steps_are_the_pinned_ones() {
+    assertThat(numbers("Step")).containsExactly("name", "revision", "value", "children", "wait", "attempts", "holder", "saved_at");
+    assertThat(numbers("SaveStepRequest")).containsExactly("worker", "fencing_token", "name", "revision", "value", "jobs", "wait");
+    assertThat(numbers("SaveStepResponse")).containsExactly("step", "waiting");
+    assertThat(numbers("FindStepRequest")).containsExactly("worker", "fencing_token", "name", "page_token");
+    assertThat(numbers("FindStepResponse")).containsExactly("step", "children", "next_page_token");
+    assertThat(numbers("ListJobStepsResponse")).containsExactly("steps", "next_page_token");
+  }
+
+  @Test
   void the_field_numbers_of_artifacts_are_the_pinned_ones() {
     assertThat(numbers("Artifact")).containsExactly("job_id", "job_name", "name", "size", "digest", "executable", "kind");
     assertThat(numbers("AppendJobArtifactRequest"))
@@ -200,6 +212,8 @@ final class PinnedContractTest {
             "getDependencyArtifact post /v1/jobs/{job_id}/dependency-artifacts/content",
             "findReusableResults post /v1/reusable-results/find",
             "createGate post /v1/gates", "listGates get /v1/gates", "getGate get /v1/gates/{gate_id}",
+            "saveStep post /v1/jobs/{job_id}/steps", "listJobSteps get /v1/jobs/{job_id}/steps", "findStep post /v1/jobs/{job_id}/steps/find",
+            "listDependencies get /v1/jobs/{job_id}/dependencies",
             "listDependents get /v1/jobs/{job_id}/dependents", "getQueueHistory get /v1/queue-history",
             "listWorkers get /v1/workers", "runSchedule post /v1/schedules/{schedule}/run",
             "heartbeatJobs post /v1/jobs/heartbeat", "completeJobs post /v1/jobs/complete", "failJobs post /v1/jobs/fail",

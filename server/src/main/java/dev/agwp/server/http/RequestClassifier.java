@@ -9,10 +9,10 @@ import java.util.Set;
 
 /**
  * Classifies a request by its path, before it is authenticated or routed. A holder call is an operation whose request has a fencing token, except
- * for logs and artifacts, whose volume must not delay heartbeats.
+ * for logs, artifacts and steps, whose volume must not delay heartbeats.
  */
 public final class RequestClassifier {
-  private static final Set<String> BULK_TAGS = Set.of("Logs", "Artifacts");
+  private static final Set<String> BULK_TAGS = Set.of("Logs", "Artifacts", "Steps");
 
   /** For the last segment of each holder call's path, such as {@code complete}, the collections that have it, such as {@code /v1/jobs/}. */
   private final Map<String, Set<String>> collectionsByAction = new HashMap<>();

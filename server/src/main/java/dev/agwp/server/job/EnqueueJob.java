@@ -16,6 +16,7 @@ import dev.agwp.server.job.write.WriteResult;
 import dev.agwp.server.job.write.WriteResult.RetryAlone;
 import dev.agwp.server.message.EnqueueJobRequest;
 import dev.agwp.server.message.Job;
+import dev.agwp.server.queue.AfterCommit;
 import dev.agwp.server.queue.QueueSignals;
 import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.request.RequestMemory;
@@ -64,16 +65,31 @@ public final class EnqueueJob {
   }
 
   List<Job> all(RequestContext context, List<EnqueueJobRequest> requests) {
-    Caller caller = context.caller();
-    List<NewJob> jobs = new ArrayList<>();
-    for (int i = 0; i < requests.size(); i++) {
-      caller.checkQueue("jobs[" + i + "].queue", requests.get(i).getQueue());
-      jobs.add(newJob(caller, requests.get(i), "jobs[" + i + "]."));
-    }
+    List<NewJob> jobs = newJobs(context.caller(), requests, null);
     database.checkRoom(context.deadline());
     List<Found> found = storeAll(context, requests, jobs, place -> "jobs[" + place + "].");
     announce(found);
     return found.stream().map(job -> job.row().toMessage()).toList();
+  }
+
+  /** Validates a step's children, and returns a function that stores them in the step's transaction. The function returns one row per request. */
+  public Function<Transaction, List<JobRow>> children(RequestContext context, String parentId, List<EnqueueJobRequest> requests) {
+    List<NewJob> jobs = newJobs(context.caller(), requests, parentId);
+    EnqueueCall call = new EnqueueCall(writes, context.memory(), jobs, RequestIds.NONE, place -> "jobs[" + place + "].");
+    return tx -> {
+      List<JobRow> rows = call.store(tx);
+      tx.participant(AfterCommit.class).tell(() -> announce(found(jobs, rows)));
+      return rows;
+    };
+  }
+
+  private static List<NewJob> newJobs(Caller caller, List<EnqueueJobRequest> requests, String parentId) {
+    List<NewJob> jobs = new ArrayList<>();
+    for (int i = 0; i < requests.size(); i++) {
+      caller.checkQueue("jobs[" + i + "].queue", requests.get(i).getQueue());
+      jobs.add(newJob(caller, requests.get(i), "jobs[" + i + "].", parentId));
+    }
+    return jobs;
   }
 
   /**
@@ -105,6 +121,10 @@ public final class EnqueueJob {
 
   /** @param within what the caller's request has before the names of the job's fields, such as {@code jobs[3].} */
   public NewJob newJob(Caller caller, EnqueueJobRequest request, String within) {
+    return newJob(caller, request, within, null);
+  }
+
+  private static NewJob newJob(Caller caller, EnqueueJobRequest request, String within, String parentId) {
     EnqueueRules.check(request, within);
     Map<String, Object> payload = request.getPayload() == null ? JsonObject.read("{}") : request.getPayload();
     return new NewJob(
@@ -119,7 +139,7 @@ public final class EnqueueJob {
         request.getConcurrencyKey(),
         request.getTraceparent() == null ? caller.traceparent() : request.getTraceparent(),
         labels(request.getLabels()),
-        JobOptions.of(request),
+        JobOptions.of(request, parentId),
         caller);
   }
 
@@ -129,7 +149,10 @@ public final class EnqueueJob {
 
   private List<Found> storeAll(RequestContext context, List<EnqueueJobRequest> requests, List<NewJob> jobs, IntFunction<String> within) {
     RequestIds requestIds = new RequestIds(context.caller().principal(), requests, jobs, within);
-    List<JobRow> rows = inTurn(context, jobs, new EnqueueCall(writes, context.memory(), jobs, requestIds, within)::store);
+    return found(jobs, inTurn(context, jobs, new EnqueueCall(writes, context.memory(), jobs, requestIds, within)::store));
+  }
+
+  private static List<Found> found(List<NewJob> jobs, List<JobRow> rows) {
     return IntStream.range(0, jobs.size()).mapToObj(place -> new Found(rows.get(place), jobs.get(place).isStoredAs(rows.get(place)))).toList();
   }
 

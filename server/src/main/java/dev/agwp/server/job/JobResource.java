@@ -55,18 +55,18 @@ public final class JobResource implements JobsApi {
   @Override
   public ListJobsResponse listJobs(RequestContext context, String queue, String state, Integer pageSize, String pageToken, String labels,
       String worker, String outcome, String errorReason, String text, OffsetDateTime createdAfter, OffsetDateTime createdBefore, String name,
-      String uniqueKey, String concurrencyKey, String sequenceKey, String idSuffix) {
+      String uniqueKey, String concurrencyKey, String sequenceKey, String idSuffix, String parentId) {
     JobSearch search = SearchJobs.asked(queue, state, labels, worker, outcome, errorReason, text, createdAfter, createdBefore,
-        new JobSearch.Identifiers(name, uniqueKey, concurrencyKey, sequenceKey, idSuffix));
+        new JobSearch.Identifiers(name, uniqueKey, concurrencyKey, sequenceKey, idSuffix, parentId));
     return operations.search().page(context, search, pageSize, pageToken);
   }
 
   @Override
   public CountJobsResponse countJobs(RequestContext context, String groupBy, String queue, String state, String pageToken, String labels,
       String worker, String outcome, String errorReason, String text, OffsetDateTime createdAfter, OffsetDateTime createdBefore, String name,
-      String uniqueKey, String concurrencyKey, String sequenceKey, String idSuffix) {
+      String uniqueKey, String concurrencyKey, String sequenceKey, String idSuffix, String parentId) {
     JobSearch search = SearchJobs.asked(queue, state, labels, worker, outcome, errorReason, text, createdAfter, createdBefore,
-        new JobSearch.Identifiers(name, uniqueKey, concurrencyKey, sequenceKey, idSuffix));
+        new JobSearch.Identifiers(name, uniqueKey, concurrencyKey, sequenceKey, idSuffix, parentId));
     return operations.search().count(context, search, groupBy, pageToken);
   }
 
@@ -144,6 +144,11 @@ public final class JobResource implements JobsApi {
   @Override
   public ListJobsResponse listDependents(RequestContext context, String jobId, Integer pageSize, String pageToken) {
     return operations.search().dependents(context, jobId, pageSize, pageToken);
+  }
+
+  @Override
+  public ListJobsResponse listDependencies(RequestContext context, String jobId, Integer pageSize, String pageToken) {
+    return operations.search().dependencies(context, jobId, pageSize, pageToken);
   }
 
   @Override

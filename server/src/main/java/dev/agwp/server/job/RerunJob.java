@@ -60,7 +60,7 @@ public final class RerunJob {
     graph.copyDependencies(job.after());
     if (!"passed".equals(original.outcome())) {
       writes.replaced(tx, jobId, JobEvents.enqueued(job, copy));
-      List<GraphRerun.Requeued> requeued = graph.moveDependents();
+      List<GraphRerun.Requeued> requeued = graph.moveDependents(original.parentId());
       if (!requeued.stream().allMatch(dependent -> caller.queues().allow(dependent.queue()))) {
         throw new ApiException(PERMISSION_DENIED,
             "rerunning job " + jobId + " would requeue dependents in other queues; this credential is for " + caller.queues());

@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** listJobs, listDependents and countJobs. */
+/** listJobs, listDependents, listDependencies and countJobs. */
 public final class SearchJobs {
   private static final int PAGE_SIZE_DEFAULT = 100;
   /** Without a name: a server of release 1.4.0 beside this one must read its page tokens. */
@@ -39,6 +39,7 @@ public final class SearchJobs {
   private static final List<String> OUTCOMES = List.of("passed", "failed");
   private static final String COUNTS = "counts:";
   private static final String DEPENDENTS = "dependents:";
+  private static final String DEPENDENCIES = "dependencies:";
   private static final List<String> GROUPS = List.of("state", "queue", "outcome", "error_reason", "worker", "label");
   /** A job is in a group for each of its labels: a page of counts ends soon after it has so many. */
   private static final int GROUPS_MAX = 10_000;
@@ -100,15 +101,25 @@ public final class SearchJobs {
   }
 
   ListJobsResponse dependents(RequestContext context, String jobId, Integer pageSize, String pageToken) {
+    return neighbors(context, DEPENDENTS, jobId, pageSize, pageToken);
+  }
+
+  ListJobsResponse dependencies(RequestContext context, String jobId, Integer pageSize, String pageToken) {
+    return neighbors(context, DEPENDENCIES, jobId, pageSize, pageToken);
+  }
+
+  private ListJobsResponse neighbors(RequestContext context, String list, String jobId, Integer pageSize, String pageToken) {
     NamePatterns visible = context.caller().queues();
     int jobsMax = pageSize == null ? PAGE_SIZE_DEFAULT : pageSize;
-    long beforeSeq = pageToken == null ? Long.MAX_VALUE : PageToken.readNumber(pageToken, DEPENDENTS);
+    long beforeSeq = pageToken == null ? Long.MAX_VALUE : PageToken.readNumber(pageToken, list);
     return database.browse(context.deadline(), tx -> {
       if (JobMapper.of(tx).queuesOf(new String[] {jobId}).stream().noneMatch(job -> visible.allow(job.queue()))) {
         throw LostClaim.unknown(tx, jobId);
       }
-      List<Page.Row> found = SearchMapper.of(tx).dependents(jobId, visible.areAll() ? null : visible.patterns(), beforeSeq, jobsMax + 1);
-      Page page = Page.of(context.memory(), DEPENDENTS, found, jobsMax);
+      List<String> patterns = visible.areAll() ? null : visible.patterns();
+      List<Page.Row> found = list.equals(DEPENDENTS) ? SearchMapper.of(tx).dependents(jobId, patterns, beforeSeq, jobsMax + 1)
+          : SearchMapper.of(tx).dependencies(jobId, patterns, beforeSeq, jobsMax + 1);
+      Page page = Page.of(context.memory(), list, found, jobsMax);
       Long[] seqs = found.stream().map(Page.Row::seq).filter(seq -> seq >= page.oldest()).toArray(Long[]::new);
       return new ListJobsResponse().jobs(JobMapper.of(tx).findAll(seqs).stream().map(JobRow::toMessage).toList()).nextPageToken(page.nextToken());
     });

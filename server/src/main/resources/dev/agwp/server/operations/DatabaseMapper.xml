@@ -5,7 +5,7 @@
   <!-- By name, since an application may have its own tables in the same schema. PostgresSetUpTest tells when one of ours is not named. -->
   <sql id="is_ours">
     relname in (
-      'enqueue_request', 'job_deadline', 'job_sequence', 'sequence_member',
+      'enqueue_request', 'job_deadline', 'job_sequence', 'sequence_member', 'job_step', 'job_child', 'orphaned_child', 'queue_fairness', 'key_claims',
       'gate', 'job_artifact', 'job_artifact_chunk', 'job_attempt_error', 'job_log_chunk', 'queue_history', 'reusable_result',
       'access_token', 'attestation', 'attestation_fault', 'attestation_key', 'audit_cut', 'audit_event', 'audit_head', 'audit_pending',
       'audit_pending_event_id_seq', 'audit_segment', 'audit_unsealed', 'had_archive', 'integration', 'integration_path', 'job', 'job_change',

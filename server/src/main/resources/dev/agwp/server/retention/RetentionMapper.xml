@@ -51,6 +51,12 @@
      where kept_seconds is not null
   </select>
 
+  <!-- An integration needs its job, and an unfinished parent may still read the results of its children. -->
+  <sql id="is_unneeded">
+    not exists (select 1 from integration where integration.job_id = job.job_id)
+    and (select 1 from job as parent where parent.job_id = <include refid="dev.agwp.server.job.store.JobMapper.parent_id"/> and parent.finished_at is null) is null
+  </sql>
+
   <!--
     A walk of job_by_state from its head. One that validates an integration is not old while that is kept. A job that was enqueued in the
     future, by a clock that was ahead, tells nothing of those after it.
@@ -59,13 +65,14 @@
     <bind name="state" value="shelf.state"/>
     select seq,
            finished_at &lt;= #{shelf.endedUntil}
-             and not exists (select 1 from integration where integration.job_id = job.job_id) as is_old,
+             and <include refid="is_unneeded"/> as is_old,
            created_at &gt; #{shelf.endedUntil} and created_at &lt;= <include refid="dialect.now_ms"/> as is_young,
            case when finished_at &lt;= #{shelf.endedUntil}
                 then <include refid="dev.agwp.server.job.store.JobMapper.bytes"/>
                      + coalesce((select octet_length(body) from attestation where attestation.job_id = job.job_id), 0)
                      + <include refid="dev.agwp.server.job.log.LogMapper.bytes_of_job"/>
                      + <include refid="dev.agwp.server.job.artifact.ArtifactMapper.bytes_of_job"/>
+                     + <include refid="dev.agwp.server.job.step.StepMapper.bytes_of_job"/>
                 else 0 end as bytes
       from job
      where queue = #{shelf.queue}
@@ -93,7 +100,7 @@
                        from job
                       where queue = #{shelf.queue}
                         and <include refid="dialect.is_in_state"/>
-                        and not exists (select 1 from integration where integration.job_id = job.job_id)
+                        and <include refid="is_unneeded"/>
                         and (finished_at &lt;= #{shelf.endedUntil} or created_at between #{shelf.endedUntil} and <include refid="dialect.now_ms"/>)
                       order by state, seq
                       limit 1), 0)
@@ -105,7 +112,7 @@
      where seq in (select seq from job where seq <include refid="dialect.is_among_ids"/> <include refid="dialect.skip_locked"/>)
        and state = #{shelf.state}
        and finished_at &lt;= #{shelf.endedUntil}
-       and not exists (select 1 from integration where integration.job_id = job.job_id)
+       and <include refid="is_unneeded"/>
     returning job_id
   </select>
 

@@ -50,6 +50,11 @@ public final class JsonObject extends AbstractMap<String, Object> implements Jso
    * @throws ApiException {@code payload_too_large} or {@code invalid_argument} naming the field when it is over a limit
    */
   public static String text(String field, Map<String, Object> object) {
+    return text(field, object, BYTES_MAX);
+  }
+
+  /** Like {@link #text(String, Map)}, with another limit on the bytes of UTF-8 JSON. */
+  public static String text(String field, Map<String, Object> object, int maxBytes) {
     if (object == null) {
       return null;
     }
@@ -57,9 +62,9 @@ public final class JsonObject extends AbstractMap<String, Object> implements Jso
     if (json.tooDeep) {
       throw new ApiException(INVALID_ARGUMENT, field + " must be nested at most " + DEPTH_MAX + " deep").at(field);
     }
-    if (json.text.getBytes(StandardCharsets.UTF_8).length > BYTES_MAX) {
+    if (json.text.getBytes(StandardCharsets.UTF_8).length > maxBytes) {
       throw new ApiException(PAYLOAD_TOO_LARGE,
-          field + " must be at most " + BYTES_MAX + " bytes of JSON; store larger data elsewhere and send its URL")
+          field + " must be at most " + maxBytes + " bytes of JSON; store larger data elsewhere and send its URL")
           .at(field);
     }
     return json.text;

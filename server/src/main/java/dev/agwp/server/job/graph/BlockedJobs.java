@@ -11,6 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.ibatis.exceptions.PersistenceException;
 
 /** Frees jobs whose dependencies have passed, and cancels those for which one did not (ADR-0050). Every replica runs one. */
@@ -35,12 +37,17 @@ public final class BlockedJobs implements AutoCloseable {
 
   private void settleAll() {
     try {
-      boolean mayBeMore = !repeated.isStopping() && database.read(tx -> DependencyMapper.of(tx).anyUnsettled());
-      while (mayBeMore && !repeated.isStopping()) {
-        mayBeMore = database.inTransaction(this::settle);
-      }
+      drain(DependencyMapper::anyOrphans, tx -> OrphanedChildren.cancelSome(tx, writes));
+      drain(DependencyMapper::anyUnsettled, this::settle);
     } catch (ApiException | PersistenceException databaseFailed) {
       failure.log(databaseFailed);
+    }
+  }
+
+  private void drain(Predicate<DependencyMapper> hasWork, Function<Transaction, Boolean> batch) {
+    boolean mayBeMore = !repeated.isStopping() && database.read(tx -> hasWork.test(DependencyMapper.of(tx)));
+    while (mayBeMore && !repeated.isStopping()) {
+      mayBeMore = database.inTransaction(batch);
     }
   }
 

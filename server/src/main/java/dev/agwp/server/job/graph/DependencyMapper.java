@@ -25,6 +25,16 @@ public interface DependencyMapper {
 
   boolean anyUnsettled();
 
+  /** A job for which a cancelled parent was waiting. It is not a child if it is a dependency that was retried meanwhile. */
+  record Orphan(String childId, String parentId, boolean isChild) {}
+
+  boolean anyOrphans();
+
+  /** Deletes and returns orphans that no other transaction has locked. */
+  List<Orphan> takeOrphans(@Param("rowsMax") int rowsMax);
+
+  JobRow markParentCancelled(Orphan orphan);
+
   List<Ended> takeUnsettled(@Param("rowsMax") int rowsMax);
 
   /** The queue of a job that need not wait any longer, else null. */
@@ -39,7 +49,7 @@ public interface DependencyMapper {
   List<Dependent> lockDependents(@Param("names") String[] jobIds);
 
   /** The original's dependencies must have been linked in this transaction. */
-  int copyEdges(@Param("originalId") String originalId, @Param("copyId") String copyId);
+  int copyEdges(@Param("originalId") String originalId, @Param("copyId") String copyId, @Param("names") String[] dependencyIds);
 
   int moveEdges(@Param("names") String[] dependentIds, @Param("originalId") String originalId, @Param("copyId") String copyId);
 

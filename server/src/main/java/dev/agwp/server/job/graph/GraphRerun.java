@@ -3,6 +3,7 @@ package dev.agwp.server.job.graph;
 import dev.agwp.server.job.graph.DependencyMapper.Dependent;
 import dev.agwp.server.job.store.JobMapper.UniqueKey;
 import dev.agwp.server.storage.Transaction;
+import jakarta.annotation.Nullable;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -29,13 +30,17 @@ public final class GraphRerun {
   public void copyDependencies(List<String> after) {
     if (!after.isEmpty()) {
       dependencies.link(after.toArray(String[]::new));
-      dependencies.copyEdges(originalId, copyId);
+      dependencies.copyEdges(originalId, copyId, after.toArray(String[]::new));
     }
   }
 
-  /** Makes the original's blocked dependents wait for the copy, and requeues the jobs that its failure cancelled, directly or indirectly. */
-  public List<Requeued> moveDependents() {
-    List<Dependent> level = blockedDependents(new String[] {originalId});
+  /**
+   * Makes the original's blocked dependents wait for the copy, and requeues the jobs that its failure cancelled, directly or indirectly.
+   *
+   * @param parentId the original's parent, which does not wait for the copy, because its step names the original
+   */
+  public List<Requeued> moveDependents(@Nullable String parentId) {
+    List<Dependent> level = blockedDependents(new String[] {originalId}).stream().filter(job -> !job.jobId().equals(parentId)).toList();
     if (level.isEmpty()) {
       return List.of();
     }

@@ -14,33 +14,38 @@ import java.util.Objects;
 @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 public record JobOptions(Integer retryDelaySeconds, Integer retryDelayMaxSeconds, String nonRetryableReasons, String deadLetterOf, String name,
     List<String> after, String onDependencyFailure, Integer retryJitterPercent, Integer timeoutSeconds, String rerunOf, String subject,
-    SequenceOptions sequence, Submission submission, String supersededBy) {
+    SequenceOptions sequence, Submission submission, String supersededBy, String policyBeforeWait) {
   private static final JobOptions NONE = ofDeadLetter(null, null);
 
   /** Null where it says none of this. */
-  public static JobOptions of(EnqueueJobRequest request) {
+  public static JobOptions of(EnqueueJobRequest request, String parentId) {
     boolean waits = request.getAfter() != null && !request.getAfter().isEmpty();
     SequenceOptions sequence = SequenceOptions.of(request);
     // A job waits for its predecessor in a sequence as for a dependency whose result does not matter.
     String onFailure = waits ? Objects.toString(request.getOnDependencyFailure(), "cancel") : sequence == null ? null : "run";
     JobOptions options = new JobOptions(request.getRetryDelaySeconds(), request.getRetryDelayMaxSeconds(), request.getNonRetryableReasons(), null,
         request.getName(), waits ? request.getAfter() : null, onFailure, request.getRetryJitterPercent(), request.getTimeoutSeconds(), null,
-        request.getSubject(), sequence, Submission.of(request), null);
+        request.getSubject(), sequence, Submission.of(request, parentId), null, null);
     return options.equals(NONE) ? null : options;
   }
 
   public static JobOptions ofDeadLetter(String deadJobId, String subject) {
-    return new JobOptions(null, null, null, deadJobId, null, null, null, null, null, null, subject, null, null, null);
+    return new JobOptions(null, null, null, deadJobId, null, null, null, null, null, null, subject, null, null, null, null);
   }
 
   JobOptions comingAfter(List<String> jobIds) {
     return new JobOptions(retryDelaySeconds, retryDelayMaxSeconds, nonRetryableReasons, deadLetterOf, name, jobIds, onDependencyFailure,
-        retryJitterPercent, timeoutSeconds, rerunOf, subject, sequence, submission, supersededBy);
+        retryJitterPercent, timeoutSeconds, rerunOf, subject, sequence, submission, supersededBy, policyBeforeWait);
   }
 
   JobOptions asRerunOf(String originalId) {
-    return new JobOptions(retryDelaySeconds, retryDelayMaxSeconds, nonRetryableReasons, deadLetterOf, name, after, onDependencyFailure,
-        retryJitterPercent, timeoutSeconds, originalId, subject, sequence, null, null);
+    return new JobOptions(retryDelaySeconds, retryDelayMaxSeconds, nonRetryableReasons, deadLetterOf, name, after, declaredPolicy(),
+        retryJitterPercent, timeoutSeconds, originalId, subject, sequence, null, null, null);
+  }
+
+  /** Waiting for children sets the stored policy to {@code run}, and keeps the producer's choice in {@code policyBeforeWait}. */
+  private String declaredPolicy() {
+    return policyBeforeWait == null ? onDependencyFailure : policyBeforeWait;
   }
 
   static JobOptions read(String column) {
@@ -63,7 +68,7 @@ public record JobOptions(Integer retryDelaySeconds, Integer retryDelayMaxSeconds
         .subject(subject)
         .name(name)
         .after(after)
-        .onDependencyFailure(after == null ? null : onDependencyFailure)
+        .onDependencyFailure(after == null ? null : declaredPolicy())
         .supersededBy(supersededBy);
     if (sequence != null) {
       sequence.addTo(job);

@@ -135,12 +135,19 @@ public record JobRow(
     return JobOptions.read(options).subject();
   }
 
+  /** The job's {@code parent_id}, or null if it has none. */
+  public String parentId() {
+    Submission submission = JobOptions.read(options).submission();
+    return submission == null ? null : submission.parentId();
+  }
+
   public boolean isDeadLetter() {
     return JobOptions.read(options).deadLetterOf() != null;
   }
 
   public boolean comesAfterOthers() {
-    return JobOptions.read(options).after() != null;
+    JobOptions read = JobOptions.read(options);
+    return read.after() != null || read.policyBeforeWait() != null;
   }
 
   public boolean isQueued() {

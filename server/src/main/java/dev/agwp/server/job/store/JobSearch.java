@@ -35,14 +35,14 @@ public record JobSearch(
   /**
    * What is asked of one index.
    *
-   * @param by {@code queue}, {@code label}, {@code worker}, {@code outcome}, {@code error_reason} or {@code text}
+   * @param by {@code queue}, {@code label}, {@code parent}, {@code worker}, {@code outcome}, {@code error_reason} or {@code text}
    * @param value null for all queues
    */
   public record LookUp(String by, String value) {}
 
-  /** The name, the keys and the end of the ID that a job must have. Each may be null. */
-  public record Identifiers(String name, String uniqueKey, String concurrencyKey, String sequenceKey, String idSuffix) {
-    public static final Identifiers ANY = new Identifiers(null, null, null, null, null);
+  /** The name, the keys, the end of the ID and the parent that a job must have. Each may be null. */
+  public record Identifiers(String name, String uniqueKey, String concurrencyKey, String sequenceKey, String idSuffix, String parentId) {
+    public static final Identifiers ANY = new Identifiers(null, null, null, null, null, null);
   }
 
   /** When a job was stored. */
@@ -90,6 +90,9 @@ public record JobSearch(
 
   private List<LookUp> lookUps(SearchMapper jobs, boolean byText) {
     List<LookUp> all = new ArrayList<>(labels.stream().map(label -> new LookUp("label", label)).toList());
+    if (identifiers.parentId() != null) {
+      all.add(0, new LookUp("parent", identifiers.parentId()));
+    }
     if (jobs.hasSearchIndexes()) {
       String longEnough = byText && text != null && text.codePointCount(0, text.length()) >= TRIGRAM ? text : null;
       Stream.of(new LookUp("error_reason", errorReason), new LookUp("worker", worker), new LookUp("outcome", outcome), new LookUp("text", longEnough))

@@ -38,6 +38,10 @@ public interface SearchMapper {
   List<Page.Row> dependents(@Param("jobId") String jobId, @Param("patterns") List<String> patterns, @Param("beforeSeq") long beforeSeq,
       @Param("jobsMax") int jobsMax);
 
+  /** Like {@link #dependents}, for the jobs that this job waits for. */
+  List<Page.Row> dependencies(@Param("jobId") String jobId, @Param("patterns") List<String> patterns, @Param("beforeSeq") long beforeSeq,
+      @Param("jobsMax") int jobsMax);
+
   /** Whether {@code agwp-server index} has made all of its indexes. */
   boolean hasSearchIndexes();
 

@@ -13,16 +13,16 @@ import jakarta.annotation.Nullable;
  * @param startBy milliseconds since 1970
  */
 @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
-public record Submission(@Nullable String requestId, @Nullable Integer delaySeconds, @Nullable Long startBy) {
-  static final Submission NONE = new Submission(null, null, null);
+public record Submission(@Nullable String requestId, @Nullable Integer delaySeconds, @Nullable Long startBy, @Nullable String parentId) {
+  static final Submission NONE = new Submission(null, null, null, null);
 
   @Nullable
-  static Submission of(EnqueueJobRequest request) {
-    Submission submission = new Submission(request.getRequestId(), request.getDelaySeconds(), Timestamps.toMillis(request.getStartBy()));
+  static Submission of(EnqueueJobRequest request, @Nullable String parentId) {
+    Submission submission = new Submission(request.getRequestId(), request.getDelaySeconds(), Timestamps.toMillis(request.getStartBy()), parentId);
     return submission.equals(NONE) ? null : submission;
   }
 
   void addTo(Job job) {
-    job.requestId(requestId).delaySeconds(delaySeconds).startBy(Timestamps.ofMillis(startBy));
+    job.requestId(requestId).delaySeconds(delaySeconds).startBy(Timestamps.ofMillis(startBy)).parentId(parentId);
   }
 }

@@ -61,6 +61,24 @@ public final class JobEvents {
     return ofJob(EventKind.JOB_FAILED, null, null, job).with(Field.REASON, job.errorReason());
   }
 
+  /** The event of a step. The value may be null. */
+  public static Event stepSaved(HolderCall call, JobRow job, String value, String detail, long atMs) {
+    return Event.of(EventKind.JOB_STEP_SAVED, atMs)
+        .with(Field.PRINCIPAL, call.holder().principal())
+        .with(Field.WORKER, call.holder().worker())
+        .with(Field.QUEUE, job.queue())
+        .with(Field.JOB_ID, job.jobId())
+        .with(Field.ATTEMPTS, job.attempts())
+        .with(Field.OUTCOME, job.state())
+        .with(Field.RESULT_DIGEST, digest(value))
+        .with(Field.DETAIL, detail)
+        .with(Field.REQUEST_ID, call.requestId());
+  }
+
+  public static Event parentCancelled(JobRow job) {
+    return ofJob(EventKind.JOB_CANCELLED, null, null, job).with(Field.REASON, job.errorReason());
+  }
+
   public static Event dependencyFailed(JobRow job) {
     return ofJob(EventKind.JOB_CANCELLED, null, null, job).with(Field.REASON, job.errorReason());
   }

@@ -48,7 +48,7 @@ public final class JobWrites {
   }
 
   /** As {@link #changed}, of calls that changed the job they are about. @param jobs by id */
-  void applied(Transaction tx, List<? extends OfHolder> calls, Map<String, JobRow> jobs) {
+  public void applied(Transaction tx, List<? extends OfHolder> calls, Map<String, JobRow> jobs) {
     calls.stream().map(OfHolder::call).forEach(call -> call.memory().requireRow(call.jobId(), jobs.get(call.jobId()).bytes()));
     meterOnceStored(tx, calls, call -> meters.applied(call, jobs.get(call.call().jobId())));
     changed(tx, calls.stream().map(call -> JobEvents.applied(call, jobs.get(call.call().jobId()))).toList());

@@ -35,6 +35,26 @@
     select exists (select 1 from job_dependency where unsettled)
   </select>
 
+  <select id="anyOrphans" resultType="boolean">
+    select exists (select 1 from orphaned_child)
+  </select>
+
+  <select id="takeOrphans" resultType="dev.agwp.server.job.graph.DependencyMapper$Orphan" affectData="true" flushCache="true">
+    delete from orphaned_child
+     where (child_id, parent_id) in (select child_id, parent_id from orphaned_child limit #{rowsMax} <include refid="dialect.skip_locked"/>)
+    returning child_id, parent_id,
+              coalesce((select <include refid="dev.agwp.server.job.store.JobMapper.parent_id"/> = parent_id from job where job_id = child_id), false) as is_child
+  </select>
+
+  <select id="markParentCancelled" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
+    update job
+       set error_reason = 'parent_cancelled',
+           error_message = 'The parent job ' || #{parentId} || ' was cancelled.',
+           error_at = finished_at
+     where job_id = #{childId}
+    returning <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
+  </select>
+
   <!-- Identifies an edge directly. A join on the key may read all edges of a job, or all edges to one dependency, for each row. -->
   <sql id="edge_id" databaseId="postgresql">ctid</sql>
   <sql id="edge_id" databaseId="sqlite">job_id, after_id</sql>
@@ -96,8 +116,8 @@
     returning <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
   </select>
 
-  <!-- A job without `after` has only its sequence edge, which is not a dependency. -->
-  <sql id="has_dependencies">options->'after' is not null</sql>
+  <!-- Any other job has only its sequence edge, which is not a dependency. -->
+  <sql id="has_dependencies">(options->'after' is not null or <include refid="dev.agwp.server.job.store.JobMapper.has_waited"/>)</sql>
 
   <sql id="is_dependent" databaseId="postgresql">
     = any (array(select job_id from job_dependency where after_id <include refid="dialect.is_among_names"/>))
@@ -117,7 +137,10 @@
 
   <insert id="copyEdges">
     insert into job_dependency (job_id, after_id, ended_as, unsettled)
-    select #{copyId}, after_id, ended_as, ended_as is not null from job_dependency where job_id = #{originalId}
+    select #{copyId}, after_id, ended_as, ended_as is not null
+      from job_dependency
+     where job_id = #{originalId}
+       and after_id <include refid="dialect.is_among_names"/>
   </insert>
 
   <update id="moveEdges">

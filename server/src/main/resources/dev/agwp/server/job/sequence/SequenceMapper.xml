@@ -29,7 +29,8 @@
 
   <!-- The join uses job_id, because with seq the database could scan all jobs to have them in order. -->
   <select id="lockNewestMembers" resultType="dev.agwp.server.job.sequence.SequenceMapper$Member" affectData="true" flushCache="true">
-    select job.job_id, state = 'claimed' as claimed, claimed_at is not null as started, burst_started_at
+    select job.job_id, state = 'claimed' or <include refid="dev.agwp.server.job.store.JobMapper.has_waited"/> as claimed,
+           claimed_at is not null as started, burst_started_at
       from sequence_member cross join job
      where sequence_member.queue = #{key.queue}
        and sequence_key = #{key.key}

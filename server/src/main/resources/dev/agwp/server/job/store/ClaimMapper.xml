@@ -246,7 +246,8 @@
   <!-- Why no claim takes a job though it is queued; null where one may. -->
   <select id="waitingFor" resultType="string">
     with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms)
-    select case when blocked and options->'after' is null then 'sequence'
+    select case when blocked and <include refid="dev.agwp.server.job.store.JobMapper.has_waited"/> then 'children'
+                when blocked and options->'after' is null then 'sequence'
                 when blocked then 'after'
                 when run_at &gt; (select now_ms from clock) then 'run_at'
                 when paused then 'paused'

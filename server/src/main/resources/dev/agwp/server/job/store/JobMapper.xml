@@ -33,6 +33,11 @@
          + coalesce(octet_length(status_message), 0) + coalesce(octet_length(log_url), 0) as bigint)
   </sql>
 
+  <sql id="parent_id">job.options->'submission'->>'parent_id'</sql>
+
+  <!-- Whether the job has ever waited for children. -->
+  <sql id="has_waited">options->'policy_before_wait' is not null</sql>
+
   <!-- Whether a fencing token is left for another claim. If not, settleDue marks the job dead. -->
   <sql id="has_numbers">attempts &lt; 4294967295</sql>
 

@@ -59,24 +59,42 @@
      order by seq desc
   </select>
 
+  <sql id="is_visible">
+    <if test="patterns != null">
+      and (<foreach collection="patterns" item="pattern" separator=" or ">queue <include refid="dialect.like_pattern"/></foreach>)
+    </if>
+  </sql>
+
+  <sql id="page_of_found">
+    select seq,
+           (select <include refid="dev.agwp.server.job.store.JobMapper.bytes"/> from job where job.seq = shown.seq) as bytes
+      from (select seq from found where seq &lt; #{beforeSeq} order by seq desc limit #{jobsMax}) as shown
+     order by seq desc
+  </sql>
+
   <!-- Each dependent is looked up by its ID: as a join, the database may walk all jobs to have them in order. -->
   <select id="dependents" resultType="dev.agwp.server.http.message.Page$Row">
     with found as materialized (
       select (select seq
                 from job
                where job.job_id = job_dependency.job_id
-                 and options->'after' is not null
-              <if test="patterns != null">
-                 and (<foreach collection="patterns" item="pattern" separator=" or ">queue <include refid="dialect.like_pattern"/></foreach>)
-              </if>
+                 and <include refid="dev.agwp.server.job.graph.DependencyMapper.has_dependencies"/>
+              <include refid="is_visible"/>
              ) as seq
         from job_dependency
        where after_id = #{jobId}
     )
-    select seq,
-           (select <include refid="dev.agwp.server.job.store.JobMapper.bytes"/> from job where job.seq = shown.seq) as bytes
-      from (select seq from found where seq &lt; #{beforeSeq} order by seq desc limit #{jobsMax}) as shown
-     order by seq desc
+    <include refid="page_of_found"/>
+  </select>
+
+  <select id="dependencies" resultType="dev.agwp.server.http.message.Page$Row">
+    with found as materialized (
+      select (select seq from job where job.job_id = after_id <include refid="is_visible"/>) as seq
+        from job_dependency
+       where job_id = #{jobId}
+         and (select <include refid="dev.agwp.server.job.graph.DependencyMapper.has_dependencies"/> from job where job.job_id = #{jobId})
+    )
+    <include refid="page_of_found"/>
   </select>
 
   <select id="hasSearchIndexes" resultType="boolean" databaseId="postgresql">
@@ -105,6 +123,13 @@
         from (
         <choose>
           <when test="lookUp.by == 'label'">select seq from job_label where label = #{lookUp.value} and seq &lt; #{beforeSeq}</when>
+          <when test="lookUp.by == 'parent'">
+            select distinct seq
+              from (select (select seq from job where job_id = child_id) as seq
+                      from job_child
+                     where job_child.seq = (select seq from job where job_id = #{lookUp.value})) as child
+             where seq &lt; #{beforeSeq}
+          </when>
           <when test="lookUp.by == 'text'"><include refid="with_text"/></when>
           <when test="lookUp.by != 'queue'">
             select seq + 0 as seq
@@ -143,6 +168,9 @@
     <if test="search.identifiers.uniqueKey != null">and unique_key = #{search.identifiers.uniqueKey}</if>
     <if test="search.identifiers.concurrencyKey != null">and concurrency_key = #{search.identifiers.concurrencyKey}</if>
     <if test="search.identifiers.sequenceKey != null">and options->'sequence'->>'key' = #{search.identifiers.sequenceKey}</if>
+    <if test="search.identifiers.parentId != null">
+      and <include refid="dev.agwp.server.job.store.JobMapper.parent_id"/> = #{search.identifiers.parentId}
+    </if>
     <if test="search.identifiers.idSuffix != null">
       and substr(job_id, length(job_id) - length(#{search.identifiers.idSuffix}) + 1) = #{search.identifiers.idSuffix}
     </if>

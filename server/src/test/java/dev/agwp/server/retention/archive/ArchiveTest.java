@@ -14,6 +14,7 @@ import dev.agwp.server.audit.AuditMapper;
 import dev.agwp.server.cli.AuditOptions;
 import dev.agwp.server.gate.resource.GateCalls;
 import dev.agwp.server.job.artifact.ArtifactCalls;
+import dev.agwp.server.job.step.StepCalls;
 import dev.agwp.server.job.log.LogCalls;
 import dev.agwp.server.retention.Retention;
 import dev.agwp.server.storage.Database;
@@ -130,6 +131,21 @@ public final class ArchiveTest {
         .containsExactly("big 0 1048576", "big 1048576 3", "empty 0 0");
     assertThat(database.rows("select name from job_artifact")).containsExactly("f");
     assertThat(database.rows("select octet_length(data) from job_artifact_chunk")).containsExactly("4");
+  }
+
+  @EveryDatabase
+  void steps_are_archived_and_deleted_with_their_job(TestDatabase database) throws IOException {
+    Api api = database.serve();
+    StepCalls job = StepCalls.ofClaimedJob(api);
+    ObjectNode step = (ObjectNode) job.save("split", "\"value\": {\"rows\": 2}", "\"jobs\": [{\"queue\": \"parts\"}]").ok().get("step");
+    api.call("complete", job.jobId(), "w").ok();
+    await().until(() -> database.number("select max(finished_at) from job") < now(database) - MOMENT.toMillis());
+
+    database.serve(new Retention(MOMENT, null, null, null, null, null, null, archive));
+
+    await().until(() -> database.number("select count(*) from job") == 1);
+    assertThat(lines("steps-v1-")).containsExactly(step.put("job_id", job.jobId()));
+    assertThat(database.number("select (select count(*) from job_step) + (select count(*) from job_child)")).isZero();
   }
 
   @EveryDatabase

@@ -1,0 +1,99 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!DOCTYPE mapper PUBLIC "-//mybatis.org//DTD Mapper 3.0//EN" "https://mybatis.org/dtd/mybatis-3-mapper.dtd">
+<mapper namespace="dev.agwp.server.job.step.StepMapper">
+
+  <sql id="columns">seq as job_seq, name, number, revision, value, children, waits, attempts, holder, saved_at, released_attempts, released_by</sql>
+
+  <sql id="bytes_of_job">(select coalesce(sum(octet_length(value)), 0) from job_step where job_step.seq = job.seq)</sql>
+
+  <select id="find" resultType="dev.agwp.server.job.step.StepRow">
+    select <include refid="columns"/> from job_step where seq = #{jobSeq} and name = #{name}
+  </select>
+
+  <select id="list" resultType="dev.agwp.server.job.step.StepRow">
+    select <include refid="columns"/>
+      from job_step
+     where seq = #{jobSeq}
+       and number &gt; #{afterNumber}
+     order by number
+     limit #{maxRows}
+  </select>
+
+  <select id="jobsWithSteps" resultType="dev.agwp.server.job.step.StepMapper$Owner">
+    select seq, (select job_id from job where job.seq = job_step.seq) as job_id
+      from job_step
+     where seq <include refid="dialect.is_among_ids"/>
+       and number = 1
+     order by seq
+  </select>
+
+  <select id="usage" resultType="dev.agwp.server.job.step.StepMapper$Usage">
+    select count(*) as steps, coalesce(sum(octet_length(value)), 0) as bytes, coalesce(sum(children), 0) as children
+      from job_step
+     where seq = #{jobSeq}
+  </select>
+
+  <select id="save" resultType="dev.agwp.server.job.step.StepRow" affectData="true" flushCache="true">
+    insert into job_step (seq, name, number, revision, value, children, waits, attempts, holder, saved_at)
+    values (#{job.seq}, #{step.name}, #{number}, #{step.revision}, #{step.value,jdbcType=VARCHAR}, #{step.children}, #{step.waits},
+            #{job.attempts}, #{job.claimedBy}, <include refid="dialect.now_ms"/>)
+        on conflict (seq, name) do update
+       set revision = excluded.revision, value = excluded.value, attempts = excluded.attempts, holder = excluded.holder, saved_at = excluded.saved_at
+    returning <include refid="columns"/>
+  </select>
+
+  <insert id="addChildren">
+    insert into job_child (seq, step_number, place, child_id)
+    select #{step.jobSeq}, #{step.number}, cast(value->>'place' as integer), value->>'job_id'
+      from <include refid="dialect.rows"/>
+  </insert>
+
+  <sql id="is_of_step">job_child.seq = #{step.jobSeq} and step_number = #{step.number}</sql>
+
+  <select id="childIds" resultType="string">
+    select child_id from job_child where <include refid="is_of_step"/> order by place
+  </select>
+
+  <select id="childSizes" resultType="dev.agwp.server.job.step.StepMapper$ChildSize">
+    select child_id, (select <include refid="dev.agwp.server.job.store.JobMapper.bytes"/> from job where job_id = child_id) as bytes
+      from job_child
+     where <include refid="is_of_step"/>
+       and place &gt;= #{fromPlace}
+     order by place
+  </select>
+
+  <select id="hasUnfinishedChild" resultType="boolean">
+    select exists (select 1 from job_child where <include refid="is_of_step"/> and (select finished_at is null from job where job_id = child_id))
+  </select>
+
+  <!-- The predecessor has finished. The edges of a job that has waited are read as dependencies, which this edge is not. -->
+  <delete id="deleteSequenceEdge">
+    delete from job_dependency
+     where job_id = #{jobId}
+       and not (select <include refid="dev.agwp.server.job.graph.DependencyMapper.has_dependencies"/> from job where job.job_id = #{jobId})
+  </delete>
+
+  <sql id="policy_before_wait">coalesce(options->>'policy_before_wait', options->>'on_dependency_failure', 'run')</sql>
+  <sql id="waiting_options" databaseId="postgresql">
+    coalesce(options, '{}') || jsonb_build_object('on_dependency_failure', 'run', 'policy_before_wait', <include refid="policy_before_wait"/>)
+  </sql>
+  <sql id="waiting_options" databaseId="sqlite">
+    json_set(coalesce(options, '{}'), '$.on_dependency_failure', 'run', '$.policy_before_wait', <include refid="policy_before_wait"/>)
+  </sql>
+
+  <!-- The job waits as for dependencies whose results do not matter, so an older server unblocks it too. -->
+  <update id="block">
+    update job
+       set linked = true,
+           blocked = true,
+           claimable = false,
+           due_at = null,
+           options = <include refid="waiting_options"/>
+     where seq = #{jobSeq}
+  </update>
+
+  <update id="markReleased">
+    update job_step set released_attempts = #{job.attempts}, released_by = #{job.claimedBy} where seq = #{job.seq} and name = #{name}
+  </update>
+
+</mapper>
