@@ -33,6 +33,7 @@ import dev.agwp.server.queue.HistoryMapper;
 import dev.agwp.server.queue.KnownQueues;
 import dev.agwp.server.queue.NewQueues;
 import dev.agwp.server.queue.QueueMapper;
+import dev.agwp.server.queue.fair.FairMapper;
 import dev.agwp.server.retention.RetentionMapper;
 import dev.agwp.server.schedule.ScheduleMapper;
 import dev.agwp.server.storage.Database;
@@ -79,7 +80,7 @@ public final class AgwpDatabase {
             LeaseMapper.class, IntegrationMapper.class, RemovedMapper.class, RetentionMapper.class, DatabaseMapper.class, ScheduleMapper.class,
             JobChangeMapper.class, DependencyMapper.class, WebhookMapper.class, BookmarkMapper.class, KeptKeyMapper.class, HistoryMapper.class,
             ArtifactMapper.class, ReuseMapper.class, GateMapper.class, RequestMapper.class, SequenceMapper.class, DeadlineMapper.class,
-            StepMapper.class),
+            StepMapper.class, FairMapper.class),
         Map.of(NewQueues.class, () -> new NewQueues(knownQueues), AfterCommit.class, AfterCommit::new, AuditLog.class, AuditLog::new,
             SettledPortion.class, SettledPortion::new));
   }

@@ -57,6 +57,7 @@ import dev.agwp.server.queue.QueueSignals;
 import dev.agwp.server.queue.ReadHistory;
 import dev.agwp.server.queue.ReadQueues;
 import dev.agwp.server.queue.UpdateQueue;
+import dev.agwp.server.queue.fair.KeyIndex;
 import dev.agwp.server.retention.CutLog;
 import dev.agwp.server.retention.EndedJobs;
 import dev.agwp.server.retention.OldRecords;
@@ -163,7 +164,8 @@ public final class AgwpServer implements RunningServer {
     List<Object> resources = new ArrayList<>(List.of(
         authentication,
         new JobResource(jobs, jobWaiters),
-        new QueueResource(readQueues, new UpdateQueue(database, signals, limitedQueues), new ReadHistory(database)),
+        new QueueResource(readQueues, new UpdateQueue(database, signals, limitedQueues, new KeyIndex(database, options.db())),
+            new ReadHistory(database)),
         new WorkerResource(database),
         new JobChangeResource(database),
         new LogResource(database, logWaiters, options.jobLogBytesMax(), options.requireFencing()),

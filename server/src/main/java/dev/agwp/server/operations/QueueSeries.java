@@ -1,5 +1,6 @@
 package dev.agwp.server.operations;
 
+import dev.agwp.server.queue.QueueDemand;
 import dev.agwp.server.queue.QueueLoad;
 import java.util.List;
 import java.util.Objects;
@@ -11,13 +12,16 @@ import java.util.Objects;
 final class QueueSeries {
   private static final String DEPTH = "agwp_queue_depth";
   private static final String AGE = "agwp_queue_oldest_claimable_age_seconds";
+  private static final String READY_AGE = "agwp_queue_oldest_ready_age_seconds";
+  private static final String DEMAND = "agwp_queue_demand";
   /** With a short name. */
-  private static final int CHARS_OF_A_QUEUE = 400;
+  private static final int CHARS_OF_A_QUEUE = 520;
 
   private QueueSeries() {}
 
   /** Nothing where there is no queue. */
-  static void write(List<QueueLoad> loads, StringBuilder text) {
+  static void write(List<QueueDemand> demands, StringBuilder text) {
+    List<QueueLoad> loads = demands.stream().map(QueueDemand::load).toList();
     if (loads.isEmpty()) {
       return;
     }
@@ -35,6 +39,14 @@ final class QueueSeries {
     for (QueueLoad load : loads) {
       // A queue with nothing to claim keeps nobody waiting; a gap in the series would hide that from an alert.
       line(AGE + "{queue=\"" + escaped(load.queue()), "\"} ", Objects.requireNonNullElse(load.oldestClaimableAgeSeconds(), 0L), text);
+    }
+    head(READY_AGE, "Seconds since the oldest job of a queue whose concurrency key has room became claimable", text);
+    for (QueueDemand queue : demands) {
+      line(READY_AGE + "{queue=\"" + escaped(queue.load().queue()), "\"} ", Objects.requireNonNullElse(queue.oldestReadyAgeSeconds(), 0L), text);
+    }
+    head(DEMAND, "Jobs of a queue that could be running now", text);
+    for (QueueDemand queue : demands) {
+      line(DEMAND + "{queue=\"" + escaped(queue.load().queue()), "\"} ", queue.demand(), text);
     }
   }
 

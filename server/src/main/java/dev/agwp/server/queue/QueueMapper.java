@@ -65,6 +65,12 @@ public interface QueueMapper {
 
   List<String> claimableAmong(@Param("names") String[] names);
 
+  /** Counts up to {@code maxJobs} claimable jobs of each queue that is not limited. */
+  List<QueueDemand.Backlog> backlogs(@Param("names") String[] names, @Param("maxJobs") int maxJobs);
+
+  /** Groups the first claimable jobs by key. Expired claims are in the group without a key, and are not counted. */
+  List<QueueDemand.KeyBacklog> firstJobsByKey(@Param("queue") String queue, @Param("maxJobs") int maxJobs);
+
   /** @param calls how many there were now; lastAt is not read */
   List<UnfencedRow> countUnfenced(@Param("rows") List<UnfencedRow> calls);
 

@@ -73,8 +73,8 @@ public final class ReadQueues {
   }
 
   /** Of the first queues, in the order of their names. */
-  public List<QueueLoad> loads(int queuesMax) {
-    return database.read(tx -> QueueLoad.of(tx, QueueMapper.of(tx).names(queuesMax)));
+  public List<QueueDemand> loads(int queuesMax) {
+    return database.read(tx -> QueueDemand.of(tx, QueueMapper.of(tx).names(queuesMax)));
   }
 
   /** Who called without a fencing token, of all queues, latest first. */
@@ -88,7 +88,7 @@ public final class ReadQueues {
   }
 
   private static List<Queue> messages(Transaction tx, List<QueueRow> rows) {
-    List<QueueLoad> loads = QueueLoad.of(tx, rows.stream().map(QueueRow::name).toList());
+    List<QueueDemand> loads = QueueDemand.of(tx, rows.stream().map(QueueRow::name).toList());
     return IntStream.range(0, rows.size()).mapToObj(i -> rows.get(i).toMessage(loads.get(i))).toList();
   }
 }

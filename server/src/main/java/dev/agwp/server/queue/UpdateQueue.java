@@ -9,6 +9,8 @@ import dev.agwp.server.caller.Scope;
 import dev.agwp.server.message.Queue;
 import dev.agwp.server.message.UpdateQueueRequest;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.queue.fair.FairSettings;
+import dev.agwp.server.queue.fair.KeyIndex;
 import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 import dev.agwp.spec.audit.Event;
@@ -29,12 +31,14 @@ public final class UpdateQueue {
   private final Database database;
   private final QueueSignals signals;
   private final LimitedQueues limited;
+  private final KeyIndex keyIndex;
   private final ClaimsUnderWay claims;
 
-  public UpdateQueue(Database database, QueueSignals signals, LimitedQueues limited) {
+  public UpdateQueue(Database database, QueueSignals signals, LimitedQueues limited, KeyIndex keyIndex) {
     this.database = database;
     this.signals = signals;
     this.limited = limited;
+    this.keyIndex = keyIndex;
     this.claims = new ClaimsUnderWay(database);
   }
 
@@ -44,11 +48,14 @@ public final class UpdateQueue {
     checkDeadLetterQueue(caller, name, request.getDeadLetterQueue());
     String attestation = request.getAttestation() == null ? null : request.getAttestation().toString();
     boolean limits = isAnySaid(request.getConcurrencyLimit(), request.getConcurrencyLimitPerKey(), request.getRateLimit(),
-        request.getRateLimitPeriodSeconds());
-    boolean ofLater = limits || isAnySaid(request.getRequireFencing(), attestation, request.getRetainSucceededSeconds(),
-        request.getRetainDeadSeconds(), request.getRetainCancelledSeconds(), request.getRetainAttestationsSeconds(),
+        request.getRateLimitPeriodSeconds()) || Boolean.TRUE.equals(request.getFair());
+    boolean ofLater = limits || FairSettings.areIn(request) || isAnySaid(request.getRequireFencing(), attestation,
+        request.getRetainSucceededSeconds(), request.getRetainDeadSeconds(), request.getRetainCancelledSeconds(), request.getRetainAttestationsSeconds(),
         request.getRetryDelaySeconds(), request.getRetryDelayMaxSeconds(), request.getNonRetryableReasons(), request.getMaxAttempts(),
         request.getDeadLetterQueue(), request.getRetryJitterPercent(), request.getTimeoutSeconds(), request.getKeepKeyAfterCancel());
+    if (Boolean.TRUE.equals(request.getFair())) {
+      keyIndex.ensure(context.deadline());
+    }
     Queue queue = database.inTransaction(context.deadline(), tx -> {
       if (ofLater) {
         // What holds from the first job on can be said before that.
@@ -62,6 +69,9 @@ public final class UpdateQueue {
       }
       if (isAnySaid(request.getTimeoutSeconds(), request.getKeepKeyAfterCancel())) {
         QueueMapper.of(tx).changeOptions(name, request);
+      }
+      if (FairSettings.areIn(request)) {
+        FairSettings.change(tx, name, request);
       }
       Queue changed = ReadQueues.one(tx, name);
       AuditLog.add(tx, Event.of(EventKind.QUEUE_UPDATED, AuditMapper.of(tx).now())
@@ -82,8 +92,7 @@ public final class UpdateQueue {
   private Queue countedAfterClaims(RequestContext context, Queue queue) {
     try {
       claims.await(context.deadline(), queue.getQueue());
-      QueueLoad load = database.browse(context.deadline(), tx -> QueueLoad.of(tx, List.of(queue.getQueue()))).get(0);
-      return queue.depth(load.depth()).oldestClaimableAgeSeconds(load.oldestClaimableAgeSeconds());
+      return database.browse(context.deadline(), tx -> QueueDemand.of(tx, List.of(queue.getQueue()))).get(0).addTo(queue);
     } catch (ApiException | PersistenceException databaseFailed) {
       // The change is stored, which a refusal would deny.
       LOG.warn("queue {} is changed, but claims from before could not be waited for: {}", queue.getQueue(), databaseFailed.getMessage());
@@ -123,7 +132,10 @@ public final class UpdateQueue {
         + said("max_attempts", queue.getMaxAttempts())
         + said("dead_letter_queue", queue.getDeadLetterQueue())
         + said("timeout_seconds", queue.getTimeoutSeconds())
-        + said("keep_key_after_cancel", queue.getKeepKeyAfterCancel());
+        + said("keep_key_after_cancel", queue.getKeepKeyAfterCancel())
+        + said("fair", queue.getFair())
+        + said("rate_limit_per_key", queue.getRateLimitPerKey())
+        + said("rate_limit_per_key_period_seconds", queue.getRateLimitPerKeyPeriodSeconds());
   }
 
   private static String said(String name, Object value) {

@@ -8,7 +8,9 @@
     concurrency_limit, concurrency_limit_per_key, rate_limit, rate_limit_period_seconds,
     retry_delay, retry_delay_max, non_retryable_reasons, max_attempts, dead_letter_queue, retry_jitter_percent,
     (select timeout_seconds from queue_option where queue = name) as timeout_seconds,
-    coalesce((select keep_key_after_cancel from queue_option where queue = name), false) as keep_key_after_cancel
+    coalesce((select keep_key_after_cancel from queue_option where queue = name), false) as keep_key_after_cancel,
+    (select key_rate_limit from queue_fairness where queue = name) as key_rate_limit,
+    (select key_rate_period_seconds from queue_fairness where queue = name) as key_rate_period_seconds
   </sql>
 
   <!-- A queue exists from its first job, or from when it is said what its jobs must carry. A conflict would wait for who changes the row. -->
@@ -251,6 +253,31 @@
      where name <include refid="dialect.is_among_names"/>
        and not paused
        and (select 1 from job where queue = name and claimable order by priority desc, run_at limit 1) is not null
+  </select>
+
+  <!-- Not "queued", or job_by_state would fit. A limited queue is counted by key instead. -->
+  <select id="backlogs" resultType="dev.agwp.server.queue.QueueDemand$Backlog">
+    select name, paused, limited, concurrency_limit, coalesce(concurrency_limit_per_key, 1) as key_limit,
+           case when limited then 0
+                else (select count(*)
+                        from (select 1
+                                from job
+                               where queue = name and claimable and state &lt;&gt; 'claimed'
+                               order by priority desc, run_at
+                               limit #{maxJobs}) as first_jobs) end as jobs
+      from queue
+     where name <include refid="dialect.is_among_names"/>
+  </select>
+
+  <select id="firstJobsByKey" resultType="dev.agwp.server.queue.QueueDemand$KeyBacklog">
+    select case when state = 'queued' then concurrency_key end as concurrency_key, count(*) filter (where state = 'queued') as jobs,
+           <include refid="dialect.now_ms"/> - min(coalesce(lease_expires_at, run_at)) as age_ms
+      from (select state, concurrency_key, lease_expires_at, run_at
+              from job
+             where queue = #{queue} and claimable
+             order by priority desc, run_at, seq
+             limit #{maxJobs}) as first_jobs
+     group by 1
   </select>
 
   <!-- More calls of workers without a fencing token; how many there were of each. -->

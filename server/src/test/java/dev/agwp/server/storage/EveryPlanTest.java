@@ -177,7 +177,7 @@ final class EveryPlanTest {
   /** What the text of some statements depends on. */
   private static Map<String, Object> lists() {
     Map<String, Object> lists = new HashMap<>(Map.of("rows", List.of(Map.of(), Map.of()), "byQueue", Map.of("a", List.of(), "b", List.of())));
-    List.of("jobIds", "names", "notInZones", "notNamed", "patterns", "queues", "states", "tickets", "tokens")
+    List.of("jobIds", "names", "notInZones", "notNamed", "patterns", "queues", "scanned", "states", "tickets", "tokens")
         .forEach(name -> lists.put(name, List.of("a", "b")));
     return lists;
   }

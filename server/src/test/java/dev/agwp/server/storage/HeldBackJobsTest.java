@@ -136,6 +136,7 @@ final class HeldBackJobsTest {
   private static long cost(TestDatabase database, String statement, Map<String, Object> more) throws SQLException {
     Map<String, Object> parameters = new HashMap<>(more);
     parameters.putAll(Map.of("queues", List.of("q"), "rows", HotStatements.claimOf("w", 1), "maxJobs", 1, "jobsMax", 1));
+    parameters.putAll(Map.of("scanned", List.of("q"), "filled", 0, "maxBytes", 1_000));
     HotStatement claim = new HotStatement(database.url(), ClaimMapper.class.getName() + "." + statement, parameters, List.of("job"));
     return database.isPostgresql() ? claim.rowsRead() : claim.steps();
   }

@@ -314,7 +314,7 @@ public final class TestDatabase implements AutoCloseable {
     all.addAll(rows("select * from job_attempt_error order by seq, attempt"));
     all.addAll(rows("select * from job_step order by seq, number"));
     all.addAll(rows("select * from job_child order by seq, step_number, place"));
-    all.addAll(rows("select queue, rate_limit, rate_limit_period_seconds from queue_fairness order by queue"));
+    all.addAll(rows("select queue, key_rate_limit, key_rate_period_seconds from queue_fairness order by queue"));
     all.addAll(rows("select name, url, secret, queue, kinds, paused from webhook order by name"));
     // Without the end of its life, which the server of who waits moves on all the time.
     all.addAll(rows("select seq, repo, holder from lease_ticket order by seq"));

@@ -6,7 +6,6 @@ import dev.agwp.server.job.store.ClaimMapper;
 import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.problem.ApiException;
-import dev.agwp.server.queue.QueueMapper;
 import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.ReplicaSignals.Channel;
@@ -45,6 +44,7 @@ public final class ClaimWaiters implements AutoCloseable {
   private static final int TIMER_THREADS = 2;
 
   private final Database database;
+  private final PolledQueues polled;
   private final Consumer<String> replicas;
   /** Those that have an id, each in the order in which they came; first the request that was longest not looked for. Guarded by itself. */
   private final Map<String, Deque<ClaimWaiter>> ofRequest = new LinkedHashMap<>();
@@ -54,6 +54,7 @@ public final class ClaimWaiters implements AutoCloseable {
   /** @param replicas tells them on {@link #CHANNEL} */
   public ClaimWaiters(Database database, Consumer<String> replicas) {
     this.database = database;
+    this.polled = new PolledQueues(database);
     this.replicas = replicas;
   }
 
@@ -183,7 +184,7 @@ public final class ClaimWaiters implements AutoCloseable {
       return;
     }
     try {
-      wakeEachOnce(database.read(tx -> QueueMapper.of(tx).claimableAmong(waited.toArray(String[]::new))));
+      wakeEachOnce(polled.worthTrying(waited));
       if (database.hasReplicas()) {
         lookForRepeats();
       }

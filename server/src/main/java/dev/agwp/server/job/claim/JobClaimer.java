@@ -84,7 +84,7 @@ public final class JobClaimer implements Claimer {
         return;
       }
       List<String> queues = group.queues().stream().filter(queue -> !skipped.contains(queue)).toList();
-      if (queues.isEmpty() || !claimLimited(tx, queues, group.maxJobs(), claims)) {
+      if (queues.isEmpty() || !new LimitedClaim(tx, writes, limited, queues, group.maxJobs()).fill(claims)) {
         skipped.addAll(queues);
       }
     });
@@ -104,46 +104,6 @@ public final class JobClaimer implements Claimer {
       jobs = mapper.claimFromAny(group.queues(), requests, group.maxJobs(), total);
     }
     bookmarks.claimed(group.queues(), jobs);
-    distribute(tx, claims, jobs);
-  }
-
-  /**
-   * Repeats the statement for the requests that have no job, because the candidates of one statement can exceed the limit of their key. Each
-   * repetition starts after the first job of the previous one, so that the jobs that wait for their keys are read only once.
-   *
-   * @return false if the queues have no more jobs to claim
-   */
-  private boolean claimLimited(Transaction tx, List<String> queues, int maxJobs, List<PendingClaim> claims) {
-    List<PendingClaim> waiting = claims;
-    JobRow after = null;
-    boolean lowerPriority = false;
-    while (!waiting.isEmpty()) {
-      List<JobRow> jobs =
-          ClaimMapper.of(tx).claimLimited(queues, PendingClaim.requests(waiting), maxJobs, waiting.size() * maxJobs, after, lowerPriority);
-      if (jobs.isEmpty() && (after == null || lowerPriority)) {
-        return false;
-      }
-      distribute(tx, waiting, jobs);
-      limited.claimed(tx, jobs.stream().map(JobRow::queue).toList());
-      waiting = waiting.stream().filter(PendingClaim::isEmpty).toList();
-      lowerPriority = jobs.isEmpty();
-      after = jobs.stream().min(JobRow.CLAIM_ORDER).orElse(after);
-    }
-    return true;
-  }
-
-  /** The statement has numbered the jobs in claim order, and the numbering restarts at 1 for each request. */
-  private void distribute(Transaction tx, List<PendingClaim> claims, List<JobRow> claimed) {
-    List<JobRow> jobs = claimed.stream().sorted(JobRow.CLAIM_ORDER).toList();
-    int next = 0;
-    for (PendingClaim claim : claims) {
-      int first = next;
-      while (next < jobs.size() && jobs.get(next).claimPosition() == claim.size() + 1) {
-        JobRow job = jobs.get(next++);
-        claim.request().memory().addRow(job.jobId(), job.bytes());
-        claim.add(job);
-      }
-      writes.recordClaims(tx, claim.request(), jobs.subList(first, next));
-    }
+    PendingClaim.distribute(tx, writes, claims, jobs.stream().sorted(JobRow.CLAIM_ORDER).toList());
   }
 }

@@ -2,6 +2,8 @@ package dev.agwp.server.job.claim;
 
 import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.JobRow;
+import dev.agwp.server.job.write.JobWrites;
+import dev.agwp.server.storage.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,6 +18,20 @@ final class PendingClaim {
 
   static List<Claiming> requests(List<PendingClaim> claims) {
     return claims.stream().map(PendingClaim::request).toList();
+  }
+
+  /** Adds newly claimed jobs to their requests. The jobs must be in the statement's order, in which the numbering restarts for each request. */
+  static void distribute(Transaction tx, JobWrites writes, List<PendingClaim> claims, List<JobRow> jobs) {
+    int next = 0;
+    for (PendingClaim claim : claims) {
+      int first = next;
+      while (next < jobs.size() && jobs.get(next).claimPosition() == claim.size() + 1) {
+        JobRow job = jobs.get(next++);
+        claim.request().memory().addRow(job.jobId(), job.bytes());
+        claim.add(job);
+      }
+      writes.recordClaims(tx, claim.request(), jobs.subList(first, next));
+    }
   }
 
   Claiming request() {

@@ -4,6 +4,7 @@ import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.queue.QueueMapper;
+import dev.agwp.server.queue.fair.FairMapper;
 import dev.agwp.server.request.Deadline;
 import dev.agwp.server.storage.Database;
 import java.util.List;
@@ -49,8 +50,11 @@ final class RateLimitWakeups {
   private void schedule(Deadline deadline, String queue, long attemptNanos) {
     try {
       // The window may have opened since the attempt, so the question is whether it was full then.
-      Long opensInMs = database.read(deadline, tx -> QueueMapper.of(tx)
-          .rateWindowOpensInMs(queue, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - attemptNanos) + LATENCY_MS));
+      Long opensInMs = database.read(deadline, tx -> {
+        long agoMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - attemptNanos) + LATENCY_MS;
+        Long ofQueue = QueueMapper.of(tx).rateWindowOpensInMs(queue, agoMs);
+        return ofQueue != null ? ofQueue : FairMapper.of(tx).keyWindowOpensInMs(queue, agoMs);
+      });
       if (opensInMs != null && opensInMs <= MAX_DELAY_MS) {
         waiters.wakeAfter(queue, Math.max(opensInMs, 0) + 1);
       }

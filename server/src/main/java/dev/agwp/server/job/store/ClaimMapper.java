@@ -1,7 +1,9 @@
 package dev.agwp.server.job.store;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.agwp.server.storage.Transaction;
 import jakarta.annotation.Nullable;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,12 +35,36 @@ public interface ClaimMapper {
   /**
    * As {@link #claim}, from queues of which some are limited; {@link dev.agwp.server.queue.LimitedQueues#lock} comes before.
    *
+   * @param scanned those of the queues that are not fair
+   * @param turns the candidates of the fair queues, or null if there are none
+   * @param filled how many jobs the first request has already; {@code jobsMax} excludes them
+   * @param maxBytes the payload size beyond which each request gets only its first job
    * @param after null for all jobs; else only those of its priority that come after it in claim order. SQLite enters the index at the first
    *     with its {@code run_at}
    * @param below those of lower priorities instead: the index is entered at one place, and has these behind the others
    */
-  List<JobRow> claimLimited(@Param("queues") List<String> queues, @Param("rows") List<Claiming> requests, @Param("maxJobs") int maxJobs,
-      @Param("jobsMax") int jobsMax, @Param("after") @Nullable JobRow after, @Param("below") boolean below);
+  List<JobRow> claimLimited(@Param("queues") List<String> queues, @Param("scanned") List<String> scanned, @Param("turns") @Nullable List<Turn> turns,
+      @Param("rows") List<Claiming> requests, @Param("maxJobs") int maxJobs, @Param("jobsMax") int jobsMax, @Param("filled") int filled,
+      @Param("maxBytes") long maxBytes, @Param("after") @Nullable Position after, @Param("below") boolean below);
+
+  /** A place in the claim order. */
+  record Position(int priority, long runAt, long seq) {
+    public static final Comparator<Position> ORDER =
+        Comparator.comparingInt(Position::priority).reversed().thenComparingLong(Position::runAt).thenComparingLong(Position::seq);
+
+    public static Position of(JobRow job) {
+      return new Position(job.priority(), job.runAt(), job.seq());
+    }
+  }
+
+  /** A locked job of a fair queue, at the position that its turn has in the claim order. */
+  record Turn(@JsonUnwrapped Position position, String queue, long bytes, boolean queued) {}
+
+  /** A summary of what decides the result of a claim from the queue. */
+  record Fingerprint(String queue, String state) {}
+
+  /** Returns the fingerprints of the queues in which a claim may scan a backlog and find nothing. */
+  List<Fingerprint> fingerprints(@Param("names") String[] queues);
 
   /** As {@code Job.waiting_for} in the contract. */
   String waitingFor(@Param("jobId") String jobId);

@@ -20,7 +20,7 @@
                limit cast(#{jobsMax} as bigint) <include refid="dialect.skip_locked"/>) as of_one_queue
     ),
     given as materialized (select <include refid="dialect.json"/> as requests),
-    <include refid="claim_candidates"/>
+    <include refid="claim_for_new_requests"/>
     returning <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
   </select>
 
@@ -28,19 +28,20 @@
     Gives candidates to requests that want up to maxJobs each: the first ones in claim order to the first request. They were picked and locked
     in a materialized step: as a plain sub-select of the UPDATE the planner may run it again for each row and take more than jobsMax.
     Beyond the payloads that there is memory for, each request is given its first job only. A lease is no longer than the job's timeout.
+    The property "before" is the position of a candidate, from 0, counting the jobs that the first request already has.
   -->
   <sql id="claim_candidates">
     picked as materialized (
       select candidate_seq as picked_seq,
-             cast((position - 1) % #{maxJobs} + 1 as integer) as place,
-             (select requests from given) -> cast((position - 1) / #{maxJobs} as integer) as request
+             cast((${before}) % #{maxJobs} + 1 as integer) as place,
+             (select requests from given) -> cast((${before}) / #{maxJobs} as integer) as request
         from (
           select candidate_seq, row_number() over claim_order as position, sum(bytes) over claim_order as bytes_until
             from candidate
           window claim_order as (order by priority desc, run_at, candidate_seq)
         ) as in_order
        where position &lt;= #{jobsMax}
-         and (bytes_until &lt;= cast(#{rows[0].payloadBytesMax} as bigint) or (position - 1) % #{maxJobs} = 0)
+         and (bytes_until &lt;= cast(${max_bytes} as bigint) or (${before}) % #{maxJobs} = 0)
     )
     update job
        set state = 'claimed',
@@ -65,6 +66,13 @@
            updated_at = (select now_ms from clock)
       from picked
      where seq = picked_seq
+  </sql>
+
+  <sql id="claim_for_new_requests">
+    <include refid="claim_candidates">
+      <property name="before" value="position - 1"/>
+      <property name="max_bytes" value="#{rows[0].payloadBytesMax}"/>
+    </include>
   </sql>
 
   <sql id="may_be_claimed">
@@ -96,7 +104,7 @@
       </foreach>
     ),
     given as materialized (select <include refid="dialect.json"/> as requests),
-    <include refid="claim_candidates"/>
+    <include refid="claim_for_new_requests"/>
     returning <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
   </select>
 
@@ -137,7 +145,7 @@
       </foreach>
     ),
     given as materialized (select <include refid="dialect.json"/> as requests),
-    <include refid="claim_candidates"/>
+    <include refid="claim_for_new_requests"/>
     returning <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
   </select>
 
@@ -178,7 +186,16 @@
        group by queue, concurrency_key
     ),
     first_ones as materialized (
-      <foreach collection="queues" item="queue" separator=" union all ">
+      <if test="turns != null">
+        select seq as candidate_seq, queue, priority, run_at, bytes, cast(null as text) as concurrency_key, is_new
+          from (select cast(value->>'seq' as bigint) as seq, value->>'queue' as queue, cast(value->>'priority' as integer) as priority,
+                       cast(value->>'run_at' as bigint) as run_at, cast(value->>'bytes' as integer) as bytes,
+                       case when cast(value->>'queued' as boolean) then 1 else 0 end as is_new
+                  from <include refid="turns"/>) as turn
+         where true <include refid="is_after"/>
+        <if test="!scanned.isEmpty()">union all</if>
+      </if>
+      <foreach collection="scanned" item="queue" separator=" union all ">
         <!-- Kept small: SQLite allows 1,000 table references per statement. A queue at its limit has no name here, so its backlog is not read. -->
         select candidate_seq, queue, priority, run_at, bytes, concurrency_key, is_new
           from (
@@ -188,8 +205,7 @@
              where queue = (select name from giving where name = #{queue})
                and claimable
                and <include refid="may_be_claimed"/>
-            <if test="after != null and !below">and priority = #{after.priority} and (run_at, seq) &gt; (#{after.runAt}, #{after.seq})</if>
-            <if test="after != null and below">and priority &lt; #{after.priority}</if>
+               <include refid="is_after"/>
                and (state = 'claimed'
                     or (select claims_left from room where name = #{queue}) &gt; 0
                        and (concurrency_key is null or concurrency_key not in (select busy_key from busy where busy_queue = #{queue} and is_full)))
@@ -200,9 +216,23 @@
     ),
     candidate as materialized (<include refid="within_limits"/>),
     given as materialized (select <include refid="dialect.json"/> as requests),
-    <include refid="claim_candidates"/>
+    <include refid="claim_candidates">
+      <property name="before" value="position - 1 + #{filled}"/>
+      <property name="max_bytes" value="#{maxBytes}"/>
+    </include>
     returning <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
   </select>
+
+  <sql id="is_after">
+    <if test="after != null and !below">and priority = #{after.priority} and (run_at, seq) &gt; (#{after.runAt}, #{after.seq})</if>
+    <if test="after != null and below">and priority &lt; #{after.priority}</if>
+  </sql>
+
+  <!-- The jobs that were selected and locked in fair queues. Their priority and run_at put them in the order of their turns. -->
+  <sql id="turns" databaseId="postgresql">
+    unnest(array(select jsonb_array_elements(cast(#{turns,typeHandler=dev.agwp.server.storage.JsonRows} as jsonb)))) as selected(value)
+  </sql>
+  <sql id="turns" databaseId="sqlite">json_each(#{turns,typeHandler=dev.agwp.server.storage.JsonRows}) as selected</sql>
 
   <!-- Not those of a clock that was ahead and has been set right: they would stop the queue for as long. -->
   <sql id="claimed_of_late">
@@ -261,10 +291,38 @@
                    where kept.queue = name and kept.concurrency_key = job.concurrency_key and expires_at &gt; (select now_ms from clock))
                   then 'concurrency_key'
                 when rate_limit &lt;= <include refid="claimed_of_late"/> then 'rate_limit'
+                when (select key_rate_limit &lt;= (select sum(jobs)
+                                                  from key_claims
+                                                 where key_claims.queue = name and key_claims.concurrency_key = job.concurrency_key
+                                                   and key_claims.claimed_at &gt; (select now_ms from clock) - key_rate_period_seconds * 1000)
+                        from queue_fairness
+                       where queue_fairness.queue = name) then 'rate_limit_per_key'
            end
       from job join queue on name = queue
      where job_id = #{jobId}
        and state = 'queued'
+  </select>
+
+  <!--
+    Changes when a claim of a limited queue might have another result: when a key is freed, a lease expires, a limit changes, a job is enqueued, or
+    the first or last claimable job is another one. There is no row if a claim is cheap anyway: in a fair queue, or one at its rate limit.
+  -->
+  <select id="fingerprints" resultType="dev.agwp.server.job.store.ClaimMapper$Fingerprint">
+    with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms)
+    select name as queue,
+           concat((select concat(count(*), ' ', sum(seq + attempts), ' ', count(case when claimable then 1 end))
+                     from job
+                    where queue = name and state = 'claimed'), ' ',
+                  (select count(*) from kept_key where queue = name and expires_at &gt; (select now_ms from clock)), ' ',
+                  concurrency_limit, ' ', concurrency_limit_per_key, ' ',
+                  (select seq from job where queue = name and state between 'queued' and 'queued' order by state desc, seq desc limit 1), ' ',
+                  (select seq from job where queue = name and claimable order by priority desc, run_at, seq limit 1), ' ',
+                  (select seq from job where queue = name and claimable order by priority, run_at desc, seq desc limit 1)) as state
+      from queue
+     where name <include refid="dialect.is_among_names"/>
+       and limited
+       and (select 1 from queue_fairness where queue = name) is null
+       and coalesce(rate_limit &gt; <include refid="claimed_of_late"/>, true)
   </select>
 
   <!--

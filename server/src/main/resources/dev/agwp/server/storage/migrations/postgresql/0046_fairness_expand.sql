@@ -3,8 +3,8 @@
 -- One row for each fair queue. last_key had the latest turn. The current round serves the keys whose next job has a seq of at most round_seq.
 create table queue_fairness (
   queue text not null primary key,
-  rate_limit bigint,
-  rate_limit_period_seconds bigint not null,
+  key_rate_limit bigint,
+  key_rate_period_seconds bigint not null,
   last_key text,
   round_seq bigint
 );

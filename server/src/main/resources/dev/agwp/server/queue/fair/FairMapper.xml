@@ -1,0 +1,177 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!DOCTYPE mapper PUBLIC "-//mybatis.org//DTD Mapper 3.0//EN" "https://mybatis.org/dtd/mybatis-3-mapper.dtd">
+<!-- Fair queues. The jobs without a concurrency key have the key ''. -->
+<mapper namespace="dev.agwp.server.queue.fair.FairMapper">
+
+  <!-- Only a statement that names these expressions can use the index job_by_key, so all other statements keep their plans. -->
+  <sql id="index">job_by_key on job ((queue || ''), (coalesce(concurrency_key, '')), priority desc, run_at, seq)
+    where claimable and queue || '' is not null</sql>
+  <sql id="key">coalesce(concurrency_key, '')</sql>
+
+  <!-- Not state = 'queued', for which the database could read the whole backlog in job_by_state. -->
+  <sql id="waits">queue || '' = #{queue.name} and claimable and state &lt;&gt; 'claimed' and run_at &lt;= #{queue.nowMs}</sql>
+
+  <select id="hasIndex" resultType="boolean" databaseId="postgresql">
+    select count(*) = 1 from pg_index where indexrelid = to_regclass('job_by_key') and indisvalid
+  </select>
+  <select id="hasIndex" resultType="boolean" databaseId="sqlite">
+    select count(*) = 1 from sqlite_schema where name = 'job_by_key'
+  </select>
+
+  <update id="createIndex" databaseId="postgresql">
+    create index concurrently if not exists <include refid="index"/>
+  </update>
+  <update id="createIndex" databaseId="sqlite">
+    create index if not exists <include refid="index"/>
+  </update>
+
+  <insert id="enable">
+    insert into queue_fairness (queue, key_rate_period_seconds) values (#{queue}, 1) on conflict (queue) do nothing
+  </insert>
+
+  <delete id="disable">
+    delete from queue_fairness where queue = #{queue}
+  </delete>
+
+  <update id="changeRate">
+    update queue_fairness
+       set key_rate_limit = nullif(coalesce(#{limit,jdbcType=INTEGER}, key_rate_limit), 0),
+           key_rate_period_seconds = coalesce(#{periodSeconds,jdbcType=INTEGER}, key_rate_period_seconds)
+     where queue = #{queue}
+  </update>
+
+  <select id="find" resultType="dev.agwp.server.queue.fair.FairQueue">
+    with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms)
+    select name, (select now_ms from clock) as now_ms, paused, last_key, coalesce(round_seq, 0) as round_seq,
+           coalesce((select max(seq) from job), 0) as newest_seq,
+           case when concurrency_limit is not null
+                then concurrency_limit - (select count(*) from job where job.queue = name and state = 'claimed') end as claims_left,
+           cast(rate_limit - <include refid="dev.agwp.server.job.store.ClaimMapper.claimed_of_late"/> as bigint) as rate_left,
+           coalesce(concurrency_limit_per_key, 1) as key_limit, key_rate_limit, key_rate_period_seconds
+      from queue_fairness cross join queue
+     where queue_fairness.queue <include refid="dialect.is_among_names"/>
+       and name = queue_fairness.queue
+  </select>
+
+  <select id="keysInUse" resultType="dev.agwp.server.queue.fair.FairMapper$KeyInUse">
+    select used_key as concurrency_key, count(*) as claims, count(expired) as expired
+      from (select <include refid="key"/> as used_key, case when claimable then 1 end as expired
+              from job
+             where queue = #{queue} and state = 'claimed'
+             union all
+            select concurrency_key, null from kept_key where queue = #{queue} and expires_at &gt; <include refid="dialect.now_ms"/>) as used
+     group by used_key
+  </select>
+
+  <!-- How many claims the key ${key} has in its rate window. Like the queue's own window, it ignores claims far in the future. -->
+  <sql id="recent_claims">
+    (select cast(coalesce(sum(jobs), 0) as bigint)
+       from key_claims
+      where key_claims.queue = #{queue.name}
+        and key_claims.concurrency_key = ${key}
+        and key_claims.claimed_at between #{queue.windowStartMs} and #{queue.windowEndMs})
+  </sql>
+
+  <sql id="candidate_columns">seq, <include refid="key"/> as concurrency_key, priority, run_at, octet_length(payload) as bytes</sql>
+
+  <!-- The case keeps the database from reading the backlog in job_claim_order. -->
+  <select id="expiredClaims" resultType="dev.agwp.server.queue.fair.FairMapper$Expired" affectData="true" flushCache="true">
+    select <include refid="candidate_columns"/>, lease_expires_at,
+           <include refid="recent_claims"><property name="key" value="job.concurrency_key"/></include> as recent_claims
+      from job
+     where queue = #{queue.name}
+       and state = 'claimed'
+       and case when claimable then lease_expires_at &lt;= #{queue.nowMs} and attempts_used &lt; max_attempts else false end
+     order by lease_expires_at
+    <if test="lock"><include refid="dialect.skip_locked"/></if>
+  </select>
+
+  <!-- Each step is one descent of the index, however many jobs a key has. -->
+  <select id="keysAfter" resultType="dev.agwp.server.queue.fair.FairMapper$WaitingKey">
+    with recursive walk (step, walked) as (
+      select 1, (select <include refid="key"/>
+                   from job
+                  where <include refid="waits"/>
+                 <if test="after != null">and <include refid="key"/> &gt; #{after}</if>
+                  order by <include refid="key"/>
+                  limit 1)
+       union all
+      select step + 1, (select <include refid="key"/>
+                          from job
+                         where <include refid="waits"/> and <include refid="key"/> &gt; walked
+                         order by <include refid="key"/>
+                         limit 1)
+        from walk
+       where walked is not null and step &lt; #{maxKeys}
+    )
+    select walked as concurrency_key,
+           coalesce((select seq
+                       from job
+                      where <include refid="waits"/> and <include refid="key"/> = walked
+                      order by priority desc, run_at, seq
+                      limit 1), 0) as next_seq,
+           <include refid="recent_claims"><property name="key" value="walked"/></include> as recent_claims
+      from walk
+     where walked is not null
+     order by step
+  </select>
+
+  <sql id="first_of_key">
+      from job
+     where <include refid="waits"/> and <include refid="key"/> = wanted
+     order by priority desc, run_at, seq
+     limit cast(#{jobsPerKey} as bigint)
+  </sql>
+
+  <select id="firstJobs" resultType="dev.agwp.server.queue.fair.Candidate" affectData="true" flushCache="true" databaseId="postgresql">
+    select of_key.*
+      from unnest(#{names,typeHandler=dev.agwp.server.storage.Arrays}) as given (wanted),
+           lateral (select <include refid="candidate_columns"/>, cast(null as bigint) as lease_expires_at
+                    <include refid="first_of_key"/>
+                    <if test="lock"><include refid="dialect.skip_locked"/></if>) as of_key
+     order by priority desc, run_at, seq
+  </select>
+  <select id="firstJobs" resultType="dev.agwp.server.queue.fair.Candidate" databaseId="sqlite">
+    select <include refid="candidate_columns"/>, null as lease_expires_at
+      from (select value as wanted from json_each(#{names,typeHandler=dev.agwp.server.storage.JsonRows})) as given cross join job
+     where seq in (select seq <include refid="first_of_key"/>)
+     order by priority desc, run_at, seq
+  </select>
+
+  <update id="moveCursor">
+    update queue_fairness set last_key = #{cursor.lastKey}, round_seq = #{cursor.roundSeq} where queue = #{queue}
+  </update>
+
+  <insert id="addClaims">
+    insert into key_claims (queue, concurrency_key, claimed_at, jobs)
+    select #{queue}, value->>'key', (select <include refid="dialect.now_ms"/>), cast(value->>'jobs' as bigint)
+      from <include refid="dialect.rows"/>
+     where true
+        on conflict (queue, concurrency_key, claimed_at) do update set jobs = key_claims.jobs + excluded.jobs
+  </insert>
+
+  <!-- In batches, because a queue that was idle for a long window can have many. -->
+  <delete id="deleteOldClaims">
+    delete from key_claims
+     where queue = #{queue.name}
+       and claimed_at &lt; #{queue.windowStartMs}
+       and claimed_at &lt;= (select max(claimed_at)
+                              from (select claimed_at from key_claims where queue = #{queue.name} order by claimed_at limit 1000) as oldest)
+  </delete>
+
+  <delete id="deleteClaims">
+    delete from key_claims where queue = #{queue}
+  </delete>
+
+  <select id="keyWindowOpensInMs" resultType="long">
+    with rate as materialized (
+      select <include refid="dialect.now_ms"/> - key_rate_period_seconds * 1000 as window_start
+        from queue_fairness
+       where queue = #{queue} and key_rate_limit is not null
+    )
+    select (select min(claimed_at) from key_claims where queue = #{queue} and claimed_at &gt; window_start - #{agoMs}) - window_start
+      from rate
+     where (select 1 from job where queue = #{queue} and claimable order by priority desc, run_at limit 1) is not null
+  </select>
+
+</mapper>
