@@ -851,8 +851,8 @@ paths:
       x-since: 1.9.0
       summary: List the jobs that depend on a job
       description: |
-        Returns one page of the jobs that name this job in `after`, newest first. A credential restricted to specific queues sees only the
-        dependents in those queues.
+        Returns one page of the jobs that name this job in `after`, newest first. Since 1.10.0, a parent that has waited for this job is included. A
+        credential restricted to specific queues sees only the dependents in those queues.
       x-error-codes:
         unauthenticated: The credential is invalid, or a required credential is missing.
         permission_denied: The credential lacks the `read` scope.
@@ -1057,7 +1057,7 @@ paths:
       summary: Read a step of a held job, with its children
       description: |
         Returns the step with this name, if it exists, and one page of its children with their results. The call changes nothing, and is fenced
-        like a heartbeat. The holder needs no access to the queues of the children.
+        like a heartbeat. The holder needs no access to the queues of the children. An existing job that a child's `unique_key` matched is omitted.
       x-error-codes:
         unauthenticated: The credential is invalid, or a required credential is missing.
         permission_denied: The credential lacks the `work` scope.
@@ -1370,8 +1370,9 @@ paths:
       x-of-holder: true
       summary: List the artifacts of a held job's dependencies
       description: |
-        Returns up to 1,000 artifacts of the jobs in `after` that have passed, sorted by job ID and name. The call changes nothing, and is
-        fenced like a heartbeat. The holder needs no access to the queues of the dependencies, because the job's producer had that access.
+        Returns up to 1,000 artifacts of the passed jobs in `after` and the passed children that the job has waited for, sorted by job ID and name.
+        The call changes nothing, and is fenced like a heartbeat. The holder needs no access to the queues of the dependencies, because the job's
+        producer had that access.
       x-error-codes:
         unauthenticated: The credential is invalid, or a required credential is missing.
         permission_denied: The credential lacks the `work` scope.
@@ -3613,8 +3614,8 @@ components:
             A machine-readable reason: the value that the worker sent to failJob (`failed` by default), or `lease_expired` if the lease of
             the last allowed attempt expired. Since 1.7.0 it can also be `no_claims_left` if the job reached the highest possible fencing
             token, or `dependency_failed` if a dependency in `after` did not pass. Since 1.9.0 it is `timeout` if the attempt exceeded
-            `timeout_seconds`. Since 1.10.0 it is `superseded` if a later job of the sequence cancelled the job, or `not_started` if the job
-            was not claimed before `start_by`.
+            `timeout_seconds`. Since 1.10.0 it is `superseded` if a later job of the sequence cancelled the job, `not_started` if the job
+            was not claimed before `start_by`, or `parent_cancelled` if the parent was cancelled while it waited for the job.
           x-protobuf-index: 1
         message:
           type: string

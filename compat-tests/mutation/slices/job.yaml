@@ -6,6 +6,7 @@ tests:
   - lease.LeaseAuditTest
   - lease.integration.*
   - queue.QueueTest
+  - storage.FairClaimCostTest
   - storage.SearchIndexesTest
   - storage.HeldBackJobsTest
   - storage.BegunAgainTest

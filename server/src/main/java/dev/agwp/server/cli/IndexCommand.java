@@ -2,6 +2,7 @@ package dev.agwp.server.cli;
 
 import dev.agwp.server.job.SearchIndexes;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.queue.fair.KeyIndex;
 import dev.agwp.server.storage.CannotOpenDatabase;
 import dev.agwp.server.storage.Database;
 import java.util.concurrent.Callable;
@@ -10,6 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code agwp-server index}. */
@@ -31,15 +33,26 @@ public final class IndexCommand implements Callable<Integer> {
   @Option(names = "--drop", description = "Drop the indexes instead. Searches find the same jobs but need more pages.")
   private boolean drop;
 
+  @Option(names = "--fair", description = "Build the index for fair queues instead. The server otherwise builds it when a queue first becomes fair.")
+  private boolean fair;
+
   @Spec
   private CommandSpec command;
 
   @Override
   public Integer call() {
+    if (fair && drop) {
+      throw new ParameterException(command.commandLine(), "--drop cannot be combined with --fair");
+    }
     try (Database database = db.openToRead()) {
       if (!database.isCurrent()) {
         return notDone("the schema at --db does not match this release; run agwp-server serve on it first, or use the newest release that has run on "
             + "it");
+      }
+      if (fair) {
+        new KeyIndex(database, db.url()).create();
+        command.commandLine().getOut().println("Jobs are indexed for fair queues.");
+        return DONE;
       }
       SearchIndexes indexes = new SearchIndexes(database, db.url());
       if (drop) {

@@ -51,7 +51,8 @@ public final class KeyIndex {
     } catch (InterruptedException deadlinePassed) {
       throw Deadline.exceeded();
     } catch (ExecutionException failed) {
-      throw new ApiException(FAILED_PRECONDITION, "the server could not build the index for fair queues; its log has the cause");
+      throw new ApiException(FAILED_PRECONDITION, "the server could not build the index for fair queues, and its log has the cause; run "
+          + "agwp-server index --fair as the owner of the tables");
     }
   }
 
@@ -70,8 +71,9 @@ public final class KeyIndex {
     LOG.info("building the index job_by_key for fair queues");
     try {
       if (database.hasReplicas()) {
-        buildConcurrently();
+        create();
       } else {
+        // Other writes then wait in the pool, instead of failing on a locked file.
         database.inTransaction(tx -> FairMapper.of(tx).createIndex());
       }
     } catch (ApiException | PersistenceException failed) {
@@ -80,8 +82,13 @@ public final class KeyIndex {
     }
   }
 
-  /** An interrupted build leaves an invalid index. It is rebuilt and never dropped, because another replica may be completing it. */
-  private void buildConcurrently() {
+  /**
+   * Builds the index on a connection of its own, unless it exists. On PostgreSQL, an interrupted build leaves an invalid index, which is rebuilt and
+   * not dropped, because another replica may be completing it.
+   *
+   * @throws PersistenceException if the database rejects the build
+   */
+  public void create() {
     try (Connection connection = DatabaseKind.connect(url); Statement statement = connection.createStatement()) {
       statement.execute(createStatement());
       if (!exists(Deadline.NONE)) {

@@ -125,7 +125,7 @@
 
   <select id="firstJobs" resultType="dev.agwp.server.queue.fair.Candidate" affectData="true" flushCache="true" databaseId="postgresql">
     select of_key.*
-      from unnest(#{names,typeHandler=dev.agwp.server.storage.Arrays}) as given (wanted),
+      from unnest(cast(#{names,typeHandler=dev.agwp.server.storage.Arrays} as text[])) as given (wanted),
            lateral (select <include refid="candidate_columns"/>, cast(null as bigint) as lease_expires_at
                     <include refid="first_of_key"/>
                     <if test="lock"><include refid="dialect.skip_locked"/></if>) as of_key

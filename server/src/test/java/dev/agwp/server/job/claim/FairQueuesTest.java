@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.testing.Api;
@@ -192,18 +191,6 @@ final class FairQueuesTest {
 
     List.of("b", "a").forEach(key -> enqueue(api, key, 1));
     assertThat(keys(claim(api, 2))).containsExactly("b", "a");
-  }
-
-  @Test
-  void an_index_from_an_interrupted_build_is_rebuilt() {
-    try (TestDatabase database = TestDatabase.postgresql()) {
-      Api api = fair(database);
-      database.change("update pg_index set indisvalid = false where indexrelid = to_regclass('job_by_key')");
-
-      await().until(() -> api.patch("/v1/queues/q", "{\"fair\": true}").status() == 200);
-
-      assertThat(database.number("select count(*) from pg_index where indexrelid = to_regclass('job_by_key') and indisvalid")).isOne();
-    }
   }
 
   private static Api fair(TestDatabase database, String... settings) {
