@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.agwp.server.AgwpDatabase;
+import dev.agwp.server.queue.fair.FairMapper;
+import dev.agwp.server.queue.fair.KeyIndex;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.testing.Thorough;
 import java.io.IOException;
@@ -35,7 +37,7 @@ final class EveryPlanTest {
       Set.of("AttestationMapper.store", "AuditMapper.seal", "SearchMapper.search", "SearchMapper.searchedTo", "SearchMapper.lockFound");
   private static final List<String> AT_AN_END = List.of("AuditMapper.removeCut audit_event_pkey", "SearchMapper.lastSeq job_pkey",
       "DependencyMapper.anyUnsettled job_dependency_unsettled", "DependencyMapper.takeUnsettled job_dependency_unsettled",
-      "DatabaseMapper.raiseSequences job_pkey", "DatabaseMapper.sequencesBehind job_pkey", "DatabaseMapper.writtenAhead job_pkey");
+      "FairMapper.find job_pkey", "DatabaseMapper.raiseSequences job_pkey", "DatabaseMapper.sequencesBehind job_pkey", "DatabaseMapper.writtenAhead job_pkey");
   /** After a restore, and the report that is chosen where it is the quicker one. */
   private static final List<String> MEANT_TO_READ_ALL =
       List.of("LeaseMapper.endAll lease", "LeaseMapper.endAllPaths lease_path_of_lease", "QueueMapper.loadsByWalk job_due");
@@ -95,9 +97,16 @@ final class EveryPlanTest {
     }
   }
 
+  private static void createKeyIndex(TestDatabase database) {
+    try (Database opened = AgwpDatabase.open(database.url())) {
+      new KeyIndex(opened, database.url()).create();
+    }
+  }
+
   private static TestDatabase atNight() {
     TestDatabase database = TestDatabase.postgresql();
     database.change("insert into queue (name, created_at) values ('q', 1)");
+    createKeyIndex(database);
     BY_DAY.forEach(change -> database.change("with numbers (n) as (select generate_series(1, 6000)) " + change));
     BY_NIGHT.forEach(database::change);
     return database;
@@ -108,6 +117,7 @@ final class EveryPlanTest {
     Set<String> scans = new TreeSet<>();
     try (TestDatabase database = TestDatabase.sqlite(); Database opened = AgwpDatabase.open(database.url());
         SqlSession session = opened.openSession()) {
+      opened.inTransaction(tx -> FairMapper.of(tx).createIndex());
       // A plan names a table by its alias, where it has one.
       List<String> indexes =
           database.rows("select name from sqlite_schema where type = 'index' and tbl_name in ('" + String.join("', '", GROWING) + "')");
