@@ -130,7 +130,23 @@ worker:
   sandbox: bubblewrap
   # The URL of the git repository whose commits the jobs name. Required with runChecks.
   checkout: ""
+  # Ignored with autoscaling.
   replicas: 1
+  # Scales the pods with the demand of their queues. Needs KEDA 2.12 and a server of 1.10.0 or later. See server/docs/kubernetes.md.
+  autoscaling:
+    enabled: false
+    minReplicas: 0
+    maxReplicas: 10
+    # How often KEDA checks whether to start the first pod or stop the last one.
+    pollingSeconds: 15
+    # How long the demand must be 0 before KEDA scales to zero.
+    cooldownSeconds: 300
+    # The behavior field of the HorizontalPodAutoscaler, such as {scaleDown: {stabilizationWindowSeconds: 600}}.
+    behavior: {}
+    # An existing Secret with a token that has the scope read. The token must not end with a newline.
+    token:
+      secretName: agwp-autoscaler
+      secretKey: token
   # Jobs that each pod runs concurrently.
   concurrency: 1
   # --drain and --kill-grace. The pod's terminationGracePeriodSeconds is their sum plus 30.

@@ -56,7 +56,9 @@ metadata:
   name: {{ $name }}
   labels: {{ include "agwp.allLabels" (list . "agwp.workers" nil) }}
 spec:
+  {{- if not ($worker.autoscaling).enabled }}
   replicas: {{ int $worker.replicas }}
+  {{- end }}
   selector:
     matchLabels: {{- include "agwp.workers" . | nindent 6 }}
   template:

@@ -159,7 +159,7 @@ final class ChartWorkerTest {
       resources.addAll(manifests.resources().keySet());
     }
 
-    assertThat(resources).contains(WORKERS, "Ingress/agwp");
+    assertThat(resources).contains(WORKERS, "Ingress/agwp", "ScaledObject/agwp-worker");
   }
 
   @ParameterizedTest

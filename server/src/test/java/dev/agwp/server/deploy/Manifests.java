@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -41,10 +42,12 @@ record Manifests(String text, Map<String, JsonNode> resources) {
   }
 
   void assertValid(Path directory) throws IOException {
-    Path file = Files.writeString(directory.resolve("manifests.yaml"), text);
+    // The validator has no schemas for KEDA's resources.
+    List<String> builtIn = Stream.of(text.split("(?m)^---\n")).filter(part -> !part.isBlank() && !part.contains("\napiVersion: keda.sh/")).toList();
+    Path file = Files.writeString(directory.resolve("manifests.yaml"), String.join("---\n", builtIn));
 
     // An unknown kind or version is only a warning, so count the resources that passed.
-    assertThat(Deploy.run("kubernetes-validate", "--strict", file.toString()).orThrow().lines()).hasSize(resources.size())
+    assertThat(Deploy.run("kubernetes-validate", "--strict", file.toString()).orThrow().lines()).isNotEmpty().hasSize(builtIn.size())
         .allMatch(line -> line.contains(" passed for "));
   }
 }
