@@ -33,8 +33,11 @@ groups:
           runbook: server/docs/troubleshooting.md#agwpcallsfail
 
       - alert: AgwpJobsWait
-        # Each replica tells the same of a queue.
-        expr: max by (queue) (agwp_queue_oldest_claimable_age_seconds) > 600
+        # Every replica reports the same values for a queue. The first gauge ignores jobs that wait for a limit of their key. The second applies only
+        # while no replica has the first, which was added in 1.10.0.
+        expr: |
+          (max by (queue) (agwp_queue_oldest_ready_age_seconds)
+            or max by (queue) (agwp_queue_oldest_claimable_age_seconds)) > 600
         for: 5m
         labels:
           severity: critical
