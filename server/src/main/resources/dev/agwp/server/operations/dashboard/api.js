@@ -30,6 +30,7 @@ const FIRST_FIELDS = [
   'next_offset',
   'gate_id',
   'gates',
+  'steps',
 ];
 
 let aheadMs = 0;

@@ -2,6 +2,7 @@
 /** @import { Period } from './time-bars.js' */
 import { now } from './api.js';
 import { badge, h, numeric, table, who } from './elements.js';
+import { waitsForChildren } from './job-events.js';
 import { jobAddress } from './job-text.js';
 import { STATUS_LABELS, statusOf } from './status.js';
 import { timeBars } from './time-bars.js';
@@ -16,6 +17,9 @@ const ENDINGS = {
   job_released: ['cancelled', 'Released'],
   job_cancelled: ['cancelled', 'Cancelled'],
 };
+
+/** @type {[Status, string]} */
+const WAITED = ['waiting', 'Waited for children'];
 
 /**
  * The waiting and running time of each attempt.
@@ -80,6 +84,8 @@ function attemptsOf(job, events) {
       start(event.attempts ?? 0, who(event), event.at);
     } else if (event.kind === 'job_retried') {
       queuedAt = Date.parse(event.at);
+    } else if (waitsForChildren(event, events)) {
+      end(event.at, ...WAITED);
     } else if (event.kind in ENDINGS) {
       const [status, label] = ENDINGS[event.kind];
       end(event.at, event.outcome === 'dead' ? 'dead' : status, event.outcome === 'dead' ? undefined : label);
@@ -91,7 +97,9 @@ function attemptsOf(job, events) {
   } else if (job.claimed_at) {
     attempts[attempts.length - 1].startedAt = Date.parse(job.claimed_at);
   }
-  if (job.state !== 'claimed') {
+  if (job.waiting_for === 'children') {
+    end(job.updated_at, ...WAITED);
+  } else if (job.state !== 'claimed') {
     end(job.finished_at ?? job.updated_at, statusOf(job), job.state === 'queued' ? 'Requeued' : undefined);
   }
   return attempts;

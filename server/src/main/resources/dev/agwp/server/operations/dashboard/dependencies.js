@@ -12,7 +12,7 @@ const JOBS_MAX = 120;
 export async function dependenciesCard(job) {
   const [{ ancestors, missing }, page] = await Promise.all([ancestorsOf(job), get(`${jobPath(job.job_id)}/dependents`, { page_size: JOBS_MAX })]);
   /** @type {Job[]} */
-  const dependents = page.jobs.reverse();
+  const dependents = page.jobs.reverse().filter((/** @type {Job} */ each) => each.job_id !== job.parent_id);
   if (!job.after?.length && !dependents.length) {
     return undefined;
   }

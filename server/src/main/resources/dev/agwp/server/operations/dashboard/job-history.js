@@ -1,6 +1,7 @@
 /** @import { AuditEvent, Job } from './types.js' */
 /** @import { JobEvents } from './job-events.js' */
 import { badge, h, numeric, table, who, words } from './elements.js';
+import { waitsForChildren } from './job-events.js';
 import { jobAddress } from './job-text.js';
 import { exactTime, notice } from './widgets.js';
 
@@ -29,9 +30,7 @@ export function historyTable(job, { events, coverage }) {
     }
   }
   const rows = entries.map(({ event, times }) => [
-    event.kind === 'completion_refused'
-      ? badge('Completion rejected', 'warning')
-      : `${EVENT_LABELS[event.kind] ?? words(event.kind.replace(/^job_/, ''))}${times > 1 ? `, ${times} times` : ''}`,
+    event.kind === 'completion_refused' ? badge('Completion rejected', 'warning') : `${labelOf(event, events)}${times > 1 ? `, ${times} times` : ''}`,
     exactTime(Date.parse(event.at)),
     who(event),
     event.attempts ? `${event.attempts}` : '',
@@ -52,6 +51,13 @@ export function historyTable(job, { events, coverage }) {
     gaps[coverage] && h('p', { class: 'muted' }, gaps[coverage]),
   ];
 }
+
+/**
+ * @param {AuditEvent} event
+ * @param {AuditEvent[]} events
+ */
+const labelOf = (event, events) =>
+  waitsForChildren(event, events) ? 'Waiting for children' : (EVENT_LABELS[event.kind] ?? words(event.kind.replace(/^job_/, '')));
 
 /** In other events, the outcome only repeats the state that the event implies. @param {AuditEvent} event */
 const isOutcome = (event) => ['passed', 'failed', 'dead'].includes(event.outcome ?? '');

@@ -12,6 +12,7 @@ import { historyTable, staleWorkerNotices } from './job-history.js';
 import { jobAddress, jobPath, jobsAddress, nameOf, runTime } from './job-text.js';
 import { logViewer } from './log-viewer.js';
 import { statusBadge, statusOf } from './status.js';
+import { stepCards } from './steps.js';
 import { card, duration, emptyState, notice, tabs } from './widgets.js';
 import { workerCommand } from './worker-command.js';
 
@@ -25,6 +26,8 @@ const WAITING_FOR = {
   concurrency_key: 'Another job with the same concurrency key',
   sequence: 'An earlier job with the same sequence key',
   rate_limit: "The queue's rate limit",
+  rate_limit_per_key: 'The rate limit of its concurrency key',
+  children: 'Its children to finish',
 };
 
 /**
@@ -35,10 +38,11 @@ const WAITING_FOR = {
 export async function jobPage(id, { later, attempt }) {
   /** @type {Job} */
   const job = await get(jobPath(id));
-  const [history, dependencies, artifacts, statement] = await Promise.all([
+  const [history, dependencies, artifacts, steps, statement] = await Promise.all([
     jobEvents(job, Boolean(later)),
     dependenciesCard(job),
     artifactsCard(job),
+    stepCards(job),
     job.attestation_digest && attestation(job),
   ]);
   const shown = Number(attempt) >= 1 && Number(attempt) <= job.attempts ? Math.floor(Number(attempt)) : job.attempts;
@@ -54,6 +58,7 @@ export async function jobPage(id, { later, attempt }) {
       staleWorkerNotices(history.events),
       h('div', { class: 'with-side' }, logCard(job, shown), card('Details', details(job))),
       artifacts,
+      steps,
       card('Attempts', attemptsTable(job, history.events)),
       dependencies,
       card('History', historyTable(job, history)),
@@ -134,6 +139,7 @@ function details(job) {
     Priority: job.priority || '',
     Labels: job.labels?.map((label) => h('a', { class: 'label', title: label, href: jobsAddress({ labels: label }) }, label)),
     Subject: mono([job.subject, job.subject_digest].filter(Boolean).join(', ')),
+    Parent: other(job.parent_id),
     'Rerun of': other(job.rerun_of),
     'Dead letter of': other(job.dead_letter_of),
     'If a dependency fails': job.on_dependency_failure !== 'cancel' && job.on_dependency_failure,

@@ -32,6 +32,10 @@ export const LIMITS = {
   rate_limit: 'Rate limit',
   rate_limit_period_seconds: 'Rate period (seconds)',
 };
+export const KEY_RATE = {
+  rate_limit_per_key: 'Rate limit per key',
+  rate_limit_per_key_period_seconds: 'Rate period per key (seconds)',
+};
 export const RETRIES = {
   max_attempts: 'Attempts',
   retry_delay_seconds: 'First delay (seconds)',
@@ -41,7 +45,7 @@ export const RETRIES = {
   dead_letter_queue: 'Dead-letter queue',
 };
 // What a number is that is left empty, where that is not 0.
-const EMPTY = { rate_limit_period_seconds: 1, retry_jitter_percent: 50 };
+const EMPTY = { rate_limit_period_seconds: 1, rate_limit_per_key_period_seconds: 1, retry_jitter_percent: 50 };
 const TEXTS = ['non_retryable_reasons', 'dead_letter_queue'];
 
 const p = (...text) => h('p', {}, text);
@@ -49,6 +53,7 @@ const p = (...text) => h('p', {}, text);
 /** The buttons that change a queue's settings. */
 export const settingActions = (queue) => [
   setting(queue, 'Set limits', LIMITS, 'Limits apply to all workers together. An empty field means no limit, or 1 per key.'),
+  fairness(queue),
   setting(queue, 'Set retries', RETRIES, 'Defaults for jobs without their own setting. The number of attempts applies only to new jobs.'),
   fencing(queue),
   attesting(queue),
@@ -77,6 +82,27 @@ function setting(queue, label, settings, explanation) {
     label,
     () => [p(explanation), fields()],
     (chosen) => set(queue, Object.fromEntries(changed(chosen).map(typed)), `Updated ${queue.queue}.`),
+  );
+}
+
+/** @param {import('./types.js').Queue & Record<string, unknown>} queue */
+function fairness(queue) {
+  const orders = Object.entries({ false: 'By priority and age', true: 'Fair: concurrency keys take turns' });
+  /** @param {Record<string, string>} chosen */
+  const save = async (chosen) => {
+    const numbers = Object.keys(KEY_RATE).map((name) => [name, Number(chosen[name] || EMPTY[name] || 0)]);
+    const updated = await patch(`/v1/queues/${encodeURIComponent(queue.queue)}`, { fair: chosen.fair === 'true', ...Object.fromEntries(numbers) });
+    // During an upgrade, an older replica drops these settings.
+    return updated.demand === undefined ? 'Nothing was changed: fair queues need a server of version 1.10.0 or later.' : `Updated ${queue.queue}.`;
+  };
+  return action(
+    'Set fairness',
+    () => [
+      p('A rate limit per key requires a fair queue. An empty field means no limit. To run several jobs of a key concurrently, use Set limits.'),
+      choice('Claim order', 'fair', `${queue.fair ?? false}`, orders),
+      Object.entries(KEY_RATE).map(([name, text]) => field(text, name, queue[name], { type: 'number', min: 1 })),
+    ],
+    save,
   );
 }
 

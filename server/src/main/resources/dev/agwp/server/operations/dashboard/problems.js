@@ -4,7 +4,7 @@ import { badge, count, h, length, when } from './elements.js';
 import { jobLink, jobsAddress } from './job-text.js';
 import { remember } from './page-state.js';
 import { histories, total } from './queue-history.js';
-import { conditionBadge, conditionOf } from './queue-status.js';
+import { conditionBadge, conditionOf, readyAge } from './queue-status.js';
 import { filterOf, statusBadge } from './status.js';
 import { card, notice } from './widgets.js';
 
@@ -45,7 +45,7 @@ function backlog(queue, workers) {
     badge: conditionBadge(condition),
     text: `${count(queue.depth.queued, 'job')} waiting in ${queue.queue}`,
     href: `#/queues/${encodeURIComponent(queue.queue)}`,
-    details: `The oldest has waited ${length(queue.oldest_claimable_age_seconds ?? 0)}.`,
+    details: `The oldest has waited ${length(readyAge(queue))}.`,
   };
   return condition === 'No worker' || condition === 'Behind' ? [problem] : [];
 }

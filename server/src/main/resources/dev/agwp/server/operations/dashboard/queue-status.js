@@ -18,11 +18,18 @@ export const isAlive = ({ claims, last_seen_at }) => claims > 0 || now() - Date.
 export const workersOf = ({ queue }, workers) => workers.filter((worker) => worker.queues.includes(queue) && isAlive(worker));
 
 /**
+ * Returns how many seconds the oldest job has waited, ignoring jobs that wait for a limit of their key. A server without `demand` cannot do that.
+ *
+ * @param {Queue} queue
+ */
+export const readyAge = (queue) => (queue.demand === undefined ? queue.oldest_claimable_age_seconds : queue.oldest_ready_age_seconds) ?? 0;
+
+/**
  * @param {Queue} queue
  * @param {Worker[]} workers
  */
 export function conditionOf(queue, workers) {
-  const age = queue.oldest_claimable_age_seconds ?? 0;
+  const age = readyAge(queue);
   if (queue.paused) {
     return 'Paused';
   }

@@ -1,8 +1,8 @@
 /** @import { Page, Parameters, Queue, Worker } from './types.js' */
 import { all, get } from './api.js';
-import { facts, h, length, link, numeric, table, when, who, words } from './elements.js';
+import { count, facts, h, length, link, numeric, table, when, who, words } from './elements.js';
 import { jobsAddress } from './job-text.js';
-import { LIMITS, RETRIES, destructiveActions, jobsActions, pauseAction, settingActions } from './operate.js';
+import { KEY_RATE, LIMITS, RETRIES, destructiveActions, jobsActions, pauseAction, settingActions } from './operate.js';
 import { QUEUE_COUNTS } from './overview.js';
 import { queueCharts } from './queue-charts.js';
 import { PERIODS, histories } from './queue-history.js';
@@ -37,7 +37,8 @@ export async function queuePage(name, { period: chosen = 'hour' }) {
   const settings = facts({
     'Fencing token': queue.require_fencing ? 'Required' : 'Not required',
     Attestation: words(queue.attestation ?? 'none'),
-    ...Object.fromEntries(Object.entries({ ...LIMITS, ...RETRIES }).map(([field, label]) => [label, queue[field]])),
+    Fair: queue.fair && 'Concurrency keys take turns',
+    ...Object.fromEntries(Object.entries({ ...LIMITS, ...KEY_RATE, ...RETRIES }).map(([field, label]) => [label, queue[field]])),
   });
   const noWorker = !workers.length && emptyState('No worker polls this queue. Start one:', await suggestWorker(name));
   const danger = card('Destructive actions', [
@@ -53,7 +54,7 @@ export async function queuePage(name, { period: chosen = 'hour' }) {
     content: [
       tiles(queue),
       card(`Last ${period}`, queueCharts(history), tabs('Period', periods)),
-      h('div', { class: 'columns' }, card('Workers', noWorker || workersTable(workers)), dead),
+      h('div', { class: 'columns' }, card('Workers', noWorker || workersTable(workers), demand(queue)), dead),
       offenders('Calls without a fencing token', queue.unfenced_calls),
       offenders('Invalid attestations', queue.attestation_faults),
       h('div', { class: 'columns' }, card('Settings', [settings, h('div', { class: 'actions' }, settingActions(queue))]), danger),
@@ -74,6 +75,9 @@ function tiles({ queue, depth, oldest_claimable_age_seconds: age }) {
   );
   return h('div', { class: 'tiles' }, items);
 }
+
+/** @param {Queue} queue */
+const demand = (queue) => queue.demand !== undefined && h('span', { class: 'muted' }, `Demand: ${count(queue.demand, 'job')} running or ready`);
 
 /** @param {string} queue */
 async function deadJobsCard(queue) {

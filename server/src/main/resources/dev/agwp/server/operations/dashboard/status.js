@@ -41,7 +41,7 @@ export function statusOf(job) {
     case 'cancelled':
       return job.last_error?.reason === 'dependency_failed' ? 'skipped' : 'cancelled';
     default:
-      return job.attempts > 0 && job.last_error ? 'retrying' : 'waiting';
+      return job.attempts > 0 && job.last_error && job.waiting_for !== 'children' ? 'retrying' : 'waiting';
   }
 }
 

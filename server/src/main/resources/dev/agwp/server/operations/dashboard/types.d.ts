@@ -45,6 +45,7 @@ export interface Job {
   name?: string;
   on_dependency_failure?: string;
   outcome?: string;
+  parent_id?: string;
   payload?: object;
   progress?: number;
   rerun_of?: string;
@@ -57,6 +58,16 @@ export interface Job {
   traceparent?: string;
   unique_key?: string;
   waiting_for?: string;
+}
+
+export interface Step {
+  name: string;
+  revision: number;
+  attempts: number;
+  holder: string;
+  saved_at: string;
+  value?: object;
+  children?: string[];
 }
 
 export interface Artifact {
@@ -109,6 +120,8 @@ export interface Queue {
   paused: boolean;
   depth: Record<'queued' | 'claimed' | 'passed' | 'failed' | 'dead' | 'cancelled', number>;
   oldest_claimable_age_seconds?: number;
+  oldest_ready_age_seconds?: number;
+  demand?: number;
 }
 
 export interface Worker {
@@ -130,6 +143,7 @@ export interface AuditEvent {
   outcome?: string;
   reason?: string;
   detail?: string;
+  request_id?: string;
 }
 
 export interface QueueInterval {
