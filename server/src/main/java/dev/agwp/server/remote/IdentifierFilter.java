@@ -22,10 +22,13 @@ final class IdentifierFilter {
   @Option(names = "--id", paramLabel = "END", description = "Only jobs whose ID ends with this string, as the dashboard shows it.")
   private Optional<String> idSuffix = Optional.empty();
 
+  @Option(names = "--parent", paramLabel = "JOB", description = "Only the children of the job with this ID.")
+  private Optional<String> parentId = Optional.empty();
+
   /** Returns query parameters that follow others. */
   String query(Server server) {
     String query = parameter("name", name) + parameter("unique_key", uniqueKey) + parameter("concurrency_key", concurrencyKey)
-        + parameter("sequence_key", sequenceKey) + parameter("id_suffix", idSuffix);
+        + parameter("sequence_key", sequenceKey) + parameter("id_suffix", idSuffix) + parameter("parent_id", parentId);
     if (!query.isEmpty() && !server.isAtLeast(FIRST_MINOR)) {
       throw new CallFailed(404, "Filtering by name, key or ID needs a server of version 1.10.0 or later.");
     }

@@ -58,6 +58,23 @@ final class JobText {
     return runAt.isAfter(server.now()) && runAt.isAfter(time(job, "updated_at"));
   }
 
+  /** Returns the job's {@code waiting_for}, with an explanation where the value needs one. */
+  static String waitingFor(JsonNode job, Server server) {
+    String reason = job.path("waiting_for").asText();
+    return reason + switch (reason) {
+      case "children" -> " (not all have finished; see " + server.program() + " jobs list --parent " + job.path("job_id").asText() + ")";
+      case "rate_limit_per_key" -> " (its concurrency_key has reached the queue's rate limit per key)";
+      default -> "";
+    };
+  }
+
+  /** Formats a Step without its name. */
+  static String step(JsonNode step) {
+    int children = step.path("children").size();
+    return "revision " + step.path("revision").asLong() + ", saved by " + step.path("holder").asText() + " at " + step.path("saved_at").asText()
+        + (children == 0 ? "" : ", " + children + (children == 1 ? " child" : " children")) + (step.has("value") ? ": " + step.path("value") : "");
+  }
+
   /** Formats a JobError. */
   static String error(JsonNode error) {
     return error.path("reason").asText() + (error.has("message") ? ": " + error.path("message").asText() : "");

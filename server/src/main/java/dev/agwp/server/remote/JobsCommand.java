@@ -72,7 +72,7 @@ public final class JobsCommand implements Runnable {
     }
   }
 
-  @Command(name = "show", description = "Shows all fields of a job. For its history, run ${ROOT-COMMAND-NAME} audit list JOB.")
+  @Command(name = "show", description = "Shows all fields and steps of a job. For its history, run ${ROOT-COMMAND-NAME} audit list JOB.")
   static final class One extends Listing {
     @Parameters(paramLabel = "JOB", description = "Job ID, as shown by jobs list.")
     private String id;
@@ -83,8 +83,17 @@ public final class JobsCommand implements Runnable {
     }
 
     @Override
-    protected Table table(List<JsonNode> job, Server server) {
-      return fields(job.get(0).<ObjectNode>deepCopy().put("state", JobText.state(job.get(0))));
+    protected Table table(List<JsonNode> jobs, Server server) {
+      ObjectNode job = jobs.get(0).<ObjectNode>deepCopy().put("state", JobText.state(jobs.get(0)));
+      if (job.has("waiting_for")) {
+        job.put("waiting_for", JobText.waitingFor(job, server));
+      }
+      Table table = fields(job);
+      if (job.path("attempts").asLong() > 0) {
+        server.listIfSupported("/v1/jobs/" + Server.encoded(id) + "/steps?page_size=1000", "steps").orElse(List.of())
+            .forEach(step -> table.row("step " + step.path("name").asText(), JobText.step(step)));
+      }
+      return table;
     }
   }
 

@@ -1,18 +1,21 @@
 package dev.agwp.server.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.server.cli.Table;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code agwp queues}. */
 @Command(
     name = "queues",
-    description = "Lists queues with their job counts by state and outcome, and the wait of the oldest claimable job.",
+    description = "Lists queues with their job counts by state and outcome, the wait of the oldest claimable job, and their demand.",
     subcommands = {QueuesCommand.One.class, QueuesCommand.SetOne.class, QueuesCommand.Pause.class, QueuesCommand.Resume.class})
 public final class QueuesCommand extends Listing {
   static Stream<JsonNode> all(Server server) {
@@ -35,14 +38,17 @@ public final class QueuesCommand extends Listing {
     boolean hasOutcomes = queues.stream().allMatch(queue -> queue.path("depth").has("passed"));
     List<String> counts =
         hasOutcomes ? List.of("claimed", "passed", "failed", "dead", "cancelled") : List.of("claimed", "succeeded", "dead", "cancelled");
-    Table table = new Table(Stream.concat(Stream.of("QUEUE", "IS", "QUEUED", "OLDEST"), counts.stream().map(name -> name.toUpperCase(Locale.ROOT)))
-        .toArray(String[]::new));
+    // A server before 1.10.0 does not report demand.
+    List<String> extras = queues.stream().allMatch(queue -> queue.has("demand")) ? List.of("demand") : List.of();
+    Stream<String> headings = Stream.concat(counts.stream(), extras.stream()).map(name -> name.toUpperCase(Locale.ROOT));
+    Table table = new Table(Stream.concat(Stream.of("QUEUE", "IS", "QUEUED", "OLDEST"), headings).toArray(String[]::new));
     for (JsonNode queue : queues) {
       JsonNode depth = queue.path("depth");
       JsonNode age = queue.path("oldest_claimable_age_seconds");
       Stream<String> cells = Stream.of(queue.path("queue").asText(), queue.path("paused").asBoolean() ? "paused" : "open",
           depth.path("queued").asText(), age.isNumber() ? Table.length(Duration.ofSeconds(age.asLong())) : null);
-      table.row(Stream.concat(cells, counts.stream().map(name -> depth.path(name).asText())).toArray(String[]::new));
+      Stream<JsonNode> numbers = Stream.concat(counts.stream().map(depth::path), extras.stream().map(queue::path));
+      table.row(Stream.concat(cells, numbers.map(JsonNode::asText)).toArray(String[]::new));
     }
     return table;
   }
@@ -68,13 +74,26 @@ public final class QueuesCommand extends Listing {
     @Parameters(index = "0", paramLabel = "QUEUE", description = "Queue name. The queue does not have to exist yet.")
     private String name;
 
-    @Parameters(index = "1", paramLabel = "REQUEST", description = "Fields of UpdateQueueRequest as JSON, such as {\"concurrency_limit\": 10}.")
-    private String request;
+    @Parameters(index = "1", arity = "0..1", paramLabel = "REQUEST",
+        description = "Fields of UpdateQueueRequest as JSON, such as {\"concurrency_limit\": 10}. The options below override them.")
+    private Optional<String> request = Optional.empty();
+
+    @Mixin
+    private FairnessOptions fairness;
 
     @Override
     protected int run(Server server) {
-      JsonNode queue = server.patch("/v1/queues/" + Server.encoded(name), object("REQUEST", request, "UpdateQueueRequest"));
+      ObjectNode settings = object("REQUEST", request.orElse("{}"), "UpdateQueueRequest").setAll(fairness.fields(command()));
+      if (request.isEmpty() && settings.isEmpty()) {
+        throw wrong("Specify REQUEST, or an option such as --fair");
+      }
+      JsonNode queue = server.patch("/v1/queues/" + Server.encoded(name), settings);
       out().println(fields(queue).text(command().commandLine().getColorScheme().ansi()));
+      List<String> ignored = FairnessOptions.ignored(settings, queue);
+      if (!ignored.isEmpty()) {
+        err().println("The server did not apply " + String.join(", ", ignored) + ": it must be version 1.10.0 or later.");
+        return NOT_DONE;
+      }
       return DONE;
     }
   }

@@ -73,7 +73,8 @@ public final class Server {
   /** Each answer that a command asks for begins with one of these. The {"status": "ok"} of a gateway does not. */
   private static final Set<String> FIRST_FIELDS =
       Set.of("job_id", "lease_id", "jobs", "job_change_id", "groups", "queue", "queues", "schedule", "schedules",
-          "webhook", "webhooks", "leases", "integrations", "events", "seq", "workers", "artifacts", "next_offset", "results", "gates", "gate_id");
+          "webhook", "webhooks", "leases", "integrations", "events", "seq", "workers", "artifacts", "next_offset", "results", "gates", "gate_id",
+          "steps");
   private static final String LOOK_AT_SERVER = "Check the server log and the database: agwp-server doctor --db URL.";
 
   private final URI base;
@@ -193,8 +194,13 @@ public final class Server {
 
   /** Returns the recently seen workers, or nothing if the server is older than 1.9.0 and cannot list them. */
   Optional<List<JsonNode>> workers() {
+    return listIfSupported("/v1/workers?page_size=1000", "workers");
+  }
+
+  /** As {@link #list}, but returns nothing if the response is 404, as from a server that lacks the operation. */
+  Optional<List<JsonNode>> listIfSupported(String path, String field) {
     try {
-      return Optional.of(list("/v1/workers?page_size=1000", "workers").toList());
+      return Optional.of(list(path, field).toList());
     } catch (CallFailed failed) {
       // The 404 may also come from a proxy that forwards only the paths it knows.
       if (latest != null && latest.statusCode() == NOT_FOUND) {

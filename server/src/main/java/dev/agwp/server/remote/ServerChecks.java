@@ -86,10 +86,10 @@ final class ServerChecks {
   private void queues(List<JsonNode> queues) {
     Predicate<JsonNode> isPaused = queue -> queue.path("paused").asBoolean();
     check("paused", names(queues, isPaused), "no queue is paused", "paused queues: ", server.program() + " queues resume QUEUE resumes a queue.");
-    check("waiting", names(queues, isPaused.negate().and(queue -> queue.path("oldest_claimable_age_seconds").asLong() > WAITING_SECONDS_MAX)),
+    check("waiting", names(queues, isPaused.negate().and(queue -> readyAge(queue).asLong() > WAITING_SECONDS_MAX)),
         "no unpaused queue has a job claimable for over 5 minutes", "jobs have been claimable for over 5 minutes in ",
         "Start workers, unless the jobs' waiting_for field shows a limit; " + server.program() + " workers lists the active workers.");
-    workers(names(queues, isPaused.negate().and(queue -> queue.hasNonNull("oldest_claimable_age_seconds"))));
+    workers(names(queues, isPaused.negate().and(queue -> readyAge(queue).isNumber())));
     List<JsonNode> asked = mayHaveCallers(queues).map(name -> QueuesCommand.one(server, name)).toList();
     check("fencing", callers(asked, "unfenced_calls"), "no calls without a fencing token in the last 30 "
         + "days", "calls without a fencing token in the last 30 days by ",
@@ -100,6 +100,11 @@ final class ServerChecks {
         .mapToLong(depth -> depth.path("succeeded").asLong() + depth.path("dead").asLong() + depth.path("cancelled").asLong()).sum();
     findings.add(kept < KEPT_MAX ? Finding.ok("retention", kept + " finished jobs are stored")
         : Finding.warning("retention", kept + " finished jobs are stored. To delete old jobs, use for example serve --retain-succeeded 30d."));
+  }
+
+  /** Ignores jobs that wait for a limit of their key, if the server reports the difference. Missing if no job waits. */
+  private static JsonNode readyAge(JsonNode queue) {
+    return queue.path(queue.has("demand") ? "oldest_ready_age_seconds" : "oldest_claimable_age_seconds");
   }
 
   /** Never reports a fault, which would change the exit status for servers whose workers start on demand. */

@@ -85,6 +85,37 @@ final class ServerVersionsTest {
   }
 
   @Test
+  void queues_set_fails_only_if_the_server_ignored_a_fairness_setting() {
+    gateway.answers(call -> true, 200, "{\"queue\": \"q\", \"paused\": false}");
+
+    Ran ignored = call("queues", "set", "q", "{\"rate_limit_per_key\": 0}", "--no-fair");
+
+    assertThat(ignored.status()).isOne();
+    assertThat(ignored.err()).contains("did not apply fair, rate_limit_per_key", "1.10.0");
+    assertThat(call("queues", "set", "q", "{\"rate_limit\": 5}").status()).isZero();
+  }
+
+  @Test
+  void jobs_show_works_without_steps() {
+    String id = api.aClaimedJob("w");
+    gateway.answers(call -> call.contains("/steps"), 404, api.get("/v1/absent").text());
+
+    Ran ran = call("jobs", "show", id);
+
+    assertThat(ran.status()).isZero();
+    assertThat(ran.out()).contains(id);
+  }
+
+  @Test
+  void doctor_uses_the_claimable_age_if_the_server_reports_no_demand() {
+    api.aQueuedJob();
+    gateway.answers(call -> call.startsWith("GET /v1/queues?"), 200, """
+        {"queues": [{"queue": "q", "paused": false, "depth": {"queued": 1}, "oldest_claimable_age_seconds": 900}]}""");
+
+    assertThat(call("doctor").out()).containsPattern("warning +waiting +.* in q\\. ");
+  }
+
+  @Test
   void release_reports_a_delay_that_the_server_ignored() {
     String id = api.aClaimedJob("w");
     gateway.answers(call -> call.contains("/release"), 200, api.job(id).put("state", "queued").toString());
