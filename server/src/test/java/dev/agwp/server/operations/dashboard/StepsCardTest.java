@@ -63,6 +63,7 @@ final class StepsCardTest {
   }
 
   private static String shards(int from, int to) {
-    return IntStream.range(from, to).mapToObj(i -> "{\"queue\": \"shards\", \"name\": \"shard-" + i + "\"}").collect(Collectors.joining(",", "[", "]"));
+    return IntStream.range(from, to).mapToObj(i -> "{\"queue\": \"shards\", \"name\": \"shard-" + i + "\"}")
+        .collect(Collectors.joining(",", "[", "]"));
   }
 }
