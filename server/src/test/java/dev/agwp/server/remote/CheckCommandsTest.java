@@ -40,7 +40,7 @@ final class CheckCommandsTest {
     assertThat(run("jobs", "list", "--state", "passed").lines()).hasSize(2).last().asString().startsWith(passed);
     assertThat(run("jobs", "show", failed)).containsPattern("state +failed");
     assertThat(run("jobs", "count")).isEqualTo("JOBS  STATE\n2     failed\n1     passed\n");
-    assertThat(run("queues")).containsPattern("CLAIMED +PASSED +FAILED +DEAD +CANCELLED\nq +open +0 +- +0 +1 +2 +0 +0\n");
+    assertThat(run("queues")).containsPattern("CLAIMED +PASSED +FAILED +DEAD +CANCELLED +DEMAND\nq +open +0 +- +0 +1 +2 +0 +0 +0\n");
     assertThat(run("jobs", "show", failed, "--json")).contains("\"state\":\"succeeded\"");
     assertThat(run("jobs", "count", "--json")).isEqualTo("{\"value\":\"succeeded\",\"jobs\":3}\n");
   }

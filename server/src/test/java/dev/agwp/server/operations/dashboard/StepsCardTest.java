@@ -2,11 +2,14 @@ package dev.agwp.server.operations.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agwp.server.caller.NamePatterns;
+import dev.agwp.server.caller.Scope;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.testing.CiTier;
 import java.io.IOException;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -55,6 +58,25 @@ final class StepsCardTest {
       browser.click(parent);
       browser.awaitText("All 1,500");
       assertThat(browser.complaints()).isEmpty();
+    }
+  }
+
+  @Test
+  void restricted_token_sees_the_children_in_the_parents_queue() {
+    try (TestDatabase database = TestDatabase.sqlite(); Browser browser = Browser.open()) {
+      String writer = database.aToken("app", Scope.ENQUEUE, Scope.WORK);
+      String reader = database.aToken("team", new NamePatterns(List.of("q")), Scope.READ);
+      Api api = database.serve().as(writer);
+      String parent = api.aClaimedJob("w");
+      save(api, parent, 1, "fan-out", """
+          "wait": true, "value": {"files": 2}, "jobs": [{"queue": "q", "name": "visible"}, {"queue": "other", "name": "secret"}]""");
+
+      browser.open(api.base().resolve("/ui#/jobs/" + parent));
+      browser.enter("token", reader);
+
+      browser.awaitText("1 of 2 not shown: your token is limited to specific queues");
+      assertThat(browser.text(CHILDREN)).contains("visible").doesNotContain("secret");
+      assertThat(browser.text("[aria-label=Attempts]")).as("without the audit log").contains("Waited for children");
     }
   }
 
