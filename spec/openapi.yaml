@@ -1063,7 +1063,7 @@ paths:
         permission_denied: The credential lacks the `work` scope.
         invalid_argument: |
           A field is missing, malformed or out of range, or the page token was not issued by this operation. Also returned with the reason
-          `removed` if retention has deleted a child, which it does only while the parent is finished.
+          `removed` if a child has been deleted, for example by the retention of a server before 1.10.0.
         not_found: The job does not exist, or the caller does not currently hold it.
       parameters:
         - $ref: '#/components/parameters/JobId'

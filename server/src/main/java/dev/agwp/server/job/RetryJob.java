@@ -4,6 +4,7 @@ import static dev.agwp.server.problem.ErrorCode.ALREADY_EXISTS;
 import static dev.agwp.server.problem.ErrorCode.FAILED_PRECONDITION;
 
 import dev.agwp.server.caller.Caller;
+import dev.agwp.server.job.graph.FollowUps;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.write.JobEvents;
@@ -55,6 +56,7 @@ public final class RetryJob {
       if (job != null) {
         writes.retried(tx, jobId);
         writes.changed(tx, List.of(JobEvents.retried(caller, job)));
+        writes.changed(tx, FollowUps.requeue(tx, writes, caller, job));
         return job;
       }
       found = JobMapper.of(tx).find(jobId);

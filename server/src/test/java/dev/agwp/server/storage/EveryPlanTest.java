@@ -47,7 +47,7 @@ final class EveryPlanTest {
   private static final String OF_THE_CATALOG = "(CommitMapper|DatabaseMapper|ReplicaMapper)\\..*";
   /** The queues of one claim, the webhooks that a server sends to at once, or one row. */
   private static final List<String> WITH_FEW_ROWS =
-      List.of("ClaimMapper.claimLimited", "LeaseMapper.release", "LeaseMapper.renew", "WebhookMapper.takeTurns");
+      List.of("ClaimMapper.claimLimited", "FairMapper.find", "LeaseMapper.release", "LeaseMapper.renew", "WebhookMapper.takeTurns");
   /** Of as many jobs and leases as numbers, which are then under way. */
   private static final List<String> BY_DAY = List.of(
       "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, payload, unique_key) "
@@ -117,7 +117,7 @@ final class EveryPlanTest {
     Set<String> scans = new TreeSet<>();
     try (TestDatabase database = TestDatabase.sqlite(); Database opened = AgwpDatabase.open(database.url());
         SqlSession session = opened.openSession()) {
-      opened.inTransaction(tx -> FairMapper.of(tx).createIndex());
+      session.getMapper(FairMapper.class).createIndex();
       // A plan names a table by its alias, where it has one.
       List<String> indexes =
           database.rows("select name from sqlite_schema where type = 'index' and tbl_name in ('" + String.join("', '", GROWING) + "')");

@@ -3,6 +3,7 @@ package dev.agwp.server.job.bulk;
 import dev.agwp.server.caller.Caller;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.http.message.Timestamps;
+import dev.agwp.server.job.graph.FollowUps;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.store.JobSearch;
@@ -19,12 +20,14 @@ import dev.agwp.server.storage.Transaction;
 import dev.agwp.server.storage.UniqueViolation;
 import dev.agwp.server.waiting.RepeatedWork;
 import dev.agwp.spec.audit.Event;
+import dev.agwp.spec.audit.Event.Field;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.concurrent.TimeUnit;
 import org.apache.ibatis.exceptions.PersistenceException;
 
@@ -142,6 +145,10 @@ public final class JobChanges implements AutoCloseable {
       change(tx, caller, asked, locked.get(tried++)).ifPresent(events::add);
     }
     writes.changed(tx, events);
+    if (asked.getChange() == JobChangeKind.RETRY) {
+      Set<String> retried = events.stream().map(event -> event.text(Field.JOB_ID)).collect(Collectors.toSet());
+      locked.stream().filter(job -> retried.contains(job.jobId())).forEach(job -> writes.changed(tx, FollowUps.requeue(tx, writes, caller, job)));
+    }
     writes.mayBeClaimable(tx, locked.stream().map(JobRow::queue).toList());
     Long next = tried == locked.size() ? found.lookedTo() : Long.valueOf(locked.get(tried - 1).seq());
     long looked = found.jobs().stream().filter(job -> next == null || job.seq() >= next).count();

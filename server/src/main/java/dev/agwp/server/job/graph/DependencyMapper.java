@@ -42,8 +42,8 @@ public interface DependencyMapper {
 
   JobRow cancel(@Param("jobId") String jobId, @Param("why") String why);
 
-  /** A job with a dependency. {@code uniqueKey} and {@code rerunOf} may be null. */
-  record Dependent(String jobId, String queue, String uniqueKey, String rerunOf, boolean blocked, boolean cancelledByDependency) {}
+  /** A job with a dependency. {@code uniqueKey}, {@code rerunOf} and {@code parentId} may be null. */
+  record Dependent(String jobId, String queue, String uniqueKey, String rerunOf, boolean blocked, String parentId, boolean cancelledByDependency) {}
 
   /** Locks and returns the jobs that depend directly on any of these jobs, newest first. */
   List<Dependent> lockDependents(@Param("names") String[] jobIds);

@@ -35,12 +35,14 @@ public final class GraphRerun {
   }
 
   /**
-   * Makes the original's blocked dependents wait for the copy, and requeues the jobs that its failure cancelled, directly or indirectly.
+   * Makes the original's blocked dependents wait for the copy, and requeues the jobs that its failure cancelled, directly or indirectly. The
+   * original's own children are left alone, because the copy enqueues new ones.
    *
    * @param parentId the original's parent, which does not wait for the copy, because its step names the original
    */
   public List<Requeued> moveDependents(@Nullable String parentId) {
-    List<Dependent> level = blockedDependents(new String[] {originalId}).stream().filter(job -> !job.jobId().equals(parentId)).toList();
+    List<Dependent> level = blockedDependents(new String[] {originalId}).stream()
+        .filter(job -> !job.jobId().equals(parentId) && !originalId.equals(job.parentId())).toList();
     if (level.isEmpty()) {
       return List.of();
     }

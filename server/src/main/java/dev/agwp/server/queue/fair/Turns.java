@@ -27,6 +27,8 @@ public final class Turns {
   private final Map<String, Long> reclaimsByKey = new HashMap<>();
   private final KeyWalk walk;
   private final List<Turn> turns = new ArrayList<>();
+  @Nullable
+  private Cursor lastOffered;
 
   /** An expired claim has no cursor, because it does not use its key's turn. */
   private record Turn(Candidate job, @Nullable Cursor cursor) {}
@@ -43,7 +45,7 @@ public final class Turns {
         keyRateLeft(key.concurrencyKey(), key.recentClaims())));
   }
 
-  /** Selects and locks up to this many jobs, within all limits. The transaction must have locked the queue. */
+  /** Selects and locks the candidates for a claim of this many jobs. The transaction must have locked the queue. */
   public static Turns lockNext(Transaction tx, FairQueue queue, int count) {
     Turns turns = new Turns(tx, queue, true);
     if (!queue.paused()) {
@@ -52,7 +54,7 @@ public final class Turns {
     return turns;
   }
 
-  /** Selects up to this many jobs within the limits of their keys, and ignores the limits of the queue. */
+  /** Like {@link #lockNext}, but locks nothing and ignores the limits of the queue. */
   public static Turns peek(Transaction tx, FairQueue queue, int count) {
     Turns turns = new Turns(tx, queue, false);
     turns.select(count, count);
@@ -80,6 +82,10 @@ public final class Turns {
     for (int i = served.size() - 1; cursor == null && i >= 0; i--) {
       cursor = served.get(i).cursor();
     }
+    // Keys whose jobs were locked, or less urgent than those of another queue, lose their turn. Otherwise they would block all other keys.
+    if (cursor == null && served.isEmpty()) {
+      cursor = lastOffered;
+    }
     if (cursor != null) {
       mapper.moveCursor(queue.name(), cursor);
     }
@@ -99,7 +105,8 @@ public final class Turns {
     if (inUse.stream().anyMatch(key -> key.expired() > 0)) {
       addExpiredClaims(maxJobs);
     }
-    long wanted = Math.min(maxJobs - turns.size(), maxQueuedJobs);
+    // Also beside enough expired claims, so that one of low priority cannot make the queue lose against other queues forever.
+    long wanted = Math.min(maxJobs, maxQueuedJobs);
     if (wanted > 0) {
       addQueuedJobs(walk.next((int) wanted), (int) wanted);
     }
@@ -125,6 +132,7 @@ public final class Turns {
     Set<String> drained = new HashSet<>();
     while (true) {
       List<Slot> slots = deal(order, wanted, jobs, drained);
+      lastOffered = slots.isEmpty() ? lastOffered : slots.get(slots.size() - 1).key().cursor();
       List<Slot> unread = slots.stream().filter(slot -> slot.index() >= jobsOf(jobs, slot.key().key()).size()).toList();
       if (unread.isEmpty()) {
         slots.forEach(slot -> turns.add(new Turn(jobsOf(jobs, slot.key().key()).get(slot.index()), slot.key().cursor())));

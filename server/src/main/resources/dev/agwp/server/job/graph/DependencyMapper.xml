@@ -39,9 +39,12 @@
     select exists (select 1 from orphaned_child)
   </select>
 
+  <sql id="is_next_orphan" databaseId="postgresql">ctid = any (array(select ctid from orphaned_child limit #{rowsMax} for update skip locked))</sql>
+  <sql id="is_next_orphan" databaseId="sqlite">(child_id, parent_id) in (select child_id, parent_id from orphaned_child limit #{rowsMax})</sql>
+
   <select id="takeOrphans" resultType="dev.agwp.server.job.graph.DependencyMapper$Orphan" affectData="true" flushCache="true">
     delete from orphaned_child
-     where (child_id, parent_id) in (select child_id, parent_id from orphaned_child limit #{rowsMax} <include refid="dialect.skip_locked"/>)
+     where <include refid="is_next_orphan"/>
     returning child_id, parent_id,
               coalesce((select <include refid="dev.agwp.server.job.store.JobMapper.parent_id"/> = parent_id from job where job_id = child_id), false) as is_child
   </select>
@@ -127,6 +130,7 @@
   <!-- A retry keeps the last error, so a job that a user cancelled afterwards still has the reason dependency_failed, but an earlier error_at. -->
   <select id="lockDependents" resultType="dev.agwp.server.job.graph.DependencyMapper$Dependent" affectData="true" flushCache="true">
     select job_id, queue, unique_key, options->>'rerun_of' as rerun_of, blocked is not null as blocked,
+           <include refid="dev.agwp.server.job.store.JobMapper.parent_id"/> as parent_id,
            coalesce(state = 'cancelled' and error_reason = 'dependency_failed' and error_at = finished_at, false) as cancelled_by_dependency
       from job
      where job_id <include refid="is_dependent"/>

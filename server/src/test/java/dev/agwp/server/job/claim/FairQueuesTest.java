@@ -9,6 +9,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -162,6 +165,31 @@ final class FairQueuesTest {
 
     assertThat(claim.apply(3)).containsExactly("x", "a", "b");
     assertThat(claim.apply(20)).isEqualTo(Stream.concat(Collections.nCopies(8, "a").stream(), Stream.of("y")).toList());
+  }
+
+  @EveryDatabase
+  void a_job_of_low_priority_does_not_block_other_keys_beside_a_busy_queue(TestDatabase database) {
+    Api api = fair(database);
+    String expired = api.aClaimedJob("w", "\"concurrency_key\": \"z\"", "\"priority\": -1");
+    api.aQueuedJob("\"concurrency_key\": \"a\"", "\"priority\": -1");
+    api.aQueuedJob("\"concurrency_key\": \"b\"", "\"priority\": 100");
+    IntStream.range(0, 4).forEach(i -> api.post("/v1/jobs", "{\"queue\": \"other\"}").ok());
+    database.expireLease(expired);
+
+    assertThat(IntStream.range(0, 4).mapToObj(i -> keys(api.post("/v1/jobs/claim", "{\"queues\": [\"q\", \"other\"], \"worker\": \"w\"}").ok()).get(0)))
+        .containsExactly(NO_KEY, "z", "b", NO_KEY);
+  }
+
+  @Test
+  void a_locked_job_does_not_block_other_keys() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection other = database.connect(); Statement lock = other.createStatement()) {
+      Api api = fair(database);
+      enqueue(api, List.of("a", "b"));
+      other.setAutoCommit(false);
+      lock.execute("select 1 from job where concurrency_key = 'a' for update");
+
+      assertThat(keys(api.claim("w", Api.SOON))).containsExactly("b");
+    }
   }
 
   @Test

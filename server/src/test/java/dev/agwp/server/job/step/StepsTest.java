@@ -2,6 +2,7 @@ package dev.agwp.server.job.step;
 
 import static dev.agwp.server.job.step.StepCalls.childIds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.attestation.Sha256;
@@ -88,6 +89,33 @@ final class StepsTest {
 
     JsonNode claimed = job.api().claim("w", Api.SOON).get(0);
     assertThat(List.of(claimed.get("job_id").asText(), claimed.get("parent_id").asText())).containsExactly(child, job.jobId());
+  }
+
+  @EveryDatabase
+  void a_retry_of_the_parent_restores_the_children_that_come_after_it_and_a_rerun_does_not(TestDatabase database) {
+    Api api = database.serve();
+    StepCalls job = StepCalls.ofClaimedJob(api);
+    List<String> children = childIds(job.save("notify",
+        "\"jobs\": [{\"queue\": \"parts\", \"name\": \"a\", \"after\": [\"" + job.jobId() + "\"]}, {\"queue\": \"parts\", \"after\": [\"a\"]}]").ok());
+    Supplier<List<String>> states = () -> children.stream().map(id -> api.job(id).get("state").asText()).toList();
+    Runnable cancelParent = () -> {
+      api.cancel(job.jobId()).ok();
+      await().until(states::get, List.of("cancelled", "cancelled")::equals);
+    };
+
+    cancelParent.run();
+    api.retry(job.jobId()).ok();
+    assertThat(states.get()).containsOnly("queued");
+    cancelParent.run();
+    api.cancel(api.rerun(job.jobId()).ok().get("job_id").asText()).ok();
+    assertThat(api.job(children.get(0)).at("/after/0").asText()).isEqualTo(job.jobId());
+    assertThat(states.get()).containsOnly("cancelled");
+    api.post("/v1/job-changes", "{\"change\": \"retry\", \"queue\": \"q\"}").ok();
+    await().until(states::get, List.of("queued", "queued")::equals);
+
+    api.claim("w", "\"max_jobs\": 2");
+    api.call("complete", job.jobId(), "w").ok();
+    await().until(() -> job.claimChildren(9), children.subList(0, 1)::equals);
   }
 
   @EveryDatabase

@@ -152,13 +152,14 @@ final class WaitingParentTest {
   }
 
   @EveryDatabase
-  void retention_keeps_children_while_their_parent_is_unfinished(TestDatabase database) {
+  void retention_keeps_the_children_of_a_parent_that_can_be_retried(TestDatabase database) {
     Api api = database.serve();
     StepCalls parent = StepCalls.ofClaimedJob(api);
     String child = childIds(parent.fanOut("split", 1)).get(0);
     parent.claimChildren(1);
     api.call("complete", child, "w").ok();
-    StepCalls resumed = parent.resume();
+    parent.resume();
+    api.call("fail", parent.jobId(), "w", "\"terminal\": true").ok();
     String unrelated = api.aClaimedJob("w");
     api.call("complete", unrelated, "w").ok();
     database.change("update job set finished_at = 1, created_at = 1 where finished_at is not null");
@@ -166,6 +167,8 @@ final class WaitingParentTest {
     database.serve(new Retention(Duration.ofMinutes(1), null, null, null, null, null, null, null));
 
     await().until(() -> api.get("/v1/jobs/" + unrelated).status() == 404);
+    api.retry(parent.jobId()).ok();
+    StepCalls resumed = parent.resume();
     assertThat(resumed.find("split").ok().findValuesAsText("job_id")).containsExactly(child);
     database.change("delete from job where job_id = '" + child + "'");
     assertThat(resumed.find("split").json().get("reason").asText()).isEqualTo("removed");
