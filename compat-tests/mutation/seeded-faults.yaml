@@ -199,6 +199,30 @@
       from: if (!held) {
       to: if (!held && !(attempt.jobState().equals("claimed") && call.token().attempts() < attempt.number())) {
 
+- fault: a stale worker saves a step
+  patches:
+    - file: dev/agwp/server/job/step/StepResource.java
+      from: if (!held) {
+      to: if (!held && !(job.state().equals("claimed") && call.token().attempts() < job.attempts())) {
+
+- fault: a lower revision overwrites a step
+  patches:
+    - file: dev/agwp/server/job/step/StepWriter.java
+      from: stored.revision() >= step.revision()
+      to: stored.revision() == step.revision()
+
+- fault: a retried step enqueues its children again
+  patches:
+    - file: dev/agwp/server/job/step/StepWriter.java
+      from: return stored;
+      to: if (step.children() > 0) { enqueue(enqueueChildren); } return stored;
+
+- fault: a waiting parent is not blocked
+  patches:
+    - file: dev/agwp/server/job/step/StepWriter.java
+      from: steps.block(job.seq());
+      to: ''
+
 - fault: an unfinished job can be rerun
   patches:
     - file: dev/agwp/server/job/RerunJob.java

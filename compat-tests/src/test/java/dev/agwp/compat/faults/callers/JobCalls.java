@@ -57,7 +57,7 @@ public final class JobCalls {
   private record Asked(Call call, ObjectNode body) {}
 
   public void step(Session caller) {
-    int dice = caller.random.nextInt(125);
+    int dice = caller.random.nextInt(133);
     Claim claim = claims.any(caller.random);
     if (dice < 8 || claim == null && dice < 50) {
       enqueue(caller);
@@ -77,6 +77,8 @@ public final class JobCalls {
       ArtifactCalls.upload(caller, asked.call(), uploader.token(), asked.body());
     } else if (dice < 123) {
       caller.keep(ArtifactCalls.read(caller, claim.jobId()));
+    } else if (dice < 131) {
+      useSteps(caller, caller.random.nextBoolean() ? claim : Objects.requireNonNullElse(keptAlive.any(caller.random), claim), dice < 128);
     } else {
       rerun(caller, Objects.requireNonNullElse((caller.random.nextInt(5) == 0 ? olderJobs : jobs).any(caller.random), claim.jobId()));
     }
@@ -124,6 +126,15 @@ public final class JobCalls {
       logs.append(caller, asked.call(), asked.body());
     } else {
       caller.keep(caller.readLog(claim.jobId(), claim.token(), 0));
+    }
+  }
+
+  private void useSteps(Session caller, Claim claim, boolean save) {
+    Asked asked = ask(caller.random, save ? Action.SAVE_STEP : Action.FIND_STEP, claim);
+    if (save) {
+      StepCalls.save(caller, asked.call(), queue, asked.body());
+    } else {
+      StepCalls.find(caller, asked.call(), asked.body());
     }
   }
 

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Reads every job, its logs and its attestation once more when no caller is left, from a server or else from the archive: what was acknowledged has
@@ -36,8 +37,9 @@ public final class LastLook {
 
   /** Adds to the history how the jobs stand. @return jobs that are nowhere, and attestations that are not what their jobs say */
   public List<String> faults() throws IOException {
-    List<String> jobIds =
-        history.calls().stream().filter(call -> call.action().isOfJob()).map(Call::subject).filter(Objects::nonNull).distinct().toList();
+    List<String> jobIds = history.calls().stream().filter(call -> call.action().isOfJob())
+        .flatMap(call -> Stream.concat(Stream.ofNullable(call.subject()), call.told().at("/step/children").valueStream().map(JsonNode::asText)))
+        .distinct().toList();
     Map<String, Set<Long>> logs = LogCalls.attemptsToRead(history);
     history.calls().stream().filter(call -> call.action() == Action.APPEND_ARTIFACT).map(Call::subject).distinct().toList()
         .forEach(jobId -> caller.keep(Session.answered("a read of the artifact of " + jobId, () -> ArtifactCalls.read(caller, jobId))));

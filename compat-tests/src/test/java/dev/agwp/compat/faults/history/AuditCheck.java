@@ -90,6 +90,9 @@ public final class AuditCheck {
         if (kind.equals("job_claimed") && events.merge(jobId + " claim " + event.get("attempts"), 1L, Long::sum) > 1) {
           faults.add("two claims are on record: " + event);
         }
+        if (kind.equals("job_step_saved")) {
+          events.merge(jobId + " " + event.path("detail").asText().replaceFirst(" children=.*", ""), 1L, Long::sum);
+        }
         String claim = event.path("worker").asText() + " " + event.get("attempts");
         if (kind.equals("job_claimed")) {
           lastClaims.put(jobId, claim);
@@ -101,6 +104,7 @@ public final class AuditCheck {
     }
     check(history, endNanos, events, faults);
     checkTimeouts(history, endNanos, events, faults);
+    checkSteps(history, events, faults);
     return faults;
   }
 
@@ -121,7 +125,8 @@ public final class AuditCheck {
   }
 
   private void check(History history, long endNanos, Map<String, Long> events, List<String> faults) {
-    history.calls().stream().filter(call -> call.subject() != null && KINDS.containsKey(call.action()) && !call.saysNothingWasDone())
+    List<Call> mayCount = history.calls().stream().filter(call -> call.subject() != null && !call.saysNothingWasDone()).toList();
+    Waits.asReleases(Waits.withCascadedCancellations(mayCount)).stream().filter(call -> KINDS.containsKey(call.action()))
         .filter(call -> call.action() != Action.HEARTBEAT || !workers.contains(call.by()))
         .collect(groupingBy(call -> call.subject() + " " + KINDS.get(call.action()))).forEach((key, calls) -> {
           long there = events.getOrDefault(key, 0L);
@@ -141,6 +146,14 @@ public final class AuditCheck {
             faults.add(recorded + " events for the " + errors.size() + " timeouts of " + jobId);
           }
         });
+  }
+
+  /** Each revision of a step that a response shows must have exactly one event. */
+  private static void checkSteps(History history, Map<String, Long> events, List<String> faults) {
+    history.calls().stream().filter(call -> call.isOk() && call.told().has("step"))
+        .map(call -> call.subject() + " step=" + call.told().at("/step/name").asText() + " revision=" + call.told().at("/step/revision").asInt())
+        .distinct().filter(step -> events.getOrDefault(step, 0L) != 1)
+        .forEach(step -> faults.add(events.getOrDefault(step, 0L) + " events for " + step));
   }
 
   /** The events that calls of one kind about one subject must have left. */

@@ -25,6 +25,8 @@ public record Call(String subject, Action action, String by, Long token, String 
 
   public enum Action {
     ENQUEUE, CLAIM, HEARTBEAT, COMPLETE, FAIL, RELEASE, CANCEL, RETRY, GET, APPEND_LOG, READ_LOG, APPEND_ARTIFACT, READ_ARTIFACT, RERUN,
+    /** Calls of a holder on a step. {@link Call#said} is a {@link StepRequest}, or the name to find. */
+    SAVE_STEP, FIND_STEP,
     /** A further enqueue with the request ID of an earlier one. It has no subject, because it changes no job. */
     RESEND,
     /** What retention does, as the archive tells of it. */

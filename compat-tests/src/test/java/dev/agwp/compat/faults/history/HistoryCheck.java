@@ -40,10 +40,10 @@ public final class HistoryCheck {
         .forEach(call -> faults.add(call.action() + " of " + call.subject() + " was answered " + call.told()));
     history.calls().stream().filter(HistoryCheck::beginsAtAnotherTime)
         .forEach(call -> faults.add(call.action() + " of " + call.subject() + " was told a time that is not the database's: " + call.told()));
-    List<Call> mayCount = history.calls().stream().filter(not(Call::saysNothingWasDone)).toList();
+    List<Call> mayCount = Waits.withCascadedCancellations(history.calls().stream().filter(not(Call::saysNothingWasDone)).toList());
     Map<String, List<Call>> bySubject = mayCount.stream().filter(call -> call.subject() != null).collect(groupingBy(Call::subject));
     bySubject.entrySet().parallelStream().forEach(each -> {
-      String fault = each.getValue().get(0).action().isOfJob() ? ofJob(each.getValue())
+      String fault = each.getValue().get(0).action().isOfJob() ? ofJob(Waits.asReleases(each.getValue()))
           : new Linearization<>(new LeaseRules(), each.getValue()).fault();
       if (fault != null) {
         faults.add(each.getKey() + ": " + fault);
@@ -54,6 +54,8 @@ public final class HistoryCheck {
     faults.addAll(RerunCheck.faults(mayCount));
     faults.addAll(ResendCheck.faults(mayCount));
     faults.addAll(SequenceCheck.faults(bySubject));
+    faults.addAll(StepRules.faults(mayCount));
+    faults.addAll(ChildCheck.faults(bySubject));
     long unanswered = mayCount.stream().filter(call -> call.action() == Action.CLAIM && call.answer() == Answer.UNKNOWN).count();
     if (lostClaims.get() > unanswered) {
       faults.add(lostClaims + " claims that nobody was told of, and " + unanswered + " without an answer");
@@ -99,6 +101,8 @@ public final class HistoryCheck {
       case APPEND_LOG, RERUN -> call.wasAnswered();
       // The schema requires a token, so an upload without one is rejected before the server can report that its job was deleted.
       case APPEND_ARTIFACT -> call.wasAnswered() && (call.isOk() || call.token() != null);
+      // The same applies to steps. findStep also returns invalid_argument if retention has deleted a child.
+      case SAVE_STEP, FIND_STEP -> call.wasAnswered() && !"invalid_argument".equals(call.told("code"));
       default -> true;
     };
   }

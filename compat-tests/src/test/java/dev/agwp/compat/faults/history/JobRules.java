@@ -69,7 +69,7 @@ public final class JobRules implements Rules<JobState> {
     return switch (call.action()) {
       case HEARTBEAT -> held ? Stream.of(call.isOk() ? before.until(call.toldMs("lease_expires_at")) : before).filter(JobState::isWithinDeadline)
           : Stream.empty();
-      case APPEND_LOG, APPEND_ARTIFACT -> held ? Stream.of(before) : Stream.empty();
+      case APPEND_LOG, APPEND_ARTIFACT, SAVE_STEP, FIND_STEP -> held ? Stream.of(before) : Stream.empty();
       case RERUN -> before.hasEnded() ? Stream.of(before) : Stream.empty();
       case COMPLETE -> held ? Stream.of(before.succeeded(call)) : before.wasEndedBy(call) ? Stream.of(before) : Stream.empty();
       case FAIL -> held ? failed(before, call) : Stream.empty();
@@ -104,6 +104,9 @@ public final class JobRules implements Rules<JobState> {
 
   private static boolean agrees(JobState state, Call call) {
     if (!state.phase().name().toLowerCase(Locale.ROOT).equals(call.told("state")) || state.attempts() != call.toldNumber("attempts")) {
+      return false;
+    }
+    if (call.told().has("attempts_used") && state.used() != call.toldNumber("attempts_used")) {
       return false;
     }
     if (JobState.TIMEOUT.equals(state.result())) {

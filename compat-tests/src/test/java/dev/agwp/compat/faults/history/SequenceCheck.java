@@ -35,7 +35,7 @@ final class SequenceCheck {
         .anyMatch(claim -> ofEarlier.stream().anyMatch(call -> showsUnfinishedAt(call, claim)));
   }
 
-  private static boolean showsUnfinishedAt(Call call, Call claim) {
+  static boolean showsUnfinishedAt(Call call, Call claim) {
     if (!call.isOk() || !call.subject().equals(call.told("job_id")) || !call.told().has("state")) {
       return false;
     }
