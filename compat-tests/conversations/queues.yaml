@@ -26,3 +26,14 @@
     - {is: found, operation: listJobs, query: "queue=${name}&labels=nightly&worker=w&error_reason=broken&text=SUCH"}
     - {is: counted, operation: countJobs, query: "queue=${name}&group_by=error_reason"}
     - {is: its letter, operation: claimJob, body: {queues: ["${name}.dead"], worker: w, wait_seconds: 20, lease_seconds: 3600}}
+- conversation: queue.fair
+  since: 1.10.0
+  calls:
+    - {is: rate without fairness rejected, operation: updateQueue, in_path: {queue: "${name}"}, body: {rate_limit_per_key: 2}}
+    - {is: set, operation: updateQueue, in_path: {queue: "${name}"}, body: {fair: true, concurrency_limit_per_key: 10, rate_limit_per_key: 2, rate_limit_per_key_period_seconds: 3600}}
+    - {is: enqueued, operation: enqueueJobs, keep: {third: /jobs/2/job_id}, body: {jobs: [{queue: "${name}", concurrency_key: a}, {queue: "${name}", concurrency_key: a}, {queue: "${name}", concurrency_key: a}, {queue: "${name}", concurrency_key: b}]}}
+    - {is: first key, operation: claimJob, body: {queues: ["${name}"], worker: w, lease_seconds: 3600}}
+    - {is: second key, operation: claimJob, body: {queues: ["${name}"], worker: w, lease_seconds: 3600}}
+    - {is: first key up to its rate, operation: claimJob, body: {queues: ["${name}"], worker: w, max_jobs: 2, lease_seconds: 3600}}
+    - {is: waits for the rate, operation: getJob, in_path: {job_id: "${third}"}}
+    - {is: demand, operation: getQueue, in_path: {queue: "${name}"}}

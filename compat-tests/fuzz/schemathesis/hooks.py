@@ -17,6 +17,7 @@ WAIT_SECONDS = [str(seconds) for seconds in range(1, 61)]
 MADE_UP_EVERY = 4
 SETUP_SECONDS_MAX = 30
 SCHEDULE = {"cron": "0 0 1 1 *", "job": {"queue": "q"}}
+WAITING_STEP = {"worker": "w", "fencing_token": 1, "name": "a", "value": {"n": 1}, "jobs": [{"queue": "q"}], "wait": True}
 # The server takes webhooks for it and sends nothing, since its network is not allowed.
 WEBHOOK_HOST = "127.0.0.1"
 WEBHOOK = {"url": f"https://{WEBHOOK_HOST}/", "secret": "whsec_" + "A" * 32, "paused": True}
@@ -144,6 +145,12 @@ def read_dependency_artifact(case):
     case.body.update(fencing_token=job["attempts"], dependency_id=dependency, name="a")
 
 
+def find_saved_step(case):
+    hold_job(case)
+    step = {name: case.body[name] for name in ("worker", "fencing_token", "name")}
+    call(f"jobs/{case.path_parameters['job_id']}/steps", {**step, "jobs": [{"queue": "q"}]})
+
+
 def create_new_gate(case):
     case.body["gate_id"] = uuid.uuid4().hex
 
@@ -209,6 +216,10 @@ PREPARED = {
     "getJobArtifact": read_artifact,
     "listDependencyArtifacts": hold_job,
     "getDependencyArtifact": read_dependency_artifact,
+    "saveStep": hold_job,
+    "findStep": find_saved_step,
+    "listJobSteps": job_after("steps", WAITING_STEP),
+    "listDependencies": job_after("steps", WAITING_STEP),
     "createGate": create_new_gate,
     "getGate": read_gate,
     "heartbeatJobs": hold_first_job("heartbeat"),

@@ -2,6 +2,7 @@ package dev.agwp.compat.matrix;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.compat.Operation;
 import dev.agwp.compat.Plain;
 import dev.agwp.spec.Contract;
@@ -25,7 +26,7 @@ public final class Scenario {
   /** Of the audit log's head: there only until what others have done is sealed. */
   private static final String COMES_AND_GOES = "unsealed_age_seconds";
   private static final Set<Integer> NOT_SERVED = Set.of(404, 405);
-  private static final Set<String> READS_BY_POST = Set.of("listDependencyArtifacts", "getDependencyArtifact", "findReusableResults");
+  private static final Set<String> READS_BY_POST = Set.of("listDependencyArtifacts", "getDependencyArtifact", "findReusableResults", "findStep");
 
   private final Plain plain;
   private final Contract contract;
@@ -126,6 +127,8 @@ public final class Scenario {
     }
     if (operation.id().equals("createGate")) {
       checkGate(call.body(), answer);
+    } else if (operation.id().equals("saveStep")) {
+      counts[4] += checkStep(call, answer);
     } else if (call.body() != null && !READS_BY_POST.contains(operation.id())) {
       counts[4] += new Kept(reading, server).check(operation.request(), call.body(), operation.answer(), answer);
     }
@@ -169,6 +172,23 @@ public final class Scenario {
     if (!isKept) {
       throw new AssertionError("the client sent " + sent + ", but the gate is " + gate);
     }
+  }
+
+  /** Reads the step and its children back, because the response has only the children's IDs. Returns the number of compared fields. */
+  private int checkStep(Operation.Call call, JsonNode response) {
+    JsonNode stored = plain.get(call.address()).at("/steps/0");
+    ObjectNode sent = call.body().deepCopy();
+    JsonNode children = sent.remove("jobs");
+    if (!reading.known("Step", stored).equals(reading.known("Step", response.path("step"))) || stored.path("children").size() != children.size()
+        || !response.path("waiting").asBoolean()) {
+      throw new AssertionError("the client sent " + call.body() + " and received " + response + ", but the step is " + stored);
+    }
+    Kept kept = new Kept(reading, server);
+    int compared = kept.check("SaveStepRequest", sent, "Step", stored);
+    for (int i = 0; i < children.size(); i++) {
+      compared += kept.check("EnqueueJobRequest", children.get(i), "Job", plain.get("/v1/jobs/" + stored.get("children").get(i).asText()));
+    }
+    return compared;
   }
 
   private void checkUploaded(Operation.Call call) {

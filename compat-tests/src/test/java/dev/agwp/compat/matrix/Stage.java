@@ -47,6 +47,7 @@ final class Stage {
   private static final byte[] NOT_UTF_8 = {'o', 'k', '\n', 0, (byte) 0xfb, (byte) 0xff, (byte) 0xfe};
   private static final int EVENTS = 5;
   private static final String ARTIFACT = "dist/a+b ü&.bin";
+  private static final String STEP = "a-Z.0_9:x/@";
   private static final Set<String> OF_QUEUES = Set.of("queue", "queues", "claim_next", "after");
   private static final Set<String> OF_LEASES = Set.of("repo", "lease_id", "integration_id");
   private static final String EACH_JOB = "[].job_id";
@@ -132,6 +133,8 @@ final class Stage {
       values.put("offset", NODES.numberNode(2));
     } else if (operation.id().contains("Artifact")) {
       artifacts(operation, "a" + queue);
+    } else if (operation.path().contains("/steps") && !operation.id().equals("saveStep") || operation.id().equals("listDependencies")) {
+      steps(operation, "s" + queue);
     } else if (operation.path().startsWith("/v1/gates")) {
       gates(operation, "g" + queue);
     } else if (operation.id().equals("listWorkers")) {
@@ -168,6 +171,22 @@ final class Stage {
     values.put("offset", NODES.numberNode(operation.id().startsWith("append") ? 0 : 2));
     values.put("ListDependencyArtifactsRequest.page_token", NODES.textNode(Base64.getUrlEncoder().withoutPadding()
         .encodeToString("dependency-artifacts:0/a".getBytes(StandardCharsets.UTF_8))));
+  }
+
+  /** A job with two steps of two children each. For a read, the job waits for the children of the second step. */
+  private void steps(Operation operation, String queue) {
+    plain.post("/v1/jobs", NODES.objectNode().put("queue", queue));
+    JsonNode job = claim(queue);
+    for (String name : List.of(STEP, "second")) {
+      ObjectNode step = ofWorker().put("fencing_token", 1).put("name", name).put("revision", 3).put("wait", isToRead && !name.equals(STEP));
+      step.putObject("value").put("text", "ünï ☃").put("number", 1.5);
+      step.putArray("jobs").add(NODES.objectNode().put("queue", queue)).add(NODES.objectNode().put("queue", queue).put("priority", 7));
+      plain.post("/v1/jobs/" + job.get("job_id").asText() + "/steps", step);
+    }
+    jobs.set(0, Map.of("job_id", job.get("job_id"), "fencing_token", job.get("attempts")));
+    values.put("FindStepRequest.name", NODES.textNode(STEP));
+    values.put("FindStepRequest.page_token",
+        NODES.textNode(Base64.getUrlEncoder().withoutPadding().encodeToString("children:1".getBytes(StandardCharsets.UTF_8))));
   }
 
   /** For a read, two gates of one commit whose check has failed twice. */
@@ -344,6 +363,11 @@ final class Stage {
       body.withObjectProperty("job").remove(List.of("run_at", "name", "after", "request_id", "sequence_version", "max_delay_seconds", "start_by",
           "delay_seconds"));
     } else if (operation.id().startsWith("enqueue")) {
+      separateExclusiveFields(body);
+    } else if (operation.id().equals("saveStep")) {
+      // The children that a job waits for cannot have these fields.
+      body.get("jobs").forEach(child -> ((ObjectNode) child)
+          .remove(List.of("request_id", "unique_key", "after", "on_dependency_failure", "sequence_key", "sequence_mode", "sequence_version")));
       separateExclusiveFields(body);
     }
     if (isServed && operation.id().equals("changeJobs")) {

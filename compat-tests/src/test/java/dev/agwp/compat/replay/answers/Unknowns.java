@@ -34,7 +34,7 @@ public final class Unknowns {
   private static final Set<String> OPAQUE = Set.of("next_page_token", "preimage", "next_runs");
   private static final Set<String> HASHES = Set.of("leaf_hash", "chain_hash");
   /** Numbers that grow by themselves. */
-  private static final Set<String> AGES = Set.of("oldest_claimable_age_seconds", "last_seq");
+  private static final Set<String> AGES = Set.of("oldest_claimable_age_seconds", "oldest_ready_age_seconds", "last_seq");
   /** There or not, as chance has it. */
   private static final String UNSEALED_AGE = "unsealed_age_seconds";
   /** What a slow machine takes for one call. */
