@@ -72,7 +72,7 @@ func (j *ClaimedJob) Log() io.Writer {
 }
 
 // IsLost is true once somebody else may work on the job: stop, and touch nothing outside any more. The context of the handler is
-// cancelled then, with the cause [ErrClaimLost].
+// cancelled then, with the cause [ErrClaimLost] or [ErrWaitingForChildren].
 func (j *ClaimedJob) IsLost() bool {
 	j.claim.mutex.Lock()
 	defer j.claim.mutex.Unlock()
@@ -105,11 +105,16 @@ type claim struct {
 	// typeStrict is set when a router passes the job to the handler of a strict job type.
 	typeStrict  atomic.Bool
 	unreachable *throttle
+	steps       *steps
+	// mayBeReleased is set while a step that waits for children is being saved.
+	mayBeReleased atomic.Bool
 
 	mutex     sync.Mutex
 	state     claimState
 	whyLost   string
 	cancelled bool
+	// waiting is set if the state is claimLost only because the job waits for its children.
+	waiting   bool
 	leaseEnds time.Time
 	next      *time.Timer
 	watch     *time.Timer
@@ -163,6 +168,26 @@ func (c *claim) wasCancelled() bool {
 	c.mutex.Lock()
 	defer c.mutex.Unlock()
 	return c.cancelled
+}
+
+func (c *claim) isWaiting() bool {
+	c.mutex.Lock()
+	defer c.mutex.Unlock()
+	return c.waiting
+}
+
+func (c *claim) errUnlessHeld() error {
+	c.mutex.Lock()
+	defer c.mutex.Unlock()
+	switch {
+	case c.state == claimHeld:
+		return nil
+	case c.waiting:
+		return ErrWaitingForChildren
+	case c.state == claimLost:
+		return fmt.Errorf("%w: %s", ErrClaimLost, c.whyLost)
+	}
+	return errors.New("agwp: the handler has already returned")
 }
 
 func (c *claim) progress(percent int32, message string) {
@@ -263,9 +288,14 @@ func (c *claim) told(ctx context.Context, sent time.Time, err error) {
 	switch {
 	case errors.As(err, &lost):
 		c.mutex.Lock()
-		c.cancelled = c.cancelled || lost.refusal.Reason == ReasonJobCancelled
+		left := time.Until(c.leaseEnds)
 		c.mutex.Unlock()
-		c.lose(lost.Error())
+		if c.mayBeReleased.Load() && left > 0 {
+			// The step's response decides whether this is a loss. If that response never arrives, a later heartbeat does.
+			c.heartbeatIn(ctx, min(left, max(heartbeatAgainMin, c.lease/10)))
+			return
+		}
+		c.rejected(lost)
 	case err == nil:
 		c.mutex.Lock()
 		// From before the call: the server's lease began later, so this one ends first.
@@ -290,14 +320,27 @@ func (c *claim) runOut() {
 	c.lose("its lease ran out while the server could not be reached")
 }
 
+func (c *claim) rejected(lost *LostClaimError) {
+	c.mutex.Lock()
+	c.cancelled = c.cancelled || lost.refusal.Reason == ReasonJobCancelled
+	c.mutex.Unlock()
+	c.lose(lost.Error())
+}
+
 func (c *claim) lose(why string) {
+	c.stop(why, ErrClaimLost)
+}
+
+// stop cancels the handler with the cause, and ensures that nothing is reported.
+func (c *claim) stop(why string, cause error) {
 	c.mutex.Lock()
 	defer c.mutex.Unlock()
 	// A heartbeat that was under way when the claim ended finds it ended: that is no loss.
 	if c.state == claimHeld {
 		c.state = claimLost
 		c.whyLost = why
+		c.waiting = cause == ErrWaitingForChildren
 		c.log.abort()
-		c.stopHandler(ErrClaimLost)
+		c.stopHandler(cause)
 	}
 }

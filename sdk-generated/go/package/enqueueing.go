@@ -19,6 +19,8 @@ func jobsIn(body any) []EnqueueJobRequest {
 		return []EnqueueJobRequest{request}
 	case EnqueueJobsRequest:
 		return request.Jobs
+	case SaveStepRequest:
+		return request.Jobs
 	}
 	return nil
 }

@@ -72,6 +72,8 @@ type logUploader struct {
 	closeInput, abort        context.CancelFunc
 	// progress is signalled after each uploaded piece.
 	progress chan struct{}
+	// hurry ends the delay before the next upload.
+	hurry chan struct{}
 
 	mutex    sync.Mutex
 	buffer   logBuffer
@@ -81,7 +83,7 @@ type logUploader struct {
 }
 
 func newLogUploader(ctx context.Context, client *Client, c *claim) *logUploader {
-	u := &logUploader{client: client, claim: c, reporting: ctx, progress: make(chan struct{}, 1)}
+	u := &logUploader{client: client, claim: c, reporting: ctx, progress: make(chan struct{}, 1), hurry: make(chan struct{}, 1)}
 	u.sending, u.abort = context.WithCancel(ctx)
 	u.open, u.closeInput = context.WithCancel(u.sending)
 	return u
@@ -123,6 +125,35 @@ func (u *logUploader) close() {
 	}
 }
 
+// flush waits until the output so far is uploaded, within the time limits of close. The log stays open.
+func (u *logUploader) flush(ctx context.Context) {
+	u.mutex.Lock()
+	size := u.buffer.written
+	u.mutex.Unlock()
+	until := time.Now().Add(u.waitTime(logFlushMax))
+	for {
+		u.mutex.Lock()
+		idle, uploaded := u.idle, u.uploaded
+		u.mutex.Unlock()
+		if idle == nil || uploaded >= size {
+			return
+		}
+		select {
+		case u.hurry <- struct{}{}:
+		default:
+		}
+		select {
+		case <-idle:
+		case <-u.progress:
+		case <-ctx.Done():
+			return
+		case <-time.After(min(logStallMax, time.Until(until))):
+			slog.Warn("agwp: the log could not be uploaded in time, so its end may be missing", "job_id", u.claim.job.JobId)
+			return
+		}
+	}
+}
+
 // waitTime shortens a limit, because a slow upload must leave time to report the outcome before the timeout.
 func (u *logUploader) waitTime(limit time.Duration) time.Duration {
 	return min(limit, u.claim.untilTimeout()/2)
@@ -149,7 +180,11 @@ func (u *logUploader) upload() {
 	for pending := u.pendingOrIdle(); pending > 0; pending = u.pendingOrIdle() {
 		if pending < logPieceBytes {
 			// The server rejects output after the timeout, so the last output is sent almost immediately.
-			sleep(u.open, min(logDelay, max(logFinalDelay, u.claim.untilTimeout()-logFinalPeriod)))
+			select {
+			case <-time.After(min(logDelay, max(logFinalDelay, u.claim.untilTimeout()-logFinalPeriod))):
+			case <-u.open.Done():
+			case <-u.hurry:
+			}
 		}
 		u.mutex.Lock()
 		offset, data := u.buffer.take()

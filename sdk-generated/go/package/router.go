@@ -115,6 +115,10 @@ func (e *FailedError) Error() string {
 func convertFailedError(next Handler) Handler {
 	return func(ctx context.Context, job *ClaimedJob) (Outcome, error) {
 		outcome, err := next(ctx, job)
+		if err != nil && job != nil && job.claim.isWaiting() {
+			// Middleware that records errors must not record this one.
+			return Postpone(0), nil
+		}
 		var failed *FailedError
 		if errors.As(err, &failed) {
 			return Failed(cut(failed.Summary)).WithResult(failed.Result), nil

@@ -49,7 +49,7 @@ type Listener struct {
 	Claimed func(job Job)
 	// Reported hears that the server has taken the outcome.
 	Reported func(job Job, outcome Outcome)
-	// Released hears that the claim went back unused, since the worker closes or the handler postponed the job.
+	// Released hears that the claim went back unused, since the worker closes, the handler postponed the job, or the job waits for children.
 	Released func(job Job)
 	// Lost hears that the claim was lost or the job timed out, so the handler was stopped and nothing is reported; why is in words.
 	Lost func(job Job, why string)
@@ -389,6 +389,7 @@ func (w *Worker) hold(run *session, got received, stopHandler context.CancelCaus
 		heartbeats:   run.heartbeats,
 		stopHandler:  stopHandler,
 		unreachable:  &w.unreachable,
+		steps:        newSteps(w.client),
 		leaseEnds:    time.Now().Add(w.reports.lease),
 	}
 	c.log = newLogUploader(run.reporting, w.client, c)
@@ -541,6 +542,9 @@ func runHandler(handling context.Context, handler Handler, job *ClaimedJob, fail
 		}
 	}()
 	outcome, err := handler(handling, job)
+	if job.claim.isWaiting() {
+		return Postpone(0)
+	}
 	if err != nil {
 		if handling.Err() == nil {
 			slog.Warn("agwp: the handler failed", "job_id", job.ID(), "error", err)
@@ -560,7 +564,7 @@ func runHandler(handling context.Context, handler Handler, job *ClaimedJob, fail
 
 func (w *Worker) endLost(run *session, c *claim, why string) {
 	w.tellLost(c, why)
-	if c.wasCancelled() && c.job.ConcurrencyKey != nil {
+	if c.wasCancelled() && !c.isWaiting() && c.job.ConcurrencyKey != nil {
 		w.reports.freeKey(run.reporting, c)
 	}
 }
@@ -584,7 +588,11 @@ func (w *Worker) release(run *session, c *claim, delaySeconds *int32) {
 }
 
 func (w *Worker) tellLost(c *claim, why string) {
-	if w.options.listener.Lost != nil {
+	if c.isWaiting() {
+		if w.options.listener.Released != nil {
+			w.options.listener.Released(c.job)
+		}
+	} else if w.options.listener.Lost != nil {
 		w.options.listener.Lost(c.job, why)
 	}
 }

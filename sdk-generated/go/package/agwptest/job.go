@@ -35,6 +35,10 @@ func NewJob[P any](t testing.TB, jobType agwp.JobType[P], payload P, overrides .
 // Claim turns a job into a claimed job without a server, for calling a handler directly. The second result returns the log so far.
 // Unset fields default to the ID test-job, the first of 5 attempts and the holder local|test.
 func Claim(job agwp.Job) (claimed *agwp.ClaimedJob, log func() string) {
+	return claim(job, &Steps{})
+}
+
+func claim(job agwp.Job, steps *Steps) (claimed *agwp.ClaimedJob, log func() string) {
 	job.JobId = cmp.Or(job.JobId, "test-job")
 	job.State = agwp.JobStateClaimed
 	job.Attempts = cmp.Or(job.Attempts, 1)
@@ -43,12 +47,13 @@ func Claim(job agwp.Job) (claimed *agwp.ClaimedJob, log func() string) {
 	job.ClaimedBy = cmp.Or(job.ClaimedBy, agwp.Ptr("local|test"))
 	// With told set, output only collects.
 	written := &output{told: true}
-	return testhook.Claim.(func(agwp.Job, io.Writer) *agwp.ClaimedJob)(job, written), written.String
+	return testhook.Claim.(func(agwp.Job, io.Writer, any) *agwp.ClaimedJob)(job, written, stepStore{steps}), written.String
 }
 
 // Attempt is the result of [Run].
 type Attempt struct {
-	// Outcome is what a worker would report. An error or a panic becomes a retry with the reason handler_failed.
+	// Outcome is what a worker would report. An error or a panic becomes a retry with the reason handler_failed. A job that waits
+	// for its children has Postpone(0).
 	Outcome agwp.Outcome
 	// Err is the error that the handler returned, or else the reason for which a strict run has failed.
 	Err error
@@ -57,30 +62,31 @@ type Attempt struct {
 }
 
 // Run claims a job as [Claim] does and calls the handler as a worker would. To test typed handlers with their middleware, pass
-// [agwp.Router.Handler]. The job's timeout is the context's deadline, but Run does not enforce it.
+// [agwp.Router.Handler]. The job's timeout is the context's deadline, but Run does not enforce it. Each run starts without
+// steps; to resume a run or to supply the outcomes of children, use [Steps].
 //
 // Run logs a warning if the server would reject the payload or the outcome, for example for a result over 256 KiB or a string with U+0000. For
 // the handler of a strict job type, it fails as [RunStrict] does.
 func Run(ctx context.Context, handler agwp.Handler, job agwp.Job) Attempt {
-	return run(ctx, handler, job, false)
+	return run(ctx, handler, job, &Steps{})
 }
 
 // RunStrict is [Run] for any handler, except that what the server would reject sets Err, and makes the outcome a retry with the reason
 // outcome_refused.
 func RunStrict(ctx context.Context, handler agwp.Handler, job agwp.Job) Attempt {
-	return run(ctx, handler, job, true)
+	return run(ctx, handler, job, &Steps{Strict: true})
 }
 
-func run(ctx context.Context, handler agwp.Handler, job agwp.Job, strict bool) Attempt {
+func run(ctx context.Context, handler agwp.Handler, job agwp.Job, steps *Steps) Attempt {
 	var attempt Attempt
 	recordError := func(ctx context.Context, job *agwp.ClaimedJob) (outcome agwp.Outcome, err error) {
 		outcome, attempt.Err = handler(ctx, job)
 		return outcome, attempt.Err
 	}
-	claimed, log := Claim(job)
+	claimed, log := claim(job, steps)
 	outcome, typeStrict := testhook.Run.(func(context.Context, agwp.Handler, *agwp.ClaimedJob) (agwp.Outcome, bool))(ctx, recordError, claimed)
 	attempt.Outcome, attempt.Log = outcome, log()
-	if err := violation(job.Payload, outcome); err != nil && (strict || typeStrict) {
+	if err := violation(job.Payload, outcome); err != nil && (steps.Strict || typeStrict) {
 		attempt.Outcome, attempt.Err = agwp.Retry("outcome_refused", err.Error()), cmp.Or(attempt.Err, err)
 	} else if err != nil {
 		slog.Warn("agwptest: " + err.Error())

@@ -22,18 +22,19 @@ func violation(payload agwp.Object, outcome agwp.Outcome) error {
 	if utf8.RuneCountInString(outcome.Text()) > textCharsMax {
 		return rejected("summary or message", fmt.Sprintf("is longer than %d characters", textCharsMax))
 	}
-	return cmp.Or(violationIn("payload", payload), violationIn("result", agwp.ResultOf(outcome)), violationIn("summary or message", outcome.Text()))
+	return cmp.Or(violationIn("payload", payload, jsonBytesMax), violationIn("result", agwp.ResultOf(outcome), jsonBytesMax),
+		violationIn("summary or message", outcome.Text(), jsonBytesMax))
 }
 
-func violationIn(field string, value any) error {
+func violationIn(field string, value any, bytesMax int) error {
 	var data bytes.Buffer
 	encoder := json.NewEncoder(&data)
 	encoder.SetEscapeHTML(false)
 	if err := encoder.Encode(value); err != nil {
 		return rejected(field, fmt.Sprintf("is not JSON (%v)", err))
 	}
-	if size := data.Len() - len("\n"); size > jsonBytesMax {
-		return rejected(field, fmt.Sprintf("has %d bytes of JSON, and the limit is %d", size, jsonBytesMax))
+	if size := data.Len() - len("\n"); size > bytesMax {
+		return rejected(field, fmt.Sprintf("has %d bytes of JSON, and the limit is %d", size, bytesMax))
 	}
 	decoder := json.NewDecoder(&data)
 	decoder.UseNumber()

@@ -64,7 +64,11 @@ type command struct {
 	Query     json.RawMessage `json:"query"`
 	ID        json.RawMessage `json:"id"`
 
+	// Value is any JSON for step, and a string for enqueue_sample.
+	Value json.RawMessage `json:"value"`
+
 	typedCommand
+	stepCommand
 }
 
 type event map[string]any
@@ -121,7 +125,7 @@ func (d *driver) do(c command) {
 		if err := d.start(c); err != nil {
 			d.tell(event{"event": "invalid", "message": err.Error()})
 		}
-	case "finish", "postpone", "burn", "progress", "log":
+	case "finish", "postpone", "burn", "progress", "log", "step", "children":
 		if latest, runs := d.handlers.Load(c.JobID); runs {
 			d.pass(c, latest.(*handler))
 		}
@@ -250,7 +254,18 @@ func (d *driver) handle(ctx context.Context, job *agwp.ClaimedJob, start command
 			if c.Do == "postpone" {
 				return agwp.Postpone(seconds(c.DelaySeconds)), nil
 			}
-			d.burn(c)
+			switch c.Do {
+			case "step":
+				d.step(ctx, job, c)
+			case "children":
+				if waiting := d.children(ctx, job, c); waiting != nil && c.Swallow {
+					return agwp.Passed(""), nil
+				} else if waiting != nil {
+					return nil, waiting
+				}
+			default:
+				d.burn(c)
+			}
 		case <-stop:
 			d.tell(event{"event": "stopped", "job_id": job.ID()})
 			if !start.Stubborn {

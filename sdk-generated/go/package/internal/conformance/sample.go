@@ -62,7 +62,11 @@ func enqueueSample(c command) (event, error) {
 	if err != nil {
 		return nil, err
 	}
-	payload, err := newSample(c.Field, c.Value)
+	var value string
+	if err := json.Unmarshal(c.Value, &value); err != nil {
+		return nil, err
+	}
+	payload, err := newSample(c.Field, value)
 	if err != nil {
 		return nil, err
 	}

@@ -21,7 +21,6 @@ type typedCommand struct {
 	SampleQueue    string  `json:"sample_queue"`
 	Strict         bool    `json:"strict"`
 	Field          string  `json:"field"`
-	Value          string  `json:"value"`
 	A              int     `json:"a"`
 	B              int     `json:"b"`
 	Priority       *int32  `json:"priority"`

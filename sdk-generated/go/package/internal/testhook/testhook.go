@@ -2,7 +2,7 @@
 package testhook
 
 var (
-	// Claim is a func(agwp.Job, io.Writer) *agwp.ClaimedJob that builds a claimed job with the given log and without a server.
+	// Claim is a func(agwp.Job, io.Writer, any) *agwp.ClaimedJob that builds a claimed job with the given log and step store, and without a server.
 	Claim any
 	// Run is a func(context.Context, agwp.Handler, *agwp.ClaimedJob) (agwp.Outcome, bool) that calls a handler as a worker does. The second
 	// result is whether the handler belongs to a strict job type.
