@@ -2,6 +2,7 @@
 
 mod by_name;
 mod sample;
+mod steps;
 mod typed;
 mod warnings;
 
@@ -12,7 +13,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use std::{fmt, io, mem};
 
-use agwp::{BoxError, ClaimedJob, Client, Error, Event, Outcome, Timestamp, Verdict, Worker};
+use agwp::{BoxError, Cancellation, ClaimedJob, Client, Error, Event, Outcome, Timestamp, Verdict, Worker};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -55,6 +56,8 @@ struct Order {
     until: PathBuf,
     text: String,
     delay_seconds: u64,
+    #[serde(skip)]
+    step: Option<steps::Command>,
 
     operation: String,
     path: Vec<String>,
@@ -98,10 +101,13 @@ fn tell(event: Value) {
 }
 
 impl Driver {
-    fn obey(&mut self, order: Order, line: &str) -> Result<(), BoxError> {
+    fn obey(&mut self, mut order: Order, line: &str) -> Result<(), BoxError> {
+        if matches!(order.what.as_str(), "step" | "children") {
+            order.step = Some(serde_json::from_str(line)?);
+        }
         match order.what.as_str() {
             "start" => self.start(&order)?,
-            "finish" | "postpone" | "progress" | "log" | "burn" => {
+            "finish" | "postpone" | "progress" | "log" | "burn" | "step" | "children" => {
                 // The handler may have been stopped since the order was given.
                 if let Some(handler) = self.handlers.lock().unwrap().get(&order.job_id) {
                     handler.send(order).ok();
@@ -176,7 +182,7 @@ struct TellsOfStop(ClaimedJob);
 
 impl Drop for TellsOfStop {
     fn drop(&mut self) {
-        if self.0.is_cancelled() {
+        if self.0.cancellation().is_some_and(|why| why != Cancellation::WaitingForChildren) {
             tell(json!({"event": "stopped", "job_id": self.0.id()}));
         }
     }
@@ -205,6 +211,13 @@ async fn until_finished(job: ClaimedJob, mut orders: mpsc::UnboundedReceiver<Ord
             "log" => job.log().write_all(order.text.as_bytes())?,
             "postpone" => return Ok(Outcome::postpone(Duration::from_secs(order.delay_seconds))),
             "burn" => burn(&job, order.until),
+            "step" => order.step.ok_or("no step")?.step(&job).await,
+            "children" => {
+                let command = order.step.ok_or("no step")?;
+                if let Err(waiting) = command.children(&job).await {
+                    return if command.swallow { Ok(Outcome::passed("")) } else { Err(waiting.into()) };
+                }
+            }
             _ => return outcome(order),
         }
     }

@@ -34,6 +34,9 @@ pub enum Error {
     NotDrained,
     /// A [`FileLease`](crate::FileLease) was lost, so another holder may have had its paths. The string is the cause.
     LostLease(String),
+    /// [`ClaimedJob::children`](crate::ClaimedJob::children) has released the claim until the children finish. This is not a failure; return it
+    /// from the handler.
+    WaitingForChildren,
 }
 
 /// What the server said when it refused a call.
@@ -128,11 +131,15 @@ impl Error {
 
     /// Whether the server has no such operation: there is none of this path, or none but those of a job with that name as its id.
     pub(crate) fn is_of_no_operation(&self) -> bool {
-        self.refusal().is_some_and(|refusal| refusal.reason.is_none() && matches!(refusal.status, 404 | 405))
+        self.refusal().is_some_and(Refusal::is_of_no_operation)
     }
 }
 
 impl Refusal {
+    pub(crate) fn is_of_no_operation(&self) -> bool {
+        self.reason.is_none() && matches!(self.status, 404 | 405)
+    }
+
     /// Whether it is a 404 or 409 without a code, or with one that is not spelled as those of the contract: the page of a proxy.
     pub(crate) fn is_page_of_proxy(&self) -> bool {
         let is_spelled_so = self.code.as_str().bytes().all(|letter| letter.is_ascii_lowercase() || letter == b'_');
@@ -170,6 +177,7 @@ impl fmt::Display for Error {
             Self::NoAnswer(none) => &none.detail,
             Self::Invalid(detail) => detail,
             Self::LostLease(why) => return write!(to, "the file lease was lost: {why}"),
+            Self::WaitingForChildren => "the job waits for its children",
             Self::UnfencedServer => {
                 "the server does not say that it checks fencing tokens (fencing_enforced), as servers do from release 1.2.0 on; \
                  what it gave was handed back. Upgrade the server, or work without require_fencing"

@@ -24,15 +24,7 @@ pub(crate) fn decodes_to<T: DeserializeOwned + PartialEq>(sent: &T, json: &Objec
 /// Checks a value in one field of a queue's jobs, such as `payload`. A difference is an error if the job type is strict, and otherwise causes one
 /// warning.
 pub(crate) fn check<T: Serialize>(field: &'static str, queue: &str, sent: &T, json: &Object, strict: Option<Comparison<T>>) -> Result<(), Error> {
-    let lost = || nulls::find(sent).map(|lost| format!("{field}{lost}"));
-    // A type's own Deserialize may restore what looks lost, so the comparison decides if there is one.
-    let difference = match strict.map(|decodes_to| decodes_to(sent, json)) {
-        None => lost(),
-        Some(Ok(true)) => None,
-        Some(Ok(false)) => lost().or_else(|| Some("it decodes to a value that is not equal; check for skipped fields and untagged enums".to_owned())),
-        Some(Err(why)) => lost().or_else(|| Some(format!("it does not decode ({why})"))),
-    };
-    let Some(difference) = difference else { return Ok(()) };
+    let Some(difference) = difference(field, sent, json, strict) else { return Ok(()) };
     let problem = format!("the {field} for queue {queue} would not arrive as sent: {difference}");
     if strict.is_some() {
         return Err(Error::Invalid(problem));
@@ -42,4 +34,16 @@ pub(crate) fn check<T: Serialize>(field: &'static str, queue: &str, sent: &T, js
         tracing::warn!("{problem}; a strict job type would reject it");
     }
     Ok(())
+}
+
+/// Describes how the value would change on its way, if it would.
+pub(crate) fn difference<T: Serialize>(field: &str, sent: &T, json: &Object, strict: Option<Comparison<T>>) -> Option<String> {
+    let lost = || nulls::find(sent).map(|lost| format!("{field}{lost}"));
+    // A type's own Deserialize may restore what looks lost, so the comparison decides if there is one.
+    match strict.map(|decodes_to| decodes_to(sent, json)) {
+        None => lost(),
+        Some(Ok(true)) => None,
+        Some(Ok(false)) => lost().or_else(|| Some("it decodes to a value that is not equal; check for skipped fields and untagged enums".to_owned())),
+        Some(Err(why)) => lost().or_else(|| Some(format!("it does not decode ({why})"))),
+    }
 }

@@ -12,7 +12,9 @@ mod session;
 mod shared;
 mod signals;
 mod stack_trace;
+mod steps;
 pub(crate) mod test_job;
+mod test_steps;
 mod typed;
 mod watchdog;
 
@@ -78,7 +80,7 @@ pub enum Event {
     Claimed(Arc<Job>),
     /// The server has taken the outcome: the handler's, or the failure that says why it refused that.
     Reported(Arc<Job>, Outcome),
-    /// The claim went back unused, since the worker closes or the handler postponed the job.
+    /// The claim went back unused, since the worker closes, the handler postponed the job, or the job waits for its children.
     Released(Arc<Job>),
     /// The claim was lost or the job timed out, so the handler was stopped and nothing is reported; the text says why.
     Lost(Arc<Job>, String),

@@ -9,9 +9,10 @@ use tokio::time::{Instant, sleep_until};
 use super::lock;
 use super::log::{Log, LogWriter};
 use super::outcome::{TEXT_CHARS_MAX, cut, unless_empty};
+use super::steps::{StepStore, Steps};
 use crate::error::in_range;
 use crate::models::{HeartbeatJobRequest, Job};
-use crate::{Error, Reason, Refusal};
+use crate::{Code, Error, Reason, Refusal};
 
 /// A job that this worker holds. A clone is cheap.
 ///
@@ -32,6 +33,8 @@ pub enum Cancellation {
     ClaimLost,
     /// The worker closes and its grace is over. The claim is handed back once the work has stopped.
     WorkerClosed,
+    /// [`ClaimedJob::children`] has released the claim. Another attempt may start, so touch nothing outside any more.
+    WaitingForChildren,
 }
 
 impl ClaimedJob {
@@ -115,6 +118,10 @@ impl ClaimedJob {
         why.expect("the claim, which this holds, keeps the sender")
     }
 
+    pub(super) fn claim(&self) -> &Claim {
+        &self.claim
+    }
+
     pub(super) fn set_type_strict(&self, strict: bool) {
         self.claim.type_strict.store(strict, Ordering::SeqCst);
     }
@@ -126,6 +133,7 @@ impl ClaimedJob {
 pub(super) struct Claim {
     pub(super) job: Arc<Job>,
     pub(super) log: Log,
+    pub(super) steps: Steps,
     /// Whether the handler has seen its cancellation through a [`ClaimedJob`].
     pub(super) observed: AtomicBool,
     /// Whether a router has passed the job to the handler of a strict job type.
@@ -152,13 +160,14 @@ enum State {
 }
 
 impl Claim {
-    pub(super) fn new(job: Job, label: &str, lease: Duration) -> Self {
+    pub(super) fn new(job: Job, label: &str, lease: Duration, store: StepStore) -> Self {
         let heartbeat = HeartbeatJobRequest::new(label).fencing_token(job.attempts).lease_seconds(lease.as_secs() as i32).omit_payload(true);
         let now = Now { state: State::Held, was_cancelled: false, lease_ends: Instant::now() + lease, heartbeat };
         let deadline = job.timeout_seconds.filter(|seconds| *seconds > 0).map(|seconds| Instant::now() + Duration::from_secs(seconds as u64));
         Self {
             job: Arc::new(job),
             log: Log::default(),
+            steps: Steps::new(store, label),
             observed: false.into(),
             type_strict: false.into(),
             deadline,
@@ -240,7 +249,7 @@ impl Claim {
     }
 
     pub(super) fn cancel(&self, why: Cancellation) {
-        self.cancellation.send_modify(|now| *now = now.filter(|before| *before == Cancellation::ClaimLost).or(Some(why)));
+        self.cancellation.send_modify(|now| *now = now.filter(|before| *before != Cancellation::WorkerClosed).or(Some(why)));
     }
 
     pub(super) fn rejected(&self, refusal: &Refusal) {
@@ -255,6 +264,37 @@ impl Claim {
             now.state = State::Lost(why);
             self.log.stop();
             self.cancel(Cancellation::ClaimLost);
+        }
+    }
+
+    /// Ends the claim as a loss does, except that the listener receives a release.
+    pub(super) fn wait_for_children(&self) {
+        let mut now = lock(&self.now);
+        if matches!(now.state, State::Held) {
+            now.state = State::Lost("it waits for its children".into());
+            self.log.close();
+            self.cancel(Cancellation::WaitingForChildren);
+        }
+    }
+
+    pub(super) fn is_waiting(&self) -> bool {
+        *self.cancellation.borrow() == Some(Cancellation::WaitingForChildren)
+    }
+
+    pub(super) fn check_held(&self) -> Result<(), Error> {
+        match &lock(&self.now).state {
+            State::Held => Ok(()),
+            State::Ending => Err(Error::Invalid("the handler has already returned".into())),
+            State::Lost(_) if self.is_waiting() => Err(Error::WaitingForChildren),
+            State::Lost(why) => Err(Error::LostClaim(Box::new(Refusal {
+                code: Code::NotFound,
+                reason: None,
+                status: 404,
+                detail: format!("the claim was lost: {why}"),
+                field_errors: Vec::new(),
+                request_id: None,
+                retry_after: None,
+            }))),
         }
     }
 

@@ -148,6 +148,10 @@ impl Heartbeats {
                 claim.keep_until(sent + self.lease);
                 self.send_in((self.lease / 3).saturating_sub(sent.elapsed()), *number);
             }
+            // The step's response decides whether this is a loss. If that response never arrives, a later heartbeat does.
+            Some(Error::LostClaim(_)) if claim.steps.may_release() && !left.is_zero() => {
+                self.send_in((self.lease / 10).max(AGAIN_MIN).min(left), *number);
+            }
             Some(Error::LostClaim(refusal)) => claim.rejected(refusal),
             Some(_) if left.is_zero() => claim.lose("its lease ran out while the server could not be reached".into()),
             Some(error) => {

@@ -9,7 +9,7 @@ use std::{fmt, io};
 
 use tokio::io::AsyncWrite;
 use tokio::sync::Notify;
-use tokio::time::{Instant, sleep, sleep_until, timeout};
+use tokio::time::{Instant, sleep, sleep_until, timeout, timeout_at};
 
 use super::claim::Claim;
 use super::lock;
@@ -68,6 +68,8 @@ pub(super) struct Log {
     changed: Notify,
     /// Notified after each uploaded piece.
     progress: Notify,
+    /// Wakes every [`catch_up`] after each uploaded piece, and when the log stops.
+    catching_up: Notify,
 }
 
 /// The output that awaits upload: the start of the log and the newest bytes.
@@ -79,6 +81,8 @@ struct Buffer {
     end: VecDeque<u8>,
     written: u64,
     uploaded: u64,
+    /// Output before this offset is uploaded without delay.
+    urgent: u64,
     closed: bool,
 }
 
@@ -130,9 +134,10 @@ impl Log {
     pub(super) fn stop(&self) {
         *lock(&self.buffer) = Buffer { closed: true, ..Buffer::default() };
         self.changed.notify_one();
+        self.catching_up.notify_waiters();
     }
 
-    fn close(&self) {
+    pub(super) fn close(&self) {
         lock(&self.buffer).closed = true;
         self.changed.notify_one();
     }
@@ -165,6 +170,29 @@ pub(super) async fn uploading<T>(client: &Client, label: &str, claim: &Claim, wo
     }
     claim.log.stop();
     result
+}
+
+/// Waits until the output so far is uploaded, within the time limits of the final upload. The log stays open.
+pub(super) async fn catch_up(claim: &Claim) {
+    let log = &claim.log;
+    let size = {
+        let mut buffer = lock(&log.buffer);
+        buffer.urgent = buffer.written;
+        buffer.written
+    };
+    log.changed.notify_one();
+    let is_behind = |buffer: &Buffer| !buffer.closed && buffer.uploaded < size;
+    let until = Instant::now() + wait_time(claim, FLUSH_MAX);
+    loop {
+        // Created before the check, so that it misses no notification.
+        let progress = log.catching_up.notified();
+        if !is_behind(&lock(&log.buffer)) {
+            return;
+        }
+        if timeout_at(until.min(Instant::now() + STALL_MAX), progress).await.is_err() {
+            return tracing::warn!(job_id = claim.job.job_id, "the log could not be uploaded in time, so its end may be missing");
+        }
+    }
 }
 
 /// A slow upload must leave time to report the outcome before the timeout.
@@ -209,7 +237,7 @@ async fn upload(client: &Client, label: &str, claim: &Claim) {
         log.until(|buffer| buffer.closed || buffer.pending() > 0).await;
         // The server rejects output after the timeout, so the last output is sent almost immediately.
         let delay = claim.until_timeout().saturating_sub(FINAL_PERIOD).clamp(FINAL_DELAY, DELAY);
-        timeout(delay, log.until(|buffer| buffer.closed || buffer.pending() >= PIECE_BYTES)).await.ok();
+        timeout(delay, log.until(|buffer| buffer.closed || buffer.uploaded < buffer.urgent || buffer.pending() >= PIECE_BYTES)).await.ok();
         let Some((offset, data)) = lock(&log.buffer).take() else { return };
         let end = offset + data.len() as u64;
         if !send(client, label, claim, offset, data).await {
@@ -217,6 +245,7 @@ async fn upload(client: &Client, label: &str, claim: &Claim) {
         }
         lock(&log.buffer).uploaded = end;
         log.progress.notify_one();
+        log.catching_up.notify_waiters();
     }
 }
 

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::Arc;
+use std::time::Duration;
 
 use futures_core::future::BoxFuture;
 use futures_util::future::{FutureExt, ready};
@@ -92,18 +93,21 @@ impl Router {
 }
 
 impl Next {
-    /// Runs the remaining middleware, decodes the payload and runs the handler. A [`Failed`] error is returned as a failed outcome.
+    /// Runs the remaining middleware, decodes the payload and runs the handler. A [`Failed`] error is returned as a failed outcome,
+    /// and [`Error::WaitingForChildren`](crate::Error::WaitingForChildren) as a postponement.
     ///
     /// # Errors
     ///
     /// Any other error of the handler or the remaining middleware.
     pub async fn run(self, job: ClaimedJob) -> Result<Outcome, BoxError> {
+        let claimed = job.clone();
         let queue = &job.job().queue;
         let handling = match self.router.middleware.get(self.position) {
             Some(middleware) => middleware(job, Self { router: Arc::clone(&self.router), position: self.position + 1 }),
             None => self.router.routes.get(queue).ok_or_else(|| format!("the queue {queue} has no handler"))?(job),
         };
-        handling.await.or_else(Failed::recover)
+        // Middleware that records errors must not record the signal to wait.
+        handling.await.or_else(|error| if claimed.claim().is_waiting() { Ok(Outcome::postpone(Duration::ZERO)) } else { Failed::recover(error) })
     }
 }
 

@@ -5,6 +5,7 @@ use super::outcome::TEXT_CHARS_MAX;
 use crate::Object;
 
 const JSON_BYTES_MAX: usize = 256 * 1024;
+const STEP_BYTES_MAX: usize = 64 * 1024;
 const DEPTH_MAX: usize = 64;
 const HAS_NUL: &str = "contains U+0000";
 
@@ -22,10 +23,19 @@ fn in_text(text: &str) -> Option<String> {
     text.contains('\0').then(|| HAS_NUL.to_owned())
 }
 
+/// Returns why the server would reject the value of a step, if it would.
+pub(super) fn step_violation(value: &Object) -> Option<String> {
+    in_json_up_to(value, STEP_BYTES_MAX)
+}
+
 fn in_json(object: &Object) -> Option<String> {
+    in_json_up_to(object, JSON_BYTES_MAX)
+}
+
+fn in_json_up_to(object: &Object, bytes_max: usize) -> Option<String> {
     let size = object.as_str().len();
-    if size > JSON_BYTES_MAX {
-        return Some(format!("has {size} bytes of JSON, and the limit is {JSON_BYTES_MAX}"));
+    if size > bytes_max {
+        return Some(format!("has {size} bytes of JSON, and the limit is {bytes_max}"));
     }
     // Without escaped backslashes and quotes, every second part between quotes is a string.
     let json = object.as_str().replace(r"\\", "_").replace(r#"\""#, "_");

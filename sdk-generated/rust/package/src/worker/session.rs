@@ -14,6 +14,7 @@ use super::log::uploading;
 use super::outcome::{Outcome, Report, cut};
 use super::pipeline::Pipeline;
 use super::reports::{Fate, Reports};
+use super::steps::StepStore;
 use super::watchdog::Watchdog;
 use super::{Event, Options};
 use crate::message::request_id;
@@ -26,6 +27,8 @@ const UNAVAILABLE_PAUSE_MAX: Duration = Duration::from_secs(5);
 /// From one claim that brought nothing to the next: a worker that does not let the server wait must not keep it busy.
 const EMPTY_CLAIMS_APART_MIN: Duration = Duration::from_millis(100);
 const RELEASE_WITHIN: Duration = Duration::from_secs(30);
+/// How long a handler may take to return after its job has started to wait for children.
+const UNWIND_WITHIN: Duration = Duration::from_secs(5);
 const DISCARDED: &str = "the outcome was discarded, because the handler may have stopped early for the shutdown; the job will run again";
 
 /// Starts the handler of a job, on the runtime of the user. Its error comes as a text.
@@ -49,6 +52,8 @@ impl Phase {
 /// One run of a worker, on its own thread.
 pub(super) struct Session {
     client: Client,
+    /// For the steps of handlers. A connection runs on the runtime that opened it, so heartbeats must not share these.
+    handler_client: Client,
     options: Options,
     lease: Duration,
     handler: Handler,
@@ -93,14 +98,28 @@ impl Session {
         phase: watch::Sender<Phase>,
         events: mpsc::UnboundedSender<Event>,
     ) -> Self {
-        let client = client.with_own_connections();
+        let (handler_client, client) = (client.clone(), client.with_own_connections());
         let lease = Duration::from_secs(options.lease_seconds.into());
         let heartbeats = Arc::new(Heartbeats::new(client.clone(), lease));
         let reports = Reports::new(&client, &options.label, lease);
         let slots = Arc::new(Semaphore::new((options.concurrency + options.prefetch) as usize));
         let pipeline = Pipeline::new(&options);
         let watchdog = Watchdog::new(options.max_abandoned_handlers);
-        Self { client, options, lease, handler, heartbeats, reports, slots, pipeline, watchdog, phase, events, was_answered: AtomicBool::new(false) }
+        Self {
+            client,
+            handler_client,
+            options,
+            lease,
+            handler,
+            heartbeats,
+            reports,
+            slots,
+            pipeline,
+            watchdog,
+            phase,
+            events,
+            was_answered: AtomicBool::new(false),
+        }
     }
 
     pub(super) async fn run(self) -> Result<(), Error> {
@@ -197,7 +216,8 @@ impl Session {
 
     fn keep(&self, received: Received) -> Kept {
         let first_heartbeat_in = if received.late { Duration::ZERO } else { self.lease / 3 };
-        self.heartbeats.keep(Claim::new(received.job, &self.options.label, self.lease), first_heartbeat_in)
+        let store = StepStore::Server(self.handler_client.clone());
+        self.heartbeats.keep(Claim::new(received.job, &self.options.label, self.lease, store), first_heartbeat_in)
     }
 
     /// Works on a job, and on each that comes with the answer to a report.
@@ -233,6 +253,9 @@ impl Session {
     }
 
     fn end_lost(&self, claim: &Arc<Claim>, why: String) {
+        if claim.is_waiting() {
+            return self.tell(Event::Released(Arc::clone(&claim.job)));
+        }
         self.tell(Event::Lost(Arc::clone(&claim.job), why));
         if claim.was_cancelled() && claim.job.concurrency_key.is_some() {
             self.reports.free_key(Arc::clone(claim));
@@ -252,6 +275,7 @@ impl Session {
             () = claim.cancelled() => Cancellation::ClaimLost,
             why = claim.time_out() => why,
             ended = &mut handler => match ended.map_err(JoinError::try_into_panic) {
+                Ok(_) if claim.is_waiting() => return None,
                 Ok(Ok(outcome)) => return Some(outcome),
                 Ok(Err(error)) => return Some(failed(claim, &error)),
                 Err(Ok(panic)) => return Some(failed(claim, &format!("panic: {}", text_of(&*panic)))),
@@ -264,6 +288,9 @@ impl Session {
             () = self.reached(Phase::Cancelling) => Cancellation::WorkerClosed,
         };
         claim.cancel(why);
+        if claim.is_waiting() && !was_dropped && timeout(UNWIND_WITHIN, &mut handler).await.is_ok() {
+            return None;
+        }
         let returned = if was_dropped { None } else { self.watchdog.stop(claim, handler).await };
         if why == Cancellation::WorkerClosed && !claim.is_lost() {
             if let Some(outcome) = returned.and_then(Result::ok).filter(|outcome| !outcome.is_retry()) {

@@ -9,25 +9,30 @@ use serde_json::json;
 use super::claim::Claim;
 use super::server_limits::violation;
 use super::session::{failed, text_of};
+use super::steps::StepStore;
+use super::test_steps::TestSteps;
 use super::{ClaimedJob, Outcome, on_this_runtime};
 use crate::message::request_id;
 use crate::models::{EnqueueJobRequest, Job};
 use crate::{BoxError, Timestamp};
 
-/// A claimed job for unit tests, which needs no server.
+/// A claimed job for unit tests, which needs no server. It keeps its steps in memory and shares them with its clones, so a second run resumes the
+/// first.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct TestJob {
     /// The job that the handler sees. Change any field, such as `attempts`, which is also the fencing token.
     pub job: Job,
     strict: bool,
+    steps: TestSteps,
 }
 
 /// What a handler did with a [`TestJob`].
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct TestRun {
-    /// The outcome that a worker would report. An error or a panic is a retry with the reason `handler_failed`.
+    /// The outcome that a worker would report. An error or a panic is a retry with the reason `handler_failed`. A job that waits for its
+    /// children has a postponement of 0 seconds.
     pub outcome: Outcome,
     /// The output written to the job's log. Invalid UTF-8 is replaced with U+FFFD.
     pub log: String,
@@ -45,13 +50,25 @@ impl TestJob {
         for (name, value) in json!(request).as_object().into_iter().flatten() {
             fields[name] = value.clone();
         }
-        Self { job: Job { payload, ..serde_json::from_value(fields).expect("a job has the fields of its request") }, strict: false }
+        Self {
+            job: Job { payload, ..serde_json::from_value(fields).expect("a job has the fields of its request") },
+            strict: false,
+            steps: TestSteps::default(),
+        }
     }
 
     /// Makes [`run`](Self::run) panic for what the server would reject, as it does for the handler of a [strict](crate::JobType::strict) job type.
     #[must_use]
     pub fn strict(self) -> Self {
         Self { strict: true, ..self }
+    }
+
+    /// Supplies the outcome of each [child](ClaimedJob::children); the function is called once for each. Any outcome but passed and failed makes
+    /// the child dead. Without this function, children are unfinished, so the job waits for them.
+    #[must_use]
+    pub fn children(self, outcome: impl FnMut(&EnqueueJobRequest) -> Outcome + Send + 'static) -> Self {
+        self.steps.set_child_outcome(Box::new(outcome));
+        self
     }
 
     /// Returns the claimed job, for calling a function directly.
@@ -75,7 +92,7 @@ impl TestJob {
         let claim = self.claim();
         let task = on_this_runtime(handler, false)(claim.for_handler());
         let ended = task.await.unwrap_or_else(|panic| Err(format!("panic: {}", text_of(&*panic.into_panic()))));
-        let outcome = ended.unwrap_or_else(|error| failed(&claim, &error));
+        let outcome = if claim.is_waiting() { Outcome::postpone(Duration::ZERO) } else { ended.unwrap_or_else(|error| failed(&claim, &error)) };
         if let Some(violation) = violation(self.job.payload.as_ref(), &outcome) {
             assert!(!self.strict && !claim.type_strict.load(Ordering::SeqCst), "{violation}");
             // A unit test rarely has a subscriber, and the test harness captures this output.
@@ -85,6 +102,6 @@ impl TestJob {
     }
 
     fn claim(&self) -> Arc<Claim> {
-        Arc::new(Claim::new(self.job.clone(), "test", Duration::ZERO))
+        Arc::new(Claim::new(self.job.clone(), "test", Duration::ZERO, StepStore::Memory(self.steps.clone())))
     }
 }

@@ -9,6 +9,7 @@ mod pipeline;
 mod programs;
 mod repeats;
 mod round_trip;
+mod steps;
 mod support;
 mod surface;
 mod typed;

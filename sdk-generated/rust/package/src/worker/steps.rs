@@ -1,0 +1,208 @@
+//! The saved progress and the children of a claimed job.
+
+use std::collections::HashSet;
+use std::mem;
+use std::sync::Mutex;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use tokio::time::sleep;
+
+use super::claim::{Claim, ClaimedJob};
+use super::test_steps::TestSteps;
+use super::{check_name, lock, log};
+use crate::models::{EnqueueJobRequest, FindStepRequest, FindStepResponse, Job, SaveStepRequest, SaveStepResponse, Step};
+use crate::transport::up_to;
+use crate::{Client, Error, Object, Refusal, round_trip};
+
+const RETRY_PAUSE_MAX: Duration = Duration::from_secs(1);
+
+#[derive(Debug)]
+pub(super) enum StepStore {
+    Server(Client),
+    Memory(TestSteps),
+}
+
+/// The state of one attempt's steps.
+#[derive(Debug)]
+pub(super) struct Steps {
+    store: StepStore,
+    label: String,
+    /// Allows one request at a time, so that no request mistakes the release by another for a lost claim.
+    turn: tokio::sync::Mutex<()>,
+    may_release: AtomicBool,
+    used_names: Mutex<HashSet<String>>,
+}
+
+#[derive(Serialize, Deserialize)]
+struct StepValue {
+    value: Option<Object>,
+}
+
+/// Also runs if a future is dropped or panics.
+struct OnDrop<F: FnMut()>(F);
+
+impl<F: FnMut()> Drop for OnDrop<F> {
+    fn drop(&mut self) {
+        (self.0)();
+    }
+}
+
+impl ClaimedJob {
+    /// Returns the value that an earlier attempt of the job saved under this name. If there is none, calls the function and saves the result.
+    /// Either way, the stored value is decoded, so every attempt gets the same one. After a crash, the function can run again.
+    ///
+    /// The name has 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`, and can be used once in an attempt, unless the call fails. The value is at
+    /// most 64 KiB as JSON. Transient errors are retried while the claim lasts. Requires server 1.10.0 or later.
+    ///
+    /// # Errors
+    ///
+    /// - The function's error. Nothing is saved.
+    /// - [`Error::Invalid`] if the name is malformed or already used, if the value does not decode to an equal one, as for a
+    ///   [strict](crate::JobType::strict) payload, or if the stored value is not a `T`.
+    /// - [`Error::LostClaim`] if the claim is lost, and [`Error::Refused`] if the server rejects the step or is too old.
+    pub async fn step<T, E, F>(&self, name: &str, function: impl FnOnce() -> F) -> Result<T, E>
+    where
+        T: Serialize + DeserializeOwned + PartialEq,
+        E: From<Error>,
+        F: Future<Output = Result<T, E>>,
+    {
+        let (claim, steps) = (self.claim(), &self.claim().steps);
+        let reservation = steps.reserve(name)?;
+        let stored = match steps.find(claim, name, None).await?.step {
+            Some(step) => decode(&step)?,
+            None => {
+                let value = encode(name, &function().await?)?;
+                decode(&steps.save(claim, steps.request(claim, name).value(value)).await?.step)?
+            }
+        };
+        mem::forget(reservation);
+        Ok(stored)
+    }
+
+    /// Enqueues 0 to 1000 jobs once for this name, and returns them in request order when all have finished, with any outcome. A child cannot
+    /// have a `request_id`, `unique_key` or `sequence_key`. Names and retries are as for [`step`](Self::step).
+    ///
+    /// # Errors
+    ///
+    /// [`Error::WaitingForChildren`] while a child is unfinished: the claim has been released without using an attempt. Return that error. The
+    /// worker emits [`Event::Released`](crate::Event::Released), reports nothing, and drops a handler that is still running after 5 seconds. When
+    /// the children have finished, the handler runs again from its start.
+    ///
+    /// The other errors are those of [`step`](Self::step).
+    pub async fn children(&self, name: &str, jobs: impl IntoIterator<Item = EnqueueJobRequest>) -> Result<Vec<Job>, Error> {
+        let (claim, steps) = (self.claim(), &self.claim().steps);
+        let reservation = steps.reserve(name)?;
+        let request = steps.request(claim, name).jobs(jobs).wait(true);
+        if matches!(steps.store, StepStore::Server(_)) {
+            // The server rejects the log once the claim is released.
+            log::catch_up(claim).await;
+        }
+        if steps.save(claim, request).await?.waiting {
+            return Err(Error::WaitingForChildren);
+        }
+        let mut page = steps.find(claim, name, None).await?;
+        let mut children = page.children;
+        while page.next_page_token.is_some() {
+            page = steps.find(claim, name, page.next_page_token).await?;
+            children.append(&mut page.children);
+        }
+        mem::forget(reservation);
+        Ok(children)
+    }
+}
+
+fn encode<T: Serialize + DeserializeOwned + PartialEq>(name: &str, value: &T) -> Result<Object, Error> {
+    let not_json = |why| Error::Invalid(format!("the value of step {name} cannot be serialized as JSON: {why}"));
+    let json = Object::new(value).map_err(not_json)?;
+    if let Some(difference) = round_trip::difference("value", value, &json, Some(round_trip::decodes_to)) {
+        return Err(Error::Invalid(format!("the value of step {name} would not arrive as sent: {difference}")));
+    }
+    Object::new(&StepValue { value: Some(json) }).map_err(not_json)
+}
+
+fn decode<T: DeserializeOwned>(step: &Step) -> Result<T, Error> {
+    if step.wait {
+        return Err(Error::Invalid(format!("step {} has no value, because an earlier attempt used the name for children", step.name)));
+    }
+    serde_json::from_str(step.value.as_ref().map_or("{}", Object::as_str))
+        .and_then(|StepValue { value }| serde_json::from_str(value.as_ref().map_or("null", Object::as_str)))
+        .map_err(|why| Error::Invalid(format!("the stored value of step {} does not decode: {why}", step.name)))
+}
+
+impl Steps {
+    pub(super) fn new(store: StepStore, label: &str) -> Self {
+        Self { store, label: label.to_owned(), turn: tokio::sync::Mutex::default(), may_release: false.into(), used_names: Mutex::default() }
+    }
+
+    /// Whether a step that waits for children is being saved.
+    pub(super) fn may_release(&self) -> bool {
+        self.may_release.load(Ordering::SeqCst)
+    }
+
+    /// Dropping the result frees the name again.
+    fn reserve<'a>(&'a self, name: &'a str) -> Result<OnDrop<impl FnMut() + 'a>, Error> {
+        check_name("a step name", name, ". _ : / @ -")?;
+        if !lock(&self.used_names).insert(name.to_owned()) {
+            return Err(Error::Invalid(format!("the step name {name} was already used in this attempt; in a loop, add the index to the name")));
+        }
+        Ok(OnDrop(move || {
+            lock(&self.used_names).remove(name);
+        }))
+    }
+
+    fn request(&self, claim: &Claim, name: &str) -> SaveStepRequest {
+        SaveStepRequest::new(&self.label, claim.fencing_token(), name)
+    }
+
+    async fn find(&self, claim: &Claim, name: &str, page_token: Option<String>) -> Result<FindStepResponse, Error> {
+        let request = FindStepRequest { page_token, ..FindStepRequest::new(&self.label, claim.fencing_token(), name) };
+        let _turn = self.turn.lock().await;
+        while_held(claim, || async {
+            match &self.store {
+                StepStore::Server(client) => client.find_step(&claim.job.job_id, request.clone()).await,
+                StepStore::Memory(steps) => Ok(steps.find(name)),
+            }
+        })
+        .await
+    }
+
+    async fn save(&self, claim: &Claim, request: SaveStepRequest) -> Result<SaveStepResponse, Error> {
+        let _turn = self.turn.lock().await;
+        self.may_release.store(request.wait == Some(true), Ordering::SeqCst);
+        let _reset = OnDrop(|| self.may_release.store(false, Ordering::SeqCst));
+        let saved = while_held(claim, || async {
+            match &self.store {
+                StepStore::Server(client) => client.save_step(&claim.job.job_id, request.clone()).await,
+                StepStore::Memory(steps) => steps.save(&claim.job.job_id, &request),
+            }
+        })
+        .await?;
+        if saved.waiting {
+            claim.wait_for_children();
+        }
+        Ok(saved)
+    }
+}
+
+/// Retries transient errors while the claim is held.
+async fn while_held<T, F: Future<Output = Result<T, Error>>>(claim: &Claim, send: impl Fn() -> F) -> Result<T, Error> {
+    loop {
+        claim.check_held()?;
+        match send().await {
+            // The client presents a 404 without a reason as a lost claim.
+            Err(Error::LostClaim(refusal) | Error::Refused(refusal)) if refusal.is_of_no_operation() => {
+                let detail = format!("steps require server 1.10.0 or later: {}", refusal.detail);
+                return Err(Error::Refused(Box::new(Refusal { detail, ..*refusal })));
+            }
+            Err(Error::LostClaim(refusal)) => {
+                claim.rejected(&refusal);
+                return Err(Error::LostClaim(refusal));
+            }
+            Err(error) if error.is_transient() => sleep(error.pause() + up_to(RETRY_PAUSE_MAX)).await,
+            result => return result,
+        }
+    }
+}
