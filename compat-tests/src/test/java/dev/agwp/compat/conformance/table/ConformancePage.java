@@ -11,6 +11,7 @@ import dev.agwp.compat.conformance.PipelineConformanceTest;
 import dev.agwp.compat.conformance.QueueFeaturesConformanceTest;
 import dev.agwp.compat.conformance.RuntimeConformanceTest;
 import dev.agwp.compat.conformance.SharedCallsConformanceTest;
+import dev.agwp.compat.conformance.StepsConformanceTest;
 import dev.agwp.compat.conformance.TypedJobsConformanceTest;
 import dev.agwp.compat.conformance.UpgradeConformanceTest;
 import java.lang.reflect.Method;
@@ -46,7 +47,8 @@ final class ConformancePage {
       Map.entry("Asynchronous completion and prefetch", PipelineConformanceTest.class),
       Map.entry("Payload round trips", PayloadsConformanceTest.class),
       Map.entry("Failures, warnings and shutdown", FailuresConformanceTest.class),
-      Map.entry("Request IDs, outbox rows and sequences", EnqueueConformanceTest.class));
+      Map.entry("Request IDs, outbox rows and sequences", EnqueueConformanceTest.class),
+      Map.entry("Steps and children", StepsConformanceTest.class));
   private static final String HEAD = """
       # What each language has
 
