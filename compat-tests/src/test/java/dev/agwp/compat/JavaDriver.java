@@ -64,7 +64,7 @@ public final class JavaDriver {
   private void obey(JsonNode order) {
     switch (order.get("do").asText()) {
       case "start" -> start(order);
-      case "finish", "postpone", "burn" -> runningOf(order).ifPresent(handler -> handler.orders().add(order));
+      case "finish", "postpone", "burn", "step", "children" -> runningOf(order).ifPresent(handler -> handler.orders().add(order));
       case "progress" -> runningOf(order)
           .ifPresent(handler -> handler.job().progress(order.get("percent").asInt(), order.path("message").asText(null)));
       case "log" -> runningOf(order).ifPresent(handler -> handler.job().log().print(order.get("text").asText()));
@@ -137,14 +137,18 @@ public final class JavaDriver {
     return thread;
   }
 
-  private Outcome handle(ClaimedJob job, JsonNode start) throws InterruptedException {
+  private Outcome handle(ClaimedJob job, JsonNode start) throws Exception {
     Running mine = new Running(job, new LinkedBlockingQueue<>());
     running.put(job.id(), mine);
     tell(event("claimed").put("job_id", job.id()).put("attempts", job.attempts()).put("fencing_token", job.attempts()));
     try {
       JsonNode order = next(mine, start);
-      for (; order.get("do").asText().equals("burn"); order = next(mine, start)) {
-        burn(job, Path.of(order.get("until").asText()));
+      for (; List.of("burn", "step", "children").contains(order.get("do").asText()); order = next(mine, start)) {
+        if (order.get("do").asText().equals("burn")) {
+          burn(job, Path.of(order.get("until").asText()));
+        } else if (!JavaSteps.execute(job, order, this::tell)) {
+          return Outcome.passed(null);
+        }
       }
       return order.get("do").asText().equals("postpone") ? Outcome.postpone(Duration.ofSeconds(order.get("delay_seconds").asInt())) : outcome(order);
     } finally {

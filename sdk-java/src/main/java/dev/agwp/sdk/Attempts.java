@@ -149,6 +149,10 @@ final class Attempts {
       listener.lost(claim.job(), claim.whyLost());
       return null;
     }
+    if (claim.isWaiting()) {
+      listener.released(claim.job());
+      return null;
+    }
     Outcome outcome = returned.outcome();
     if (draining.get() && (outcome.isRetry() || returned.observedCancellation())) {
       if (!outcome.isRetry() && !claim.isLost()) {

@@ -2,6 +2,7 @@ package dev.agwp.sdk;
 
 import dev.agwp.sdk.model.HeartbeatJobRequest;
 import dev.agwp.sdk.model.Job;
+import dev.agwp.sdk.nullness.Nullable;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Future;
@@ -18,7 +19,7 @@ final class Claim {
   private static final Logger LOG = LoggerFactory.getLogger(Claim.class);
   private static final long AGAIN_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(200);
 
-  private enum State { HELD, ENDING, ENDED, LOST }
+  private enum State { HELD, ENDING, ENDED, LOST, WAITING }
 
   private final AgwpClient client;
   private final Job job;
@@ -41,6 +42,10 @@ final class Claim {
   private Future<?> next;
   private Integer percent;
   private String message;
+  /** The number of calls in flight that may release this claim to wait for children. */
+  private int waitCalls;
+  /** Why the server rejected another call meanwhile. */
+  private @Nullable String deferredLoss;
 
   Claim(AgwpClient client, Job job, String label, int leaseSeconds, Heartbeats heartbeats, ThrottledWarning unreachable) {
     this.client = client;
@@ -81,8 +86,50 @@ final class Claim {
     return log;
   }
 
+  StepStore steps() {
+    return new ServerSteps(client, this);
+  }
+
+  /** Precedes a call that may release the claim. Until {@link #endWait}, a rejected heartbeat may only mean that the call has succeeded. */
+  synchronized void beginWait() {
+    waitCalls++;
+  }
+
+  /** @param released whether the server has released the claim to wait for the job's children */
+  void endWait(boolean released) {
+    String why;
+    synchronized (this) {
+      waitCalls--;
+      if (released && state == State.HELD) {
+        end();
+        state = State.WAITING;
+      }
+      why = waitCalls == 0 ? deferredLoss : null;
+    }
+    if (why != null) {
+      lose(why);
+    }
+  }
+
+  /** Whether the claim was released to wait for the job's children, so that nothing is reported. */
+  synchronized boolean isWaiting() {
+    return state == State.WAITING;
+  }
+
+  /** Loses the claim because the server rejected a call on it, unless a call in flight turns out to have released the claim. */
+  void loseByRejection(@Nullable String reason, String why) {
+    synchronized (this) {
+      rejected(reason);
+      if (waitCalls > 0) {
+        deferredLoss = why;
+        return;
+      }
+    }
+    lose(why);
+  }
+
   /** Records the reason for which the server rejected a call on this claim. The reason may be null. */
-  synchronized void rejected(String reason) {
+  synchronized void rejected(@Nullable String reason) {
     cancelled |= "job_cancelled".equals(reason);
   }
 
@@ -225,8 +272,7 @@ final class Claim {
         client.once(Duration.ofNanos(timeoutNanos())).heartbeatJob(job.getJobId(), heartbeat);
         kept(sentNanos);
       } catch (LostClaimException lost) {
-        rejected(lost.reason());
-        lose(lost.getMessage());
+        loseByRejection(lost.reason(), lost.getMessage());
       } catch (AgwpException unknown) {
         unanswered(unknown);
       }

@@ -1,12 +1,17 @@
 package dev.agwp.sdk;
 
+import com.fasterxml.jackson.core.type.TypeReference;
+import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 
 /** A job this worker holds. */
 @NullMarked
@@ -15,19 +20,30 @@ public final class ClaimedJob {
   /** Null in a {@link TestJob}. */
   private final @Nullable Claim claim;
   private final OutputStream logSink;
+  private final JobSteps steps;
   private @Nullable PrintStream log;
+  private volatile JobCodec codec = JobCodec.DEFAULT;
   private volatile boolean typeStrict;
 
   ClaimedJob(Job job, Claim claim) {
     this.job = job;
     this.claim = claim;
     this.logSink = claim.log();
+    this.steps = new JobSteps(claim.steps());
   }
 
-  ClaimedJob(Job job, OutputStream logSink) {
+  ClaimedJob(Job job, OutputStream logSink, StepStore store) {
     this.job = job;
     this.claim = null;
     this.logSink = logSink;
+    this.steps = new JobSteps(store);
+  }
+
+  /** The work of a step without a value. */
+  @FunctionalInterface
+  public interface StepAction {
+    /** Does the work. An exception propagates to the handler, and the step is not saved. */
+    void run() throws Exception;
   }
 
   /** The job as it was when claimed. */
@@ -92,6 +108,67 @@ public final class ClaimedJob {
       };
     }
     return log;
+  }
+
+  /**
+   * Returns the stored value of a step. If the step does not exist, calls the function on this thread and saves its result first. The function runs
+   * again if the worker crashes before the save, but only one value is ever stored. If the function throws, nothing is saved and the exception
+   * propagates. Transient errors of the server are retried for as long as the claim lasts. Requires server 1.10.0 or later.
+   *
+   * @param name 1 to 128 characters of {@code A-Z a-z 0-9 . _ : / @ -}, unique within the job
+   * @param type the class of the value, which is converted like a payload, may be null, and can have up to 64 KiB of JSON
+   * @throws IllegalArgumentException if the name is malformed, or if the value would not be decoded as it was returned
+   * @throws IllegalStateException if this attempt has already used the name, or if the stored value is not of this type
+   * @throws LostClaimException if the claim is lost
+   * @throws AgwpException if the server rejects the step, or the thread is interrupted
+   */
+  public <T extends @Nullable Object> T step(String name, Class<T> type, Callable<? extends T> function) throws Exception {
+    return typedStep(name, type, function);
+  }
+
+  /** Like {@link #step(String, Class, Callable)}, for a generic type such as {@code new TypeReference<List<String>>() {}}. */
+  public <T extends @Nullable Object> T step(String name, TypeReference<T> type, Callable<? extends T> function) throws Exception {
+    return typedStep(name, type.getType(), function);
+  }
+
+  /** Like {@link #step(String, Class, Callable)}, for work without a value. */
+  public void step(String name, StepAction action) throws Exception {
+    this.<@Nullable Object>typedStep(name, Object.class, () -> {
+      action.run();
+      return null;
+    });
+  }
+
+  // The value is decoded as T, and is null only if the function returned null.
+  @SuppressWarnings({"unchecked", "NullAway"})
+  private <T extends @Nullable Object> T typedStep(String name, Type type, Callable<? extends T> function) throws Exception {
+    return (T) new TypedStep(name, type, codec, job.getQueue()).run(steps, function);
+  }
+
+  /**
+   * Enqueues child jobs once, and returns them in request order when all have finished, with any outcome. Until then, this call releases the claim
+   * without using an attempt, and throws. The handler later runs again from its start, so put earlier work in {@link #step}s. Names, retries and
+   * errors are as for a step.
+   *
+   * @param jobs 0 to 1,000 requests, for example from {@link JobType#request}, without {@code request_id}, {@code unique_key} or
+   *     {@code sequence_key}. Ignored if an earlier attempt has enqueued the children
+   * @throws WaitingForChildrenException if a child is unfinished; let it propagate
+   */
+  public List<Job> children(String name, List<EnqueueJobRequest> jobs) {
+    return steps.children(name, jobs);
+  }
+
+  JobSteps steps() {
+    return steps;
+  }
+
+  boolean isWaiting() {
+    return claim != null && claim.isWaiting();
+  }
+
+  /** Sets the codec of step values to that of the job's type. */
+  void setCodec(JobCodec typeCodec) {
+    codec = typeCodec;
   }
 
   /** True once somebody else may work on the job: stop, and touch nothing outside any more. */

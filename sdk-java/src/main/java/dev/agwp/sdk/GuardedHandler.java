@@ -21,6 +21,10 @@ final class GuardedHandler {
       Outcome outcome = handler.run(job);
       return outcome != null ? outcome : Outcome.retry("no_outcome", "the handler returned null", null);
     } catch (Throwable thrown) {
+      if (job.isWaiting()) {
+        // Not a failure, even if the handler has wrapped the signal. The worker discards this outcome.
+        return Outcome.retry("waiting_for_children", null, null);
+      }
       return Outcome.retry("handler_failed", Outcome.cut(told(job, thrown)), null);
     }
   }

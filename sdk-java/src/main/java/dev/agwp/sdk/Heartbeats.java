@@ -120,8 +120,7 @@ final class Heartbeats implements AutoCloseable {
     if (error == null) {
       claim.kept(sentNanos);
     } else if (LostClaimException.isToldBy(error)) {
-      claim.rejected(error.getReason());
-      claim.lose(error.getDetail());
+      claim.loseByRejection(error.getReason(), error.getDetail());
     } else {
       claim.unanswered(AgwpException.of(error));
     }

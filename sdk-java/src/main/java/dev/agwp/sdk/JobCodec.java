@@ -3,12 +3,14 @@ package dev.agwp.sdk;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
 import dev.agwp.sdk.nullness.Nullable;
 import java.io.IOException;
+import java.lang.reflect.Type;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
@@ -47,6 +49,15 @@ final class JobCodec {
     }
   }
 
+  /** Decodes each member of an object as the given type. */
+  Map<String, @Nullable Object> decodeValues(Map<String, @Nullable Object> object, Type type) throws IOException {
+    JavaType map = mapper.getTypeFactory().constructMapType(Map.class, mapper.constructType(String.class), mapper.constructType(type));
+    try (JsonParser parser = new ExactParser(object)) {
+      parser.setCodec(mapper);
+      return mapper.readerFor(map).withoutRootName().readValue(parser);
+    }
+  }
+
   Map<String, @Nullable Object> payload(@Nullable Object value) {
     if (encode(value) instanceof Map<?, ?> object) {
       return withStringKeys(object);
@@ -65,7 +76,8 @@ final class JobCodec {
     return json == null ? null : Map.of("value", json);
   }
 
-  private @Nullable Object encode(@Nullable Object value) {
+  @Nullable
+  Object encode(@Nullable Object value) {
     Object json = mapper.convertValue(value, Object.class);
     requireFinite(json);
     return json;

@@ -129,6 +129,7 @@ public final class JobRouter implements JobHandler {
 
   private static <P> Outcome runTyped(JobType<P> type, Handler<? super P> handler, ClaimedJob job) throws Exception {
     job.setTypeStrict(type.isStrict());
+    job.setCodec(type.codec());
     P payload;
     try {
       payload = type.codec().decode(job.payload(), type.payloadType());

@@ -44,7 +44,7 @@ public final class JobType<P> {
     return new JobType<>(queue, payloadType, defaults.andThen(moreDefaults), codec, roundTrip);
   }
 
-  /** Returns a copy that converts payloads and results with this mapper. The mapper's settings replace the rules of the class comment. */
+  /** Returns a copy that converts payloads, results and step values with this mapper. Its settings replace the rules of the class comment. */
   public JobType<P> withMapper(ObjectMapper mapper) {
     return new JobType<>(queue, payloadType, defaults, new JobCodec(mapper), roundTrip);
   }

@@ -36,6 +36,8 @@ final class LogUploader extends OutputStream {
   private LogBuffer buffer = new LogBuffer();
   private State state = State.OPEN;
   private @Nullable Thread thread;
+  /** The number of threads in {@link #uploadPending}, during which output is not batched. */
+  private int flushes;
 
   LogUploader(AgwpClient client, Job job, String label, LongSupplier nanosUntilTimeout) {
     this.client = client;
@@ -69,7 +71,28 @@ final class LogUploader extends OutputStream {
    */
   void finish() {
     // A blocked logger must not hold the monitor, which the heartbeats need to stop this log.
-    flushAndStop().ifPresent(missing -> LOG.warn("job {}: the log could not be uploaded in time, so up to {} are missing", job.getJobId(), missing));
+    flushAndStop().ifPresent(this::warnOfMissing);
+  }
+
+  /** Like {@link #finish}, but the log stays open. */
+  void uploadPending() {
+    flushAndContinue().ifPresent(this::warnOfMissing);
+  }
+
+  private void warnOfMissing(String missing) {
+    LOG.warn("job {}: the log could not be uploaded in time, so up to {} are missing", job.getJobId(), missing);
+  }
+
+  private synchronized Optional<String> flushAndContinue() {
+    if (state != State.OPEN || buffer.pendingBytes() == 0) {
+      return Optional.empty();
+    }
+    flushes++;
+    startThread();
+    notifyAll();
+    Optional<String> missing = awaitUploaded(FLUSH_NANOS_MAX) ? Optional.empty() : skipToEnd();
+    flushes--;
+    return missing;
   }
 
   /** Returns a description of the bytes that may be missing, if any. */
@@ -178,7 +201,7 @@ final class LogUploader extends OutputStream {
     await(Long.MAX_VALUE, () -> state == State.STOPPED || buffer.pendingBytes() > 0);
     long untilLastSecondNanos = nanosUntilTimeout.getAsLong() - TimeUnit.SECONDS.toNanos(1);
     await(Math.max(LAST_SECOND_BATCH_NANOS, Math.min(BATCH_NANOS, untilLastSecondNanos)),
-        () -> state != State.OPEN || buffer.pendingBytes() >= LogBuffer.PIECE_BYTES_MAX);
+        () -> state != State.OPEN || flushes > 0 || buffer.pendingBytes() >= LogBuffer.PIECE_BYTES_MAX);
     if (!Thread.currentThread().equals(thread)) {
       throw new InterruptedException();
     }

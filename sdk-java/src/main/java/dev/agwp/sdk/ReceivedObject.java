@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import dev.agwp.sdk.model.Job;
+import dev.agwp.sdk.model.Step;
 import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
 import java.io.IOException;
@@ -35,10 +36,10 @@ final class ReceivedObject extends LinkedHashMap<String, @Nullable Object> {
     verbatim.forEach((key, value) -> put(key, copy(value, value, (leaf, same) -> leaf instanceof BigDecimal exact ? rounding.apply(exact) : leaf)));
   }
 
-  /** Makes the mapper read the payloads of jobs as this class. */
+  /** Makes the mapper read the payloads of jobs and the values of steps as this class. */
   static ObjectMapper register(ObjectMapper mapper, Function<BigDecimal, Number> rounding) {
     return mapper.registerModule(new SimpleModule("received-objects").setMixInAnnotation(Job.class, JobFields.class)
-        .addDeserializer(ReceivedObject.class, new Reader(rounding)));
+        .setMixInAnnotation(Step.class, StepFields.class).addDeserializer(ReceivedObject.class, new Reader(rounding)));
   }
 
   /** Returns a copy with the exact decimals. Changes to the object, such as those of middleware, are kept. */
@@ -74,6 +75,12 @@ final class ReceivedObject extends LinkedHashMap<String, @Nullable Object> {
     @JsonDeserialize(as = ReceivedObject.class)
     @SuppressWarnings("UnusedMethod") // Jackson reads the annotation of this mix-in.
     void setPayload(Map<String, Object> payload);
+  }
+
+  private interface StepFields {
+    @JsonDeserialize(as = ReceivedObject.class)
+    @SuppressWarnings("UnusedMethod") // Jackson reads the annotation of this mix-in.
+    void setValue(Map<String, Object> value);
   }
 
   private static final class Reader extends JsonDeserializer<ReceivedObject> {

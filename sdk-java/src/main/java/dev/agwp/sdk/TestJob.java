@@ -12,7 +12,7 @@ import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A claimed job for unit tests of handlers. It needs no server, and its claim is never lost. */
+/** A claimed job for unit tests of handlers. It needs no server, its claim is never lost, and its steps are kept in memory. */
 @NullMarked
 public final class TestJob {
   private static final Logger LOG = LoggerFactory.getLogger(TestJob.class);
@@ -20,10 +20,12 @@ public final class TestJob {
 
   private final ByteArrayOutputStream log = new ByteArrayOutputStream();
   private final ClaimedJob claimed;
+  private final MemorySteps steps;
   private boolean strict;
 
-  private TestJob(Job job) {
-    claimed = new ClaimedJob(job, log);
+  private TestJob(Job job, MemorySteps steps) {
+    this.steps = steps;
+    claimed = new ClaimedJob(job, log, steps);
   }
 
   /**
@@ -37,7 +39,8 @@ public final class TestJob {
     Job job = new Job().jobId(UUID.randomUUID().toString()).state(JobState.CLAIMED).priority(0).attempts(1L).maxAttempts(MAX_ATTEMPTS_DEFAULT)
         .claimedBy("test|test").runAt(now).createdAt(now).updatedAt(now).claimedAt(now);
     try {
-      return new TestJob(ReceivedObject.JSON.readerForUpdating(job).readValue(Transport.JSON.writeValueAsBytes(request)));
+      return new TestJob(ReceivedObject.JSON.readerForUpdating(job).readValue(Transport.JSON.writeValueAsBytes(request)),
+          new MemorySteps(job.getJobId()));
     } catch (IOException unwritable) {
       throw new IllegalArgumentException("the payload cannot be written as JSON: " + unwritable.getMessage(), unwritable);
     }
@@ -52,6 +55,23 @@ public final class TestJob {
   public TestJob strict() {
     strict = true;
     return this;
+  }
+
+  /**
+   * Supplies the outcomes of the job's children. {@link ClaimedJob#children} runs this handler or router once for each child, in request order, and
+   * returns without waiting. A child whose outcome is neither passed nor failed is dead. Returns this job.
+   */
+  public TestJob withChildren(JobHandler handler) {
+    steps.runChildrenWith(handler);
+    return this;
+  }
+
+  /** Returns the next claim of this job, which has an empty log and finds the steps and children of the earlier claims. */
+  public TestJob nextAttempt() {
+    Job job = VerbatimDecimals.JSON.convertValue(claimed.job(), Job.class);
+    TestJob next = new TestJob(job.payload(claimed.job().getPayload()).attempts(claimed.attempts() + 1), steps);
+    next.strict = strict;
+    return next;
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.agwp.sdk.internal;
 
+import dev.agwp.sdk.nullness.Nullable;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -31,7 +32,7 @@ public final class RoundTrip {
    *
    * @throws IllegalArgumentException instead of the warning, if the job type is strict
    */
-  public void check(Object sent, Callable<?> decode) {
+  public void check(@Nullable Object sent, Callable<?> decode) {
     if (warned.get()) {
       return;
     }
@@ -46,7 +47,7 @@ public final class RoundTrip {
     });
   }
 
-  private Optional<String> difference(Object sent, Callable<?> decode) {
+  private Optional<String> difference(@Nullable Object sent, Callable<?> decode) {
     try {
       return new ValueComparison().difference(sent, decode.call()).map(difference -> field + difference);
     } catch (Exception | StackOverflowError undecodable) {

@@ -1,0 +1,121 @@
+package dev.agwp.sdk;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.agwp.sdk.AgwpException.Refusal;
+import dev.agwp.sdk.model.EnqueueJobRequest;
+import dev.agwp.sdk.model.FindStepRequest;
+import dev.agwp.sdk.model.FindStepResponse;
+import dev.agwp.sdk.model.Job;
+import dev.agwp.sdk.model.SaveStepRequest;
+import dev.agwp.sdk.model.Step;
+import dev.agwp.sdk.nullness.NullMarked;
+import dev.agwp.sdk.nullness.Nullable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** The steps of a claimed job on the server. Every call is idempotent, and is retried for as long as the claim lasts. */
+@NullMarked
+final class ServerSteps implements StepStore {
+  private static final int NOT_FOUND = 404;
+  private static final long FIRST_BACKOFF_MS = 100;
+  private static final long BACKOFF_MS_MAX = 5_000;
+
+  private final AgwpClient client;
+  private final Claim claim;
+  private final String jobId;
+
+  ServerSteps(AgwpClient client, Claim claim) {
+    this.client = client;
+    this.claim = claim;
+    this.jobId = claim.job().getJobId();
+  }
+
+  @Override
+  public @Nullable Step find(String name) {
+    return findPage(name, null).getStep();
+  }
+
+  @Override
+  public Step save(String name, Map<String, @Nullable Object> value) {
+    return whileHeld(() -> client.withTriesMax(1).saveStep(jobId, saveRequest(name).value(value))).getStep();
+  }
+
+  @Override
+  public List<Job> children(String name, List<EnqueueJobRequest> jobs) {
+    // The server rejects log uploads once the claim is released.
+    claim.log().uploadPending();
+    boolean released = false;
+    claim.beginWait();
+    try {
+      released = whileHeld(() -> client.withTriesMax(1).saveStep(jobId, saveRequest(name).jobs(jobs).wait(true))).getWaiting();
+    } finally {
+      claim.endWait(released);
+    }
+    List<Job> children = new ArrayList<>();
+    String pageToken = null;
+    do {
+      // Throws WaitingForChildrenException if the claim has just been released.
+      FindStepResponse page = findPage(name, pageToken);
+      children.addAll(page.getChildren());
+      pageToken = page.getNextPageToken();
+    } while (pageToken != null);
+    return children;
+  }
+
+  private SaveStepRequest saveRequest(String name) {
+    return new SaveStepRequest().worker(claim.label()).fencingToken(claim.fencingToken()).name(name);
+  }
+
+  private FindStepResponse findPage(String name, @Nullable String pageToken) {
+    FindStepRequest request = new FindStepRequest().worker(claim.label()).fencingToken(claim.fencingToken()).name(name).pageToken(pageToken);
+    return whileHeld(() -> client.withTriesMax(1).findStep(jobId, request));
+  }
+
+  private <T> T whileHeld(Supplier<T> call) {
+    for (long backoffMs = FIRST_BACKOFF_MS;; backoffMs = Math.min(2 * backoffMs, BACKOFF_MS_MAX)) {
+      requireHeld();
+      try {
+        return call.get();
+      } catch (AgwpException failed) {
+        requireHeld();
+        throwUnlessTransient(failed);
+        long pauseMs = Transport.retryAfterMs(failed) + ThreadLocalRandom.current().nextLong(backoffMs + 1);
+        if (!client.transport.rest(TimeUnit.MILLISECONDS.toNanos(pauseMs))) {
+          requireHeld();
+          throw failed;
+        }
+      }
+    }
+  }
+
+  private void requireHeld() {
+    if (claim.isWaiting()) {
+      throw new WaitingForChildrenException(jobId);
+    }
+    if (claim.isLost()) {
+      throw new LostClaimException(
+          new Refusal(NOT_FOUND, "not_found", null, "the claim of job " + jobId + " is lost: " + claim.whyLost(), List.of(), null), null);
+    }
+  }
+
+  private void throwUnlessTransient(AgwpException failed) {
+    if (failed.isOfNoOperation()) {
+      throw new AgwpException(new Refusal(failed.status(), failed.code(), null,
+          "the server does not support steps; upgrade every replica to 1.10.0 or later", List.of(), failed.requestId()), failed);
+    }
+    if (failed instanceof LostClaimException) {
+      claim.loseByRejection(failed.reason(), String.valueOf(failed.getMessage()));
+      throw failed;
+    }
+    if (failed.getCause() instanceof JsonProcessingException unwritable) {
+      throw new IllegalArgumentException("a payload cannot be written as JSON: " + unwritable.getOriginalMessage(), unwritable);
+    }
+    if (!failed.mayPass()) {
+      throw failed;
+    }
+  }
+}

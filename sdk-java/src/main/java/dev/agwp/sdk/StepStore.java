@@ -1,0 +1,23 @@
+package dev.agwp.sdk;
+
+import dev.agwp.sdk.model.EnqueueJobRequest;
+import dev.agwp.sdk.model.Job;
+import dev.agwp.sdk.model.Step;
+import dev.agwp.sdk.nullness.NullMarked;
+import dev.agwp.sdk.nullness.Nullable;
+import java.util.List;
+import java.util.Map;
+
+/** Where the steps of one job are kept: on the server, or in memory for a {@link TestJob}. */
+@NullMarked
+interface StepStore {
+  /** Returns null if the job has no such step. */
+  @Nullable
+  Step find(String name);
+
+  /** Returns the stored step. */
+  Step save(String name, Map<String, @Nullable Object> value);
+
+  /** Enqueues the children once, and returns them in request order if all have finished. */
+  List<Job> children(String name, List<EnqueueJobRequest> jobs);
+}
