@@ -1,7 +1,11 @@
 package dev.agwp.kotlin
 
+import com.fasterxml.jackson.core.type.TypeReference
+import dev.agwp.kotlin.models.EnqueueJobRequest
 import dev.agwp.kotlin.models.Job
 import java.io.PrintStream
+import java.lang.reflect.Type
+import kotlin.reflect.KClass
 
 /** A job that this worker holds. */
 class ClaimedJob internal constructor(internal val claim: dev.agwp.sdk.ClaimedJob) {
@@ -43,4 +47,41 @@ class ClaimedJob internal constructor(internal val claim: dev.agwp.sdk.ClaimedJo
    * @param message for people, at most 4096 characters; null leaves the last one
    */
   fun progress(percent: Int, message: String? = null) = claim.progress(percent, message)
+
+  /**
+   * Returns the stored value of a step. If the step does not exist, runs the block and saves its result first. The block runs again if the worker
+   * crashes before the save, but only one value is ever stored. If the block throws, nothing is saved and the exception propagates. Transient errors
+   * of the server are retried for as long as the claim lasts. Requires server 1.10.0 or later. This function is inline, so the caller needs a
+   * `jvmTarget` of 17 or later.
+   *
+   * @param T the type of the value, which is converted like a typed payload, may be null or `Unit`, and can have up to 64 KiB of JSON
+   * @param name 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`, unique within the job
+   * @throws IllegalArgumentException if the name is malformed, or if the value would not be decoded as it was returned
+   * @throws IllegalStateException if this attempt has already used the name, or if the stored value is not of this type
+   * @throws LostClaimException if the claim is lost and the handler is not cancelled yet
+   * @throws AgwpException if the server rejects the step
+   */
+  suspend inline fun <reified T> step(name: String, noinline block: suspend () -> T): T =
+    typedStep(name, object : TypeReference<T>() {}.type, block)
+
+  /** Like the inline [step], for a class without type parameters. */
+  suspend fun <T : Any> step(name: String, valueClass: KClass<T>, block: suspend () -> T): T = typedStep(name, valueClass.javaObjectType, block)
+
+  @PublishedApi
+  @Suppress("UNCHECKED_CAST")
+  internal suspend fun <T> typedStep(name: String, type: Type, block: suspend () -> T): T = TypedStep(claim, name, type).run(block) as T
+
+  /**
+   * Enqueues child jobs once, and returns them in request order when all have finished, with any outcome. Until then, this call releases the claim
+   * without using an attempt, and throws. The handler later runs again from its start, so put earlier work in a [step]. Names, retries and errors
+   * are as for a step.
+   *
+   * @param jobs 0 to 1,000 requests, for example from [JobType.request], without `requestId`, `uniqueKey` or `sequenceKey`. Ignored if an earlier
+   *   attempt has enqueued the children
+   * @throws WaitingForChildrenException if a child is unfinished; let it propagate
+   */
+  suspend fun children(name: String, jobs: List<EnqueueJobRequest>): List<Job> {
+    val requests = jobs.map { it.inJava() }
+    return stepCall { claim.children(name, requests) }.map { it.inKotlin() }
+  }
 }

@@ -1,25 +1,23 @@
 package dev.agwp.kotlin
 
-import dev.agwp.kotlin.infrastructure.Serializer
 import dev.agwp.kotlin.models.EnqueueJobRequest
 import dev.agwp.sdk.JobHandler
 import kotlinx.coroutines.coroutineScope
 import kotlinx.coroutines.currentCoroutineContext
 import kotlinx.coroutines.ensureActive
+import kotlinx.coroutines.runBlocking
 
 /**
- * A claimed job for unit tests of handlers. It needs no server, and its claim is never lost. Its principal and its worker are both `test`.
- *
- * @param request the job, for example from [JobType.request]; its payload passes through JSON
- * @param attempts the number of this claim and its fencing token, 1 or more
- * @throws IllegalArgumentException if the payload cannot be written as JSON, or [attempts] is out of range
+ * A claimed job for unit tests of handlers. It needs no server, its claim is never lost, and its steps are kept in memory. Its principal and its
+ * worker are both `test`.
  */
-class TestJob(request: EnqueueJobRequest, attempts: Long = 1) {
-  private val java = dev.agwp.sdk.TestJob.of(
-    Serializer.jacksonObjectMapper.convertValue(request.copy(payload = null), dev.agwp.sdk.model.EnqueueJobRequest::class.java),
-  )
-
-  init {
+class TestJob private constructor(private val java: dev.agwp.sdk.TestJob) {
+  /**
+   * @param request the job, for example from [JobType.request]; its payload passes through JSON
+   * @param attempts the number of this claim and its fencing token, 1 or more
+   * @throws IllegalArgumentException if the payload cannot be written as JSON, or [attempts] is out of range
+   */
+  constructor(request: EnqueueJobRequest, attempts: Long = 1) : this(dev.agwp.sdk.TestJob.of(request.copy(payload = null).inJava())) {
     require(attempts >= 1) { "attempts must be 1 or more, got $attempts" }
     // The Java SDK's test job would round the payload's decimals.
     java.claimed().job().attempts(attempts).payload(request.payload.orEmpty().inPlainJson("payload"))
@@ -33,6 +31,16 @@ class TestJob(request: EnqueueJobRequest, attempts: Long = 1) {
 
   /** Makes [run] fail for what the server would reject, as it does for the handler of a strict job type. Returns this job. */
   fun strict(): TestJob = apply { java.strict() }
+
+  /**
+   * Supplies the outcomes of the job's children. [ClaimedJob.children] runs this handler or [Router] once for each child, in request order, and
+   * returns without waiting. A child whose outcome is neither passed nor failed is dead. Returns this job.
+   */
+  fun withChildren(handler: suspend (ClaimedJob) -> Outcome): TestJob =
+    apply { java.withChildren { child -> runBlocking { handler(ClaimedJob(child)) }.inJava() } }
+
+  /** Returns the next claim of this job, which has an empty log and finds the steps and children of the earlier claims. */
+  fun nextAttempt(): TestJob = TestJob(java.nextAttempt())
 
   /**
    * Runs a handler or a [Router] and returns the outcome that a worker would report: an exception becomes a retry with `handler_failed`. It logs a

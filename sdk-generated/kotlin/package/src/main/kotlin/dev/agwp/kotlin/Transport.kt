@@ -1,6 +1,7 @@
 package dev.agwp.kotlin
 
 import dev.agwp.kotlin.infrastructure.Serializer
+import dev.agwp.kotlin.models.EnqueueJobRequest
 import dev.agwp.kotlin.models.FieldError
 import dev.agwp.kotlin.models.Job
 import dev.agwp.sdk.Call
@@ -49,6 +50,11 @@ internal fun given(vararg parameters: Pair<String, Any?>): Map<String, Any?> = p
 /** The messages were released with values that are not null, though JSON has such, and they send and read them. */
 @Suppress("UNCHECKED_CAST")
 internal fun Map<String, Any?>.withItsNulls() = this as Map<String, Any>
+
+/** The payload is converted separately, because the mapper would round its decimals. */
+internal fun EnqueueJobRequest.inJava(): dev.agwp.sdk.model.EnqueueJobRequest =
+  Serializer.jacksonObjectMapper.convertValue(copy(payload = null), dev.agwp.sdk.model.EnqueueJobRequest::class.java)
+    .payload(payload?.inPlainJson("payload"))
 
 internal fun dev.agwp.sdk.model.Job.inKotlin(): Job = ROUNDING_MAPPER.convertValue(this, Job::class.java)
 

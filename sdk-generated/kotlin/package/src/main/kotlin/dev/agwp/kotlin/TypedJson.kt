@@ -27,7 +27,7 @@ internal fun encodePayload(payload: Any): Map<String, Any> {
 internal fun encodeResult(value: Any?): Map<String, Any?>? =
   if (value == null || value == Unit) null else plain(value, "result").let { it.asObject() ?: mapOf("value" to it) }
 
-private fun plain(value: Any, field: String): Any? = mapOf(field to value).inPlainJson(field)[field]
+internal fun plain(value: Any, field: String): Any? = mapOf(field to value).inPlainJson(field)[field]
 
 @Suppress("UNCHECKED_CAST")
 private fun Any?.asObject() = this as? Map<String, Any>
@@ -50,7 +50,7 @@ internal fun String.truncated(): String = take(dev.agwp.sdk.Outcome.TEXT_CHARS_M
 
 /** Reads what [inPlainJson] writes. By default, Jackson would read null as 0, 1.5 as 1, and numbers and strings as each other. */
 @OptIn(ExperimentalUuidApi::class)
-private val DECODER = jacksonMapperBuilder { enable(KotlinFeature.KotlinPropertyNameAsImplicitName).enable(KotlinFeature.NewStrictNullChecks) }
+internal val DECODER = jacksonMapperBuilder { enable(KotlinFeature.KotlinPropertyNameAsImplicitName).enable(KotlinFeature.NewStrictNullChecks) }
   .addModule(JavaTimeModule())
   .addModule(SimpleModule("agwp").parsing(Duration::parseIsoString).parsing { Instant.parse(it) }.parsing(Uuid::parse))
   .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES, DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)

@@ -56,7 +56,7 @@ private class Driver(private val scope: CoroutineScope) {
     val handler = running[order.path("job_id").asText()]
     when (order["do"].asText()) {
       "start" -> start(order)
-      "finish", "postpone", "burn" -> handler?.orders?.trySend(order)
+      "finish", "postpone", "burn", "step", "children" -> handler?.orders?.trySend(order)
       "progress" -> handler?.job?.progress(order["percent"].asInt(), order.path("message").textValue())
       "log" -> handler?.job?.log?.print(order["text"].asText())
       "close" -> close().invokeOnCompletion { tell("closed") }
@@ -120,7 +120,7 @@ private class Driver(private val scope: CoroutineScope) {
       val order = handler.orders.receive()
       if (order["do"].asText() == "finish") return outcome(order)
       if (order["do"].asText() == "postpone") return Outcome.postpone(order["delay_seconds"].asInt().seconds)
-      burn(handler.job, File(order["until"].asText()))
+      if (order["do"].asText() == "burn") burn(handler.job, File(order["until"].asText())) else runStep(handler.job, order)?.let { return it }
     }
   }
 
