@@ -120,7 +120,7 @@ public final class Driver implements AutoCloseable {
         : folder.driver(release));
   }
 
-  private static ProcessBuilder onClasses(String main, Path... classes) {
+  static ProcessBuilder onClasses(String main, Path... classes) {
     String classPath = Stream.concat(Stream.of(classes), Stream.of(Path.of("target/test-classes")))
         .map(path -> path.toAbsolutePath().toString()).collect(Collectors.joining(File.pathSeparator));
     return new ProcessBuilder(Command.java("-cp", classPath, main));
