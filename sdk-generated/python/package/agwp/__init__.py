@@ -42,6 +42,7 @@ if TYPE_CHECKING:
     from agwp._worker.asynchronous import AsyncWorker as AsyncWorker
     from agwp._worker.claim import ClaimedJob as ClaimedJob
     from agwp._worker.log import LogWriter as LogWriter
+    from agwp._worker.steps import WaitingForChildren as WaitingForChildren
     from agwp._worker.threaded import Worker as Worker, WorkerListener as WorkerListener
 
 __version__: str = "1.10.0.dev0"
@@ -77,6 +78,7 @@ _HOMES = {
     "Outcome": "_outcome",
     "Router": "_router",
     "UnfencedServer": "_errors",
+    "WaitingForChildren": "_worker.steps",
     "Worker": "_worker.threaded",
     "WorkerListener": "_worker.threaded",
     "job_statement": "_statement",

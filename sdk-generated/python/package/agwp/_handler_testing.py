@@ -5,19 +5,22 @@ from __future__ import annotations
 import json
 import logging
 import uuid
-from dataclasses import dataclass
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timezone
 from typing import Any, TypeVar, cast
 
 from agwp._client import Client
 from agwp._generated.messages import EnqueueJobRequest, Job
 from agwp._job_type import JobType, request_with
+from agwp._memory_steps import MemorySteps
 from agwp._outcome import Outcome
 from agwp._router import AsyncHandler, Handler
 from agwp._server_limits import violation
-from agwp._worker.claim import Claim, ClaimedJob, claim_of
+from agwp._worker.claim import Claim, ClaimedJob, claim_of, store_of
 from agwp._worker.heartbeats import Heartbeats
 from agwp._worker.log import LogUploader
+from agwp._worker.steps import WaitingForChildren
 from agwp._worker.threaded import as_outcome, is_async, outcome_of_error
 
 P = TypeVar("P")
@@ -33,11 +36,17 @@ class HandlerRun:
         outcome: what a worker would report. An exception becomes a retry with the reason ``handler_failed``.
         log: everything written to the job's log, decoded as UTF-8.
         error: the exception that the handler raised, or None.
+        steps: the JSON value of each saved step, by name. Pass it to :func:`claimed_job` to resume the job.
+        children: the requests of each call of ``children``, by name.
+        waiting: whether the job waits for children. The outcome is then ``Outcome.postpone(0)``.
     """
 
     outcome: Outcome
     log: str
     error: Exception | None = None
+    steps: dict[str, Any] = field(default_factory=dict[str, Any], hash=False)
+    children: dict[str, list[EnqueueJobRequest]] = field(default_factory=dict[str, list[EnqueueJobRequest]], hash=False)
+    waiting: bool = False
 
 
 class _MemoryLog(LogUploader):
@@ -48,12 +57,22 @@ class _MemoryLog(LogUploader):
         self.data += data
 
 
-def claimed_job(job_type: JobType[P] | str, payload: P | dict[str, Any], **fields: Any) -> ClaimedJob:
+def claimed_job(
+    job_type: JobType[P] | str,
+    payload: P | dict[str, Any],
+    *,
+    steps: Mapping[str, object] | None = None,
+    children: Mapping[str, Sequence[Mapping[str, Any]]] | None = None,
+    **fields: Any,
+) -> ClaimedJob:
     """Builds the first claim of a job, held by ``local|test``. To simulate a cancellation, call ``job.stopped.set()``.
 
     Args:
         job_type: a job type, whose defaults apply, or the name of a queue.
         payload: a value of the payload type, or a dict, which is not validated against the payload type.
+        steps: the JSON values that earlier attempts have saved, by step name.
+        children: by step name, the :class:`agwp.Job` fields of each finished child, such as ``{"result": {"lines": 2}}``. A child has passed
+            unless its fields specify otherwise. For any other name, the job waits.
         fields: other fields of :class:`agwp.Job`, such as ``attempts=3`` or ``subject``.
 
     Raises ``ValueError`` if the payload cannot be encoded, or if a field is unknown or invalid.
@@ -70,7 +89,7 @@ def claimed_job(job_type: JobType[P] | str, payload: P | dict[str, Any], **field
     # A claim that is never started uses neither a client nor heartbeats.
     claim = Claim(cast(Client, None), job, "test", 60, cast(Heartbeats, None))
     claim.log = _MemoryLog()
-    return ClaimedJob(claim)
+    return ClaimedJob(claim, MemorySteps(claim, steps or {}, children or {}))
 
 
 def run_handler(handler: Handler, job: ClaimedJob, *, strict: bool = False) -> HandlerRun:
@@ -83,6 +102,8 @@ def run_handler(handler: Handler, job: ClaimedJob, *, strict: bool = False) -> H
         raise ValueError("the handler is async: use run_async_handler")
     try:
         run = HandlerRun(as_outcome(handler(job)), _log_of(job))
+    except WaitingForChildren:
+        run = HandlerRun(Outcome.postpone(0), _log_of(job))
     except Exception as error:  # noqa: BLE001 - A worker catches every error too.
         run = HandlerRun(outcome_of_error(error), _log_of(job), error)
     return _checked(run, job, strict)
@@ -92,12 +113,19 @@ async def run_async_handler(handler: AsyncHandler, job: ClaimedJob, *, strict: b
     """:func:`run_handler` for an :class:`agwp.AsyncRouter` or an ``async`` handler."""
     try:
         run = HandlerRun(as_outcome(await handler(job)), _log_of(job))
+    except WaitingForChildren:
+        run = HandlerRun(Outcome.postpone(0), _log_of(job))
     except Exception as error:  # noqa: BLE001 - A worker catches every error too.
         run = HandlerRun(outcome_of_error(error), _log_of(job), error)
     return _checked(run, job, strict)
 
 
 def _checked(run: HandlerRun, job: ClaimedJob, strict: bool) -> HandlerRun:
+    if claim_of(job).is_released:
+        # A worker ignores whatever the handler does after the release.
+        run = HandlerRun(Outcome.postpone(0), run.log, waiting=True)
+    store = cast(MemorySteps, store_of(job))
+    run = replace(run, steps=dict(store.values), children=dict(store.requests))
     if problem := violation(claim_of(job).job.payload, run.outcome):
         if strict or claim_of(job).is_type_strict:
             raise AssertionError(problem)

@@ -15,6 +15,7 @@ from agwp._job_type import JobType, codec_of
 from agwp._message import literals_of
 from agwp._outcome import Outcome, cut
 from agwp._worker.claim import ClaimedJob, claim_of
+from agwp._worker.steps import WaitingForChildren
 from agwp._worker.threaded import is_async
 
 P = TypeVar("P")
@@ -114,6 +115,8 @@ class Router(_Routes):
             return _to_outcome(self._call_handler(job))
         except JobFailed as failed:
             return failed.outcome
+        except WaitingForChildren:
+            return Outcome.postpone(0)
 
 
 class AsyncRouter(_Routes):
@@ -150,6 +153,8 @@ class AsyncRouter(_Routes):
             return _to_outcome(await returned if inspect.isawaitable(returned) else returned)
         except JobFailed as failed:
             return failed.outcome
+        except WaitingForChildren:
+            return Outcome.postpone(0)
 
 
 def _wrap(position: int, middleware: Middleware, call_next: Handler) -> Handler:

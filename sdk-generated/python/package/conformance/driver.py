@@ -21,13 +21,16 @@ from typing import Any, Callable, Dict, List, Optional
 import agwp
 
 _LOOK_SECONDS = 0.05
+_STEP_COMMANDS = ("step", "children")
 
 _out = threading.Lock()
 
 
 def tell(event: str, **fields: Any) -> None:
+    # The value of a step can be null.
+    given = {name: value for name, value in fields.items() if value is not None or name == "value"}
     with _out:
-        print(json.dumps({"event": event, **{name: value for name, value in fields.items() if value is not None}}, default=str), flush=True)
+        print(json.dumps({"event": event, **given}, default=str), flush=True)
 
 
 class Listener(agwp.WorkerListener):
@@ -45,6 +48,43 @@ class Listener(agwp.WorkerListener):
 
     def unavailable(self, problem: agwp.AgwpError) -> None:
         tell("unavailable")
+
+
+class StepCommand:
+    """Emits the events of a ``step`` or ``children`` command. As a context manager, it handles the exceptions of the call."""
+
+    def __init__(self, order: Dict[str, Any]) -> None:
+        self.outcome: Optional[agwp.Outcome] = None
+        self._order = order
+        self._ran = False
+
+    def function(self) -> Any:
+        self._ran = True
+        return self._order.get("value")
+
+    def jobs(self) -> List[agwp.EnqueueJobRequest]:
+        return [agwp.EnqueueJobRequest(**fields) for fields in self._order["jobs"]]
+
+    def stepped(self, value: Any) -> None:
+        self._tell("stepped", ran=self._ran, value=value)
+
+    def collected(self, children: List[agwp.Job]) -> None:
+        self._tell("collected", children=[child.model_dump(include={"job_id", "state", "outcome"}, exclude_none=True) for child in children])
+
+    def __enter__(self) -> StepCommand:
+        return self
+
+    def __exit__(self, kind: object, error: Optional[BaseException], trace: object) -> bool:
+        if isinstance(error, agwp.WaitingForChildren):
+            self.outcome = agwp.Outcome.passed()
+            return bool(self._order.get("swallow"))
+        if error is not None:
+            self._tell("step_error", message=str(error) or type(error).__name__)
+        # A cancellation propagates.
+        return isinstance(error, Exception)
+
+    def _tell(self, event: str, **fields: Any) -> None:
+        tell(event, job_id=self._order["job_id"], name=self._order["name"], **fields)
 
 
 class Handler:
@@ -71,20 +111,49 @@ class Handler:
         return outcome or agwp.Outcome.retry("stopped")
 
     async def run_async(self) -> agwp.Outcome:
-        while (outcome := self._obey(0)) is None:
+        outcome = None
+        while outcome is None:
             try:
-                await asyncio.sleep(_LOOK_SECONDS)
+                order = self._next(0)
+                if order is None:
+                    await asyncio.sleep(_LOOK_SECONDS)
+                else:
+                    outcome = await self._async_step(order) if order["do"] in _STEP_COMMANDS else self._execute(order)
             except asyncio.CancelledError:
                 tell("stopped", job_id=self.job.id)
                 if not self._stubborn:
                     raise
         return outcome
 
-    def _obey(self, within: float) -> Optional[agwp.Outcome]:
+    def _next(self, within: float) -> Optional[Dict[str, Any]]:
         try:
-            order = self.orders.get(timeout=within)
+            return self.orders.get(timeout=within)
         except queue.Empty:
             return None
+
+    def _obey(self, within: float) -> Optional[agwp.Outcome]:
+        order = self._next(within)
+        if order is None:
+            return None
+        return self._step(order) if order["do"] in _STEP_COMMANDS else self._execute(order)
+
+    def _step(self, order: Dict[str, Any]) -> Optional[agwp.Outcome]:
+        with StepCommand(order) as command:
+            if order["do"] == "step":
+                command.stepped(self.job.step(order["name"], command.function))
+            else:
+                command.collected(self.job.children(order["name"], command.jobs()))
+        return command.outcome
+
+    async def _async_step(self, order: Dict[str, Any]) -> Optional[agwp.Outcome]:
+        with StepCommand(order) as command:
+            if order["do"] == "step":
+                command.stepped(await self.job.async_step(order["name"], command.function))
+            else:
+                command.collected(await self.job.async_children(order["name"], command.jobs()))
+        return command.outcome
+
+    def _execute(self, order: Dict[str, Any]) -> Optional[agwp.Outcome]:
         if order["do"] == "finish":
             return _outcome(order)
         if order["do"] == "postpone":
@@ -220,7 +289,7 @@ def main() -> None:
             if order["server"] not in clients:
                 clients[order["server"]] = agwp.Client(order["server"])
             workers.append(Driven(order, clients[order["server"]], "--asyncio" in sys.argv[1:]))
-        elif do in ("finish", "postpone", "burn") and handler is not None:
+        elif do in ("finish", "postpone", "burn", *_STEP_COMMANDS) and handler is not None:
             handler.orders.put(order)
         elif do == "progress" and handler is not None:
             handler.job.progress(order["percent"], order.get("message"))

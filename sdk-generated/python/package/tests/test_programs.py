@@ -36,8 +36,8 @@ class ExamplesTest(unittest.TestCase):
         # ReadmeInstallTest runs the commands before the quickstart.
         _, examples = (HERE / "README.md").read_text().split("## Quickstart")
         snippets = re.findall(r"(?:<!-- snippet: \S+/(\w+)\.py#\S+ -->\n)?```(\w*)\n.*?```", examples, re.S)
-        run = ["quickstart", "worker", "async_worker", "fastapi_app", "producer", "retry_dead", "retries", "errors", "test_handler", "test_check"]
-        self.assertEqual(run, [file for file, _ in snippets])
+        run = ["quickstart", "worker", "steps", "async_worker", "fastapi_app", "producer", "retry_dead", "retries", "errors"]
+        self.assertEqual([*run, "test_handler", "test_check"], [file for file, _ in snippets])
 
     def test_the_quickstart_prints_what_the_readme_says(self) -> None:
         self.assertEqual("succeeded Hello, Ada\n", self.printed("quickstart.py"))

@@ -56,3 +56,12 @@ def typed_jobs(client: agwp.Client, router: agwp.Router) -> None:
     client.enqueue(sums, Sum(1), max_attempts=2)
     client.enqueue(sums, "one")  # type: ignore[misc]
     client.enqueue(sums, Sum(1), prioritty=2)  # type: ignore[call-arg]
+
+
+async def steps(job: agwp.ClaimedJob) -> int:
+    async def count() -> int:
+        return 1
+
+    job.step("a", lambda: 1).upper()  # type: ignore[attr-defined]
+    children: List[agwp.Job] = await job.async_children("b", [])
+    return job.step("c", lambda: Sum(1), Sum).a + await job.async_step("d", count) + await job.async_step("e", lambda: len(children))

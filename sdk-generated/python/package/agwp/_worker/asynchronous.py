@@ -195,23 +195,24 @@ async def _despite_cancels(awaited: asyncio.Future[None], seconds: float) -> Non
             await asyncio.wait([awaited], timeout=until - time.monotonic())
 
 
-def on_a_thread(work: Callable[[], None]) -> "asyncio.Future[None]":
+def on_a_thread(work: Callable[[], _T]) -> "asyncio.Future[_T]":
     """A thread of its own: those of the loop's executor are few, and a worker holds its one for as long as it runs."""
     loop = asyncio.get_running_loop()
-    done: "asyncio.Future[None]" = loop.create_future()
+    done: "asyncio.Future[_T]" = loop.create_future()
+    returned: list[_T] = []
 
     def settle(error: Optional[BaseException]) -> None:
         if done.done():
             return
         if error is None:
-            done.set_result(None)
+            done.set_result(returned[0])
         else:
             done.set_exception(error)
 
     def run() -> None:
         error: Optional[BaseException] = None
         try:
-            work()
+            returned.append(work())
         except BaseException as raised:  # Raised again where it is awaited.
             error = raised
         try:

@@ -7,16 +7,20 @@ import math
 import re
 import threading
 import time
-from typing import Any, Callable, Dict, List, NoReturn, Optional
+from typing import Any, Awaitable, Callable, Dict, Iterable, List, NoReturn, Optional, TypeVar, overload
 
 from agwp._client import Client, transport_of
 from agwp._connection import Alarm
 from agwp._errors import AgwpError, LostClaim, retry_after
-from agwp._generated.messages import HeartbeatJobRequest, Job
+from agwp._generated.messages import EnqueueJobRequest, HeartbeatJobRequest, Job
 from agwp._outcome import TEXT_CHARS_MAX, text_chars
 from agwp._worker.cancellation import Cancellation
 from agwp._worker.heartbeats import Heartbeats
 from agwp._worker.log import LogUploader, LogWriter
+from agwp._worker.server_steps import ServerSteps
+from agwp._worker.steps import Steps, StepStore
+
+T = TypeVar("T")
 
 _AGAIN_SECONDS_MIN = 0.2
 _NO_CHARACTER = re.compile("[\0\ud800-\udfff]")
@@ -45,12 +49,14 @@ class Claim:
         self.fencing_token: int = job.attempts
         self.why_lost: str = ""
         self.was_cancelled: bool = False
+        # Whether the server has released the claim, so that the job waits for its children.
+        self.is_released: bool = False
         self.stopped: Cancellation = Cancellation()
         # Whether a router has passed the job to the handler of a strict job type.
         self.is_type_strict: bool = False
         # When the next heartbeat is to be sent.
         self.due: float = 0.0
-        self._client = client
+        self.client: Client = client
         self._lease = lease_seconds
         self._lease_ends = time.monotonic() + lease_seconds
         self._deadline = time.monotonic() + (job.timeout_seconds or math.inf)
@@ -62,13 +68,15 @@ class Claim:
         self._lock = threading.RLock()
         self._state = _State.HELD
         self._stops: List[Callable[[], None]] = []
+        self._may_be_released = False
+        self._deferred_rejection: Optional[LostClaim] = None
         self._percent: Optional[int] = None
         self._message: Optional[str] = None
 
     def start(self, at_once: bool) -> None:
         """``at_once`` when the claim may be older than its answer, because that came late."""
         if self.job.timeout_seconds:
-            self._timeout = transport_of(self._client).alarms.at(self._deadline, self._time_out)
+            self._timeout = transport_of(self.client).alarms.at(self._deadline, self._time_out)
         self._schedule(0.0 if at_once else self._lease / 3)
 
     def progress(self, percent: int, message: Optional[str]) -> None:
@@ -79,6 +87,43 @@ class Claim:
     @property
     def is_lost(self) -> bool:
         return self._state is _State.LOST
+
+    @property
+    def is_held(self) -> bool:
+        return self._state is _State.HELD
+
+    def check_lease(self) -> None:
+        """Loses the claim if its lease has expired by this machine's clock."""
+        if time.monotonic() >= self._lease_ends:
+            self._run_out()
+
+    def begin_wait(self) -> None:
+        """Precedes a request that may release the claim. Until :meth:`end_wait`, a rejected heartbeat does not prove a loss."""
+        with self._lock:
+            self._may_be_released = True
+
+    def end_wait(self, released: bool) -> None:
+        with self._lock:
+            self._may_be_released = False
+            rejection, self._deferred_rejection = self._deferred_rejection, None
+            if released and self.is_held:
+                self.is_released = True
+                self._state = _State.ENDED
+        if self.is_released:
+            self.end()
+            # Not stop_handler: a cancellation would replace the exception that unwinds the handler.
+            self.stopped.set()
+        elif rejection is not None:
+            self.rejected(rejection)
+
+    def rejected(self, rejection: LostClaim) -> None:
+        """Handles the server's response that the claim is no longer held."""
+        with self._lock:
+            if self._may_be_released:
+                self._deferred_rejection = rejection
+                self._watch.cancel()
+                return
+        self._lose(str(rejection), rejection.reason)
 
     def may_start(self) -> bool:
         """False if the claim is lost. Reads the clock, because the alarms are late after the process was suspended."""
@@ -105,11 +150,11 @@ class Claim:
             action()
 
     def begin_end(self) -> bool:
-        """Says that the outcome is about to be reported. False when the claim was lost before: nothing is to be reported then. From now on the
-        answer to the report tells whether it is lost; heartbeats only keep it until :meth:`end`.
+        """Says that the outcome is about to be reported. False when the claim was lost or released before: nothing is to be reported then. From
+        now on the answer to the report tells whether it is lost; heartbeats only keep it until :meth:`end`.
         """
         with self._lock:
-            if self._state is _State.LOST:
+            if self._state is _State.LOST or self.is_released:
                 return False
             self._state = _State.ENDING
             return True
@@ -132,7 +177,7 @@ class Claim:
             # Looking a host up has no time limit: the lease is watched from outside the call.
             self._watch.cancel()
             ends = max(self._lease_ends, time.monotonic() + _AGAIN_SECONDS_MIN)
-            self._watch = transport_of(self._client).alarms.at(ends + _AGAIN_SECONDS_MIN, self._run_out)
+            self._watch = transport_of(self.client).alarms.at(ends + _AGAIN_SECONDS_MIN, self._run_out)
             return HeartbeatJobRequest(
                 worker=self.label,
                 fencing_token=self.fencing_token,
@@ -153,7 +198,7 @@ class Claim:
             return
         sent = time.monotonic()
         try:
-            self._client.heartbeat_job(self.job.job_id, request, timeout=self.may_take(), tries_max=1)
+            self.client.heartbeat_job(self.job.job_id, request, timeout=self.may_take(), tries_max=1)
             self.told(sent, None)
         except AgwpError as error:
             self.told(sent, error)
@@ -165,7 +210,7 @@ class Claim:
             self._lease_ends = sent + self._lease
             self._schedule(self._lease / 3 - (time.monotonic() - sent))
         elif isinstance(error, LostClaim):
-            self._lose(str(error), error.reason)
+            self.rejected(error)
         else:
             self._heartbeats.unreachable.log(error)
             left = self._lease_ends - time.monotonic()
@@ -210,9 +255,10 @@ class Claim:
 class ClaimedJob:
     """A job this worker holds."""
 
-    def __init__(self, claim: Claim) -> None:
+    def __init__(self, claim: Claim, store: Optional[StepStore] = None) -> None:
         self._claim = claim
         self._log = LogWriter(claim.log)
+        self._steps = Steps(store or ServerSteps(claim), claim.job.queue)
 
     def __repr__(self) -> str:
         return f"ClaimedJob({self.id!r}, fencing_token={self.fencing_token})"
@@ -253,12 +299,12 @@ class ClaimedJob:
     @property
     def is_lost(self) -> bool:
         """True once somebody else may work on the job: stop, and touch nothing outside any more."""
-        return self._claim.is_lost
+        return self._claim.is_lost or self._claim.is_released
 
     @property
     def stopped(self) -> threading.Event:
-        """Set when the handler is to return at once: the claim is lost, the job's timeout has expired, or the worker was closed and its
-        grace is over. What a handler returns after it has seen the event set is not reported.
+        """Set when the handler is to return at once: the claim is lost, the job's timeout has expired, the job waits for its children, or the
+        worker was closed and its grace is over. What a handler returns after it has seen the event set is not reported.
 
         A thread cannot be interrupted from outside, so look here between steps, or wait with ``job.stopped.wait(seconds)`` instead of
         ``time.sleep``. The handler of an :class:`AsyncWorker` is cancelled besides.
@@ -278,6 +324,54 @@ class ClaimedJob:
         if message is not None and text_chars(message) > TEXT_CHARS_MAX:
             raise ValueError(f"message must be at most {TEXT_CHARS_MAX} characters, got {text_chars(message)}")
         self._claim.progress(int(percent), None if message is None else _NO_CHARACTER.sub("\ufffd", message))
+
+    def step(self, name: str, function: Callable[[], T], value_type: Optional[type[T]] = None) -> T:
+        """Calls the function and saves its value with the job. If an earlier attempt has saved the step, returns that value instead.
+
+        The function runs again if the attempt ends before the value is saved. If the function raises, nothing is saved. Transient failures of
+        the server are retried for as long as the claim lasts. Requires server 1.10.0 or later.
+
+        Args:
+            name: unique within the job, 1 to 128 characters of ``A-Z a-z 0-9 . _ : / @ -``.
+            function: returns a value of up to 64 KiB as JSON.
+            value_type: a type that pydantic can decode, such as a dataclass or ``datetime``. Without it, the value must be plain JSON or None.
+
+        Raises:
+            ValueError: the name is invalid or was already used in this attempt, or the value would not be restored as it was returned.
+            LostClaim: the claim is lost.
+            AgwpError: the server rejected the step.
+        """
+        return self._steps.step(name, function, value_type)
+
+    @overload
+    async def async_step(self, name: str, function: Callable[[], Awaitable[T]], value_type: Optional[type[T]] = None) -> T: ...
+
+    @overload
+    async def async_step(self, name: str, function: Callable[[], T], value_type: Optional[type[T]] = None) -> T: ...
+
+    async def async_step(self, name: str, function: Callable[[], Any], value_type: Optional[type[T]] = None) -> T:
+        """:meth:`step` for an ``async`` handler. The function runs on the event loop, and may return an awaitable."""
+        return await self._steps.async_step(name, function, value_type)
+
+    def children(self, name: str, jobs: Iterable[EnqueueJobRequest]) -> List[Job]:
+        """Enqueues the jobs once, and returns them in request order when all have finished, with any outcome.
+
+        While a child is unfinished, the call releases the claim without using an attempt, and raises :class:`WaitingForChildren`. The handler
+        later runs again from its start, so put earlier work in a :meth:`step`. The name and the other errors are as for :meth:`step`.
+
+        Args:
+            name: the name of the step that stores the children.
+            jobs: 0 to 1000 requests, for example from :meth:`JobType.request`, without ``request_id``, ``unique_key`` or ``sequence_key``.
+        """
+        return self._steps.children(name, jobs)
+
+    async def async_children(self, name: str, jobs: Iterable[EnqueueJobRequest]) -> List[Job]:
+        """:meth:`children` for an ``async`` handler."""
+        return await self._steps.async_children(name, jobs)
+
+
+def store_of(job: ClaimedJob) -> StepStore:
+    return job._steps.store  # pyright: ignore[reportPrivateUsage]  # Private only to users.
 
 
 def claim_of(job: ClaimedJob) -> Claim:

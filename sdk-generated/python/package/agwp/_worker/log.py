@@ -38,6 +38,10 @@ class _Buffer:
     def __len__(self) -> int:
         return len(self._head) + len(self._tail)
 
+    @property
+    def written(self) -> int:
+        return self._written
+
     def add(self, data: bytes) -> None:
         room = max(0, _HEAD_BYTES - self._written)
         self._head += data[:room]
@@ -73,6 +77,7 @@ class LogUploader:
         self._buffer = _Buffer()
         self._uploaded = 0
         self._uploading = False
+        self._flushes = 0
         self._closed = False
         self._stopped = False
 
@@ -81,6 +86,19 @@ class LogUploader:
             if not self._closed:
                 self._buffer.add(data)
                 self._start()
+
+    def flush(self) -> None:
+        """Uploads the output so far, and keeps the log open. Gives up if that stalls or takes too long."""
+        with self._changed:
+            self._flushes += 1
+            try:
+                self._changed.notify_all()
+                self._start()
+                size, until = self._buffer.written, time.monotonic() + self._wait_seconds(_FLUSH_SECONDS)
+                while self._uploading and self._uploaded < size and self._await_progress(min(_STALL_SECONDS, until - time.monotonic())):
+                    pass
+            finally:
+                self._flushes -= 1
 
     def close(self) -> None:
         """Uploads the remaining output. If that stalls or takes too long, sends only the end, so that the log shows a gap and the final error."""
@@ -142,7 +160,7 @@ class LogUploader:
             if 0 < len(self._buffer) < _PIECE_BYTES:
                 # The server rejects output after the timeout, so the last output is sent almost immediately.
                 delay = min(_DELAY_SECONDS, max(_FINAL_DELAY_SECONDS, self._deadline - _FINAL_SECONDS - time.monotonic()))
-                self._changed.wait_for(lambda: self._closed, delay)
+                self._changed.wait_for(lambda: self._closed or self._flushes > 0, delay)
             if not self._buffer:
                 self._uploading = False
                 self._changed.notify_all()

@@ -68,7 +68,7 @@ class WorkerListener:
         """The server has taken the outcome: the handler's, or ``outcome_refused`` when it did not take that."""
 
     def released(self, job: Job) -> None:
-        """The claim went back unused, since the worker drains or the handler postponed the job."""
+        """The claim went back unused, since the worker drains, the handler postponed the job, or the job waits for its children."""
 
     def lost(self, job: Job, why: str) -> None:
         """The claim was lost or the job timed out, so the handler was stopped and nothing is reported; ``why`` in words."""
@@ -449,13 +449,13 @@ class Worker:
         elif run is None or (outcome := run.outcome) is None or (self._draining and is_retry(outcome)):
             self._release(claim)
         elif self._draining and claim.stopped.observed:
-            if not claim.is_lost:
+            if not claim.is_lost and not claim.is_released:
                 _log.warning(_DISCARDED, claim.job.job_id)
             self._release(claim)
         elif isinstance(request := request_of(outcome), ReleaseJobRequest):
             self._release(claim, request.delay_seconds)
         elif not claim.begin_end():
-            self._end_lost(claim)
+            self._end_unreported(claim)
         else:
             return self._report(claim, outcome)
         return None
@@ -535,14 +535,17 @@ class Worker:
                     ClaimedJob(claim).log.write(f"\nThe handler failed:\n{traceback.format_exc()}")
             return outcome_of_error(raised)
 
-    def _end_lost(self, claim: Claim) -> None:
+    def _end_unreported(self, claim: Claim) -> None:
+        if claim.is_released:
+            self._tell("released", claim.job)
+            return
         self._tell("lost", claim.job, claim.why_lost)
         if claim.was_cancelled and claim.job.concurrency_key is not None:
             self._reports.free_key(claim)
 
     def _release(self, claim: Claim, delay_seconds: Optional[int] = None) -> None:
         if not claim.begin_end():
-            self._end_lost(claim)
+            self._end_unreported(claim)
             return
         claim.log.close()
         result = self._reports.release(claim, delay_seconds)
