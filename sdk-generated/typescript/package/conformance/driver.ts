@@ -1,7 +1,7 @@
 /** Drives the SDK by lines of JSON, so that one set of tests can hold the SDKs of all languages to the same behaviour. */
 import { existsSync } from 'node:fs';
 import { createInterface } from 'node:readline';
-import { AgwpClient, AgwpError, LostClaim, NoAnswer, Outcome, parseJson, Worker, writeJson } from '@agwp/sdk';
+import { AgwpClient, AgwpError, LostClaim, NoAnswer, Outcome, parseJson, WaitingForChildren, Worker, writeJson } from '@agwp/sdk';
 import type { ClaimedJob } from '@agwp/sdk';
 import type { Command } from './typed-jobs.js';
 
@@ -19,9 +19,15 @@ function tell(event: Line): void {
 function handle(job: ClaimedJob, start: Line): Promise<Outcome> {
   const signal = start['blocking'] === true && start['stubborn'] !== true ? undefined : job.signal;
   return new Promise<Outcome>((resolve, reject) => {
+    let stepping = Promise.resolve();
     const obey = (line: Line) => {
       if (line['do'] === 'burn') {
         burn(job, line['until']);
+        return;
+      }
+      if (line['do'] === 'step' || line['do'] === 'children') {
+        const waits = (waiting: unknown) => (line['swallow'] === true ? resolve(Outcome.passed()) : reject(waiting));
+        stepping = stepping.then(() => step(job, line)).catch(waits);
         return;
       }
       signal?.removeEventListener('abort', stop);
@@ -31,7 +37,12 @@ function handle(job: ClaimedJob, start: Line): Promise<Outcome> {
       }
       resolve(outcomeOf(line));
     };
-    const stop = () => {
+    const stop = async () => {
+      // A step that is under way reports its error first.
+      await stepping;
+      if (job.signal.reason instanceof WaitingForChildren) {
+        return;
+      }
       tell({ event: 'stopped', job_id: job.id });
       if (start['stubborn'] !== true) {
         reject(job.signal.reason);
@@ -41,6 +52,29 @@ function handle(job: ClaimedJob, start: Line): Promise<Outcome> {
     signal?.addEventListener('abort', stop);
     tell({ event: 'claimed', job_id: job.id, attempts: job.attempts, fencing_token: job.fencingToken });
   }).finally(() => running.get(job.id)?.job === job && running.delete(job.id));
+}
+
+/** Executes a `step` or `children` command. Rejects only if the job waits. */
+async function step(job: ClaimedJob, line: Line): Promise<void> {
+  const about = { job_id: job.id, name: line['name'] };
+  try {
+    if (line['do'] === 'children') {
+      const children = await job.children(line['name'], fromWire(line['jobs']));
+      tell({ event: 'collected', ...about, children: children.map(({ jobId, state, outcome }) => ({ job_id: jobId, state, outcome })) });
+      return;
+    }
+    let ran = false;
+    const value = await job.step(line['name'], () => {
+      ran = true;
+      return line['value'];
+    });
+    tell({ event: 'stepped', ...about, ran, value: value ?? null });
+  } catch (error) {
+    if (error instanceof WaitingForChildren) {
+      throw error;
+    }
+    tell({ event: 'step_error', ...about, message: error instanceof Error ? error.message : String(error) });
+  }
 }
 
 function burn(job: ClaimedJob, until: string): void {
@@ -104,10 +138,13 @@ function typeOf(error: unknown): string {
   return error instanceof AgwpError ? 'Agwp' : error instanceof Error ? error.name : 'Error';
 }
 
+/** The fields that hold free-form JSON, whose keys are not converted. */
+const FREE_FORM = ['payload', 'result', 'value'];
+
 // An unknown field goes through for the SDK to refuse, and so does one that is known only under its name in TypeScript.
 function fromWire(json: any, key = ''): any {
-  if (key === 'payload' || key === 'result' || typeof json !== 'object' || json === null) {
-    return ['run_at', 'start_by', 'created_after', 'created_before'].includes(key) ? new Date(json) : json;
+  if (FREE_FORM.includes(key) || typeof json !== 'object' || json === null) {
+    return ['run_at', 'start_by', 'created_after', 'created_before', 'saved_at'].includes(key) ? new Date(json) : json;
   }
   if (Array.isArray(json)) {
     return json.map((item) => fromWire(item));
@@ -121,7 +158,7 @@ function fromWire(json: any, key = ''): any {
 }
 
 function toWire(value: any, key = ''): any {
-  if (key === 'payload' || key === 'result' || typeof value !== 'object' || value === null || value instanceof Date) {
+  if (FREE_FORM.includes(key) || typeof value !== 'object' || value === null || value instanceof Date) {
     return value;
   }
   if (value instanceof Uint8Array) {
@@ -173,6 +210,8 @@ lines.on('line', (text) => {
     case 'finish':
     case 'postpone':
     case 'burn':
+    case 'step':
+    case 'children':
       running.get(line['job_id'])?.obey(line);
       break;
     case 'progress':

@@ -4,6 +4,7 @@ import { camelCase, checked, integer, positiveSeconds } from './check.js';
 import { Enqueueing, jobsIn } from './enqueueing.js';
 import { NoAnswer } from './errors.js';
 import { checkedMessage } from './requests.js';
+import { SHAPES } from './shapes.js';
 const REQUEST_TIMEOUT_SECONDS_MAX = 86_400;
 const TRIES_MAX_MAX = 100;
 const LIMITS_DEFAULT = { requestTimeoutSeconds: 30, triesMax: 5 };
@@ -22,6 +23,7 @@ export class Caller {
         const { request, plan } = await this.#prepared(call);
         return this.#transport.json(request, plan, (json) => {
             const response = read(json);
+            requireFirstField(SHAPES[call.response], response);
             this.#enqueueing.checkEcho(jobsIn(call.name, request.body), jobsIn(call.name, json));
             return response;
         });
@@ -67,6 +69,13 @@ export class Caller {
             signal: options.signal,
         };
         return { request, plan };
+    }
+}
+/** Detects a response that is not the message, such as a gateway's `{"status": "ok"}`. An older server may lack the later required fields. */
+function requireFirstField(shape, response) {
+    const first = Object.keys(shape).find((field) => shape[field].required);
+    if (first !== undefined && (response[first] === undefined || response[first] === null)) {
+        throw new TypeError(`it has no ${first}`);
     }
 }
 function queryAndOptionsOf(call) {

@@ -39,6 +39,7 @@ export class Operations {
     appendJobArtifact(jobId, request, options = {}) {
         return this.#caller.json({
             name: 'appendJobArtifact',
+            response: 'AppendJobArtifactResponse',
             request: (parameters) => new apis.ArtifactsApi().appendJobArtifactRequestOpts(parameters),
             path: { jobId, },
             parameters: {},
@@ -69,6 +70,7 @@ export class Operations {
     getDependencyArtifact(jobId, request, options = {}) {
         return this.#caller.json({
             name: 'getDependencyArtifact',
+            response: 'ArtifactChunk',
             request: (parameters) => new apis.ArtifactsApi().getDependencyArtifactRequestOpts(parameters),
             path: { jobId, },
             parameters: {},
@@ -98,6 +100,7 @@ export class Operations {
     getJobArtifact(jobId, options) {
         return this.#caller.json({
             name: 'getJobArtifact',
+            response: 'ArtifactChunk',
             request: (parameters) => new apis.ArtifactsApi().getJobArtifactRequestOpts(parameters),
             path: { jobId, },
             parameters: { name: { required: true }, offset: {}, },
@@ -127,6 +130,7 @@ export class Operations {
     listDependencyArtifacts(jobId, request, options = {}) {
         return this.#caller.json({
             name: 'listDependencyArtifacts',
+            response: 'DependencyArtifacts',
             request: (parameters) => new apis.ArtifactsApi().listDependencyArtifactsRequestOpts(parameters),
             path: { jobId, },
             parameters: {},
@@ -157,6 +161,7 @@ export class Operations {
         const page = { items: 'artifacts', next: 'next_page_token', parameter: 'page_token' };
         return this.#caller.pages({
             name: 'listJobArtifacts',
+            response: 'ListJobArtifactsResponse',
             request: (parameters) => new apis.ArtifactsApi().listJobArtifactsRequestOpts(parameters),
             path: { jobId, },
             parameters: { pageSize: {}, pageToken: {}, },
@@ -182,6 +187,7 @@ export class Operations {
     getAuditHead(options = {}) {
         return this.#caller.json({
             name: 'getAuditHead',
+            response: 'AuditHead',
             request: (parameters) => new apis.AuditApi().getAuditHeadRequestOpts(),
             path: {},
             parameters: {},
@@ -216,6 +222,7 @@ export class Operations {
         const page = { items: 'events', next: 'events.seq', parameter: 'after' };
         return this.#caller.pages({
             name: 'listAuditEvents',
+            response: 'ListAuditEventsResponse',
             request: (parameters) => new apis.AuditApi().listAuditEventsRequestOpts(parameters),
             path: {},
             parameters: { after: {}, limit: {}, },
@@ -252,6 +259,7 @@ export class Operations {
     watchEvents(options = {}) {
         return this.#caller.json({
             name: 'watchEvents',
+            response: 'WatchEventsResponse',
             request: (parameters) => new apis.EventsApi().watchEventsRequestOpts(parameters),
             path: {},
             parameters: { queue: {}, jobId: {}, kinds: {}, after: {}, waitSeconds: {}, },
@@ -285,6 +293,7 @@ export class Operations {
     createGate(request, options = {}) {
         return this.#caller.json({
             name: 'createGate',
+            response: 'CreateGateResponse',
             request: (parameters) => new apis.GatesApi().createGateRequestOpts(parameters),
             path: {},
             parameters: {},
@@ -313,6 +322,7 @@ export class Operations {
     getGate(gateId, options = {}) {
         return this.#caller.json({
             name: 'getGate',
+            response: 'Gate',
             request: (parameters) => new apis.GatesApi().getGateRequestOpts(parameters),
             path: { gateId, },
             parameters: {},
@@ -341,6 +351,7 @@ export class Operations {
         const page = { items: 'gates', next: 'next_page_token', parameter: 'page_token' };
         return this.#caller.pages({
             name: 'listGates',
+            response: 'ListGatesResponse',
             request: (parameters) => new apis.GatesApi().listGatesRequestOpts(parameters),
             path: {},
             parameters: { commit: {}, repository: {}, branch: {}, author: {}, text: {}, pageSize: {}, pageToken: {}, },
@@ -366,6 +377,7 @@ export class Operations {
     getIntegration(integrationId, options = {}) {
         return this.#caller.json({
             name: 'getIntegration',
+            response: 'Integration',
             request: (parameters) => new apis.IntegrationsApi().getIntegrationRequestOpts(parameters),
             path: { integrationId, },
             parameters: {},
@@ -410,6 +422,7 @@ export class Operations {
     integrate(request, options = {}) {
         return this.#caller.json({
             name: 'integrate',
+            response: 'Integration',
             request: (parameters) => new apis.IntegrationsApi().integrateRequestOpts(parameters),
             path: {},
             parameters: {},
@@ -439,6 +452,7 @@ export class Operations {
         const page = { items: 'integrations', next: 'next_page_token', parameter: 'page_token' };
         return this.#caller.pages({
             name: 'listIntegrations',
+            response: 'ListIntegrationsResponse',
             request: (parameters) => new apis.IntegrationsApi().listIntegrationsRequestOpts(parameters),
             path: {},
             parameters: { repo: { required: true }, pageSize: {}, pageToken: {}, },
@@ -473,6 +487,7 @@ export class Operations {
     changeJobs(request, options = {}) {
         return this.#caller.json({
             name: 'changeJobs',
+            response: 'JobChange',
             request: (parameters) => new apis.JobChangesApi().changeJobsRequestOpts(parameters),
             path: {},
             parameters: {},
@@ -500,6 +515,7 @@ export class Operations {
     getJobChange(jobChangeId, options = {}) {
         return this.#caller.json({
             name: 'getJobChange',
+            response: 'JobChange',
             request: (parameters) => new apis.JobChangesApi().getJobChangeRequestOpts(parameters),
             path: { jobChangeId, },
             parameters: {},
@@ -527,6 +543,7 @@ export class Operations {
     stopJobChange(jobChangeId, options = {}) {
         return this.#caller.json({
             name: 'stopJobChange',
+            response: 'JobChange',
             request: (parameters) => new apis.JobChangesApi().stopJobChangeRequestOpts(parameters),
             path: { jobChangeId, },
             parameters: {},
@@ -555,6 +572,7 @@ export class Operations {
     cancelJob(jobId, options = {}) {
         return this.#caller.json({
             name: 'cancelJob',
+            response: 'Job',
             request: (parameters) => new apis.JobsApi().cancelJobRequestOpts(parameters),
             path: { jobId, },
             parameters: {},
@@ -591,6 +609,7 @@ export class Operations {
     claimJob(request, options = {}) {
         return this.#caller.json({
             name: 'claimJob',
+            response: 'ClaimJobResponse',
             request: (parameters) => new apis.JobsApi().claimJobRequestOpts(parameters),
             path: {},
             parameters: {},
@@ -630,6 +649,7 @@ export class Operations {
     completeJob(jobId, request, options = {}) {
         return this.#caller.json({
             name: 'completeJob',
+            response: 'Job',
             request: (parameters) => new apis.JobsApi().completeJobRequestOpts(parameters),
             path: { jobId, },
             parameters: {},
@@ -664,6 +684,7 @@ export class Operations {
     completeJobs(request, options = {}) {
         return this.#caller.json({
             name: 'completeJobs',
+            response: 'JobResults',
             request: (parameters) => new apis.JobsApi().completeJobsRequestOpts(parameters),
             path: {},
             parameters: {},
@@ -694,6 +715,7 @@ export class Operations {
         const page = { items: 'groups', next: 'next_page_token', parameter: 'page_token' };
         return this.#caller.pages({
             name: 'countJobs',
+            response: 'CountJobsResponse',
             request: (parameters) => new apis.JobsApi().countJobsRequestOpts(parameters),
             path: {},
             parameters: { groupBy: {}, queue: {}, state: {}, pageToken: {}, labels: {}, worker: {}, outcome: {}, errorReason: {}, text: {}, createdAfter: {}, createdBefore: {}, name: {}, uniqueKey: {}, concurrencyKey: {}, sequenceKey: {}, idSuffix: {}, parentId: {}, },
@@ -726,6 +748,7 @@ export class Operations {
     enqueueJob(request, options = {}) {
         return this.#caller.json({
             name: 'enqueueJob',
+            response: 'Job',
             request: (parameters) => new apis.JobsApi().enqueueJobRequestOpts(parameters),
             path: {},
             parameters: {},
@@ -759,6 +782,7 @@ export class Operations {
     enqueueJobs(request, options = {}) {
         return this.#caller.json({
             name: 'enqueueJobs',
+            response: 'EnqueueJobsResponse',
             request: (parameters) => new apis.JobsApi().enqueueJobsRequestOpts(parameters),
             path: {},
             parameters: {},
@@ -789,6 +813,7 @@ export class Operations {
     failJob(jobId, request, options = {}) {
         return this.#caller.json({
             name: 'failJob',
+            response: 'Job',
             request: (parameters) => new apis.JobsApi().failJobRequestOpts(parameters),
             path: { jobId, },
             parameters: {},
@@ -821,6 +846,7 @@ export class Operations {
     failJobs(request, options = {}) {
         return this.#caller.json({
             name: 'failJobs',
+            response: 'JobResults',
             request: (parameters) => new apis.JobsApi().failJobsRequestOpts(parameters),
             path: {},
             parameters: {},
@@ -847,6 +873,7 @@ export class Operations {
     getAttestation(jobId, options = {}) {
         return this.#caller.bytes({
             name: 'getAttestation',
+            response: 'Blob',
             request: (parameters) => new apis.JobsApi().getAttestationRequestOpts(parameters),
             path: { jobId, },
             parameters: {},
@@ -872,6 +899,7 @@ export class Operations {
     getJob(jobId, options = {}) {
         return this.#caller.json({
             name: 'getJob',
+            response: 'Job',
             request: (parameters) => new apis.JobsApi().getJobRequestOpts(parameters),
             path: { jobId, },
             parameters: { waitSeconds: {}, },
@@ -903,6 +931,7 @@ export class Operations {
     heartbeatJob(jobId, request, options = {}) {
         return this.#caller.json({
             name: 'heartbeatJob',
+            response: 'Job',
             request: (parameters) => new apis.JobsApi().heartbeatJobRequestOpts(parameters),
             path: { jobId, },
             parameters: {},
@@ -935,6 +964,7 @@ export class Operations {
     heartbeatJobs(request, options = {}) {
         return this.#caller.json({
             name: 'heartbeatJobs',
+            response: 'JobResults',
             request: (parameters) => new apis.JobsApi().heartbeatJobsRequestOpts(parameters),
             path: {},
             parameters: {},
@@ -966,6 +996,7 @@ export class Operations {
         const page = { items: 'jobs', next: 'next_page_token', parameter: 'page_token' };
         return this.#caller.pages({
             name: 'listDependencies',
+            response: 'ListJobsResponse',
             request: (parameters) => new apis.JobsApi().listDependenciesRequestOpts(parameters),
             path: { jobId, },
             parameters: { pageSize: {}, pageToken: {}, },
@@ -996,6 +1027,7 @@ export class Operations {
         const page = { items: 'jobs', next: 'next_page_token', parameter: 'page_token' };
         return this.#caller.pages({
             name: 'listDependents',
+            response: 'ListJobsResponse',
             request: (parameters) => new apis.JobsApi().listDependentsRequestOpts(parameters),
             path: { jobId, },
             parameters: { pageSize: {}, pageToken: {}, },
@@ -1027,6 +1059,7 @@ export class Operations {
         const page = { items: 'jobs', next: 'next_page_token', parameter: 'page_token' };
         return this.#caller.pages({
             name: 'listJobs',
+            response: 'ListJobsResponse',
             request: (parameters) => new apis.JobsApi().listJobsRequestOpts(parameters),
             path: {},
             parameters: { queue: {}, state: {}, pageSize: {}, pageToken: {}, labels: {}, worker: {}, outcome: {}, errorReason: {}, text: {}, createdAfter: {}, createdBefore: {}, name: {}, uniqueKey: {}, concurrencyKey: {}, sequenceKey: {}, idSuffix: {}, parentId: {}, },
@@ -1056,6 +1089,7 @@ export class Operations {
     releaseJob(jobId, request, options = {}) {
         return this.#caller.json({
             name: 'releaseJob',
+            response: 'Job',
             request: (parameters) => new apis.JobsApi().releaseJobRequestOpts(parameters),
             path: { jobId, },
             parameters: {},
@@ -1094,6 +1128,7 @@ export class Operations {
     rerunJob(jobId, options = {}) {
         return this.#caller.json({
             name: 'rerunJob',
+            response: 'Job',
             request: (parameters) => new apis.JobsApi().rerunJobRequestOpts(parameters),
             path: { jobId, },
             parameters: {},
@@ -1126,6 +1161,7 @@ export class Operations {
     retryJob(jobId, options = {}) {
         return this.#caller.json({
             name: 'retryJob',
+            response: 'Job',
             request: (parameters) => new apis.JobsApi().retryJobRequestOpts(parameters),
             path: { jobId, },
             parameters: {},
@@ -1167,6 +1203,7 @@ export class Operations {
     acquireLease(request, options = {}) {
         return this.#caller.json({
             name: 'acquireLease',
+            response: 'Lease',
             request: (parameters) => new apis.LeasesApi().acquireLeaseRequestOpts(parameters),
             path: {},
             parameters: {},
@@ -1197,6 +1234,7 @@ export class Operations {
         const page = { items: 'leases', next: 'next_page_token', parameter: 'page_token' };
         return this.#caller.pages({
             name: 'listLeases',
+            response: 'ListLeasesResponse',
             request: (parameters) => new apis.LeasesApi().listLeasesRequestOpts(parameters),
             path: {},
             parameters: { repo: { required: true }, pageSize: {}, pageToken: {}, },
@@ -1227,6 +1265,7 @@ export class Operations {
     releaseLease(leaseId, request, options = {}) {
         return this.#caller.json({
             name: 'releaseLease',
+            response: 'Lease',
             request: (parameters) => new apis.LeasesApi().releaseLeaseRequestOpts(parameters),
             path: { leaseId, },
             parameters: {},
@@ -1259,6 +1298,7 @@ export class Operations {
     renewLease(leaseId, request, options = {}) {
         return this.#caller.json({
             name: 'renewLease',
+            response: 'Lease',
             request: (parameters) => new apis.LeasesApi().renewLeaseRequestOpts(parameters),
             path: { leaseId, },
             parameters: {},
@@ -1296,6 +1336,7 @@ export class Operations {
     appendJobLog(jobId, request, options = {}) {
         return this.#caller.json({
             name: 'appendJobLog',
+            response: 'AppendJobLogResponse',
             request: (parameters) => new apis.LogsApi().appendJobLogRequestOpts(parameters),
             path: { jobId, },
             parameters: {},
@@ -1329,6 +1370,7 @@ export class Operations {
     getJobLog(jobId, options = {}) {
         return this.#caller.json({
             name: 'getJobLog',
+            response: 'JobLog',
             request: (parameters) => new apis.LogsApi().getJobLogRequestOpts(parameters),
             path: { jobId, },
             parameters: { attempt: {}, offset: {}, waitSeconds: {}, },
@@ -1354,6 +1396,7 @@ export class Operations {
     getQueue(queue, options = {}) {
         return this.#caller.json({
             name: 'getQueue',
+            response: 'Queue',
             request: (parameters) => new apis.QueuesApi().getQueueRequestOpts(parameters),
             path: { queue, },
             parameters: {},
@@ -1378,6 +1421,7 @@ export class Operations {
     getQueueHistory(options) {
         return this.#caller.json({
             name: 'getQueueHistory',
+            response: 'QueueHistory',
             request: (parameters) => new apis.QueuesApi().getQueueHistoryRequestOpts(parameters),
             path: {},
             parameters: { queues: { required: true }, period: {}, },
@@ -1402,6 +1446,7 @@ export class Operations {
         const page = { items: 'queues', next: 'next_page_token', parameter: 'page_token' };
         return this.#caller.pages({
             name: 'listQueues',
+            response: 'ListQueuesResponse',
             request: (parameters) => new apis.QueuesApi().listQueuesRequestOpts(parameters),
             path: {},
             parameters: { pageSize: {}, pageToken: {}, },
@@ -1435,6 +1480,7 @@ export class Operations {
     updateQueue(queue, request, options = {}) {
         return this.#caller.json({
             name: 'updateQueue',
+            response: 'Queue',
             request: (parameters) => new apis.QueuesApi().updateQueueRequestOpts(parameters),
             path: { queue, },
             parameters: {},
@@ -1469,6 +1515,7 @@ export class Operations {
     findReusableResults(request, options = {}) {
         return this.#caller.json({
             name: 'findReusableResults',
+            response: 'FindReusableResultsResponse',
             request: (parameters) => new apis.ReusableResultsApi().findReusableResultsRequestOpts(parameters),
             path: {},
             parameters: {},
@@ -1495,6 +1542,7 @@ export class Operations {
     getSchedule(schedule, options = {}) {
         return this.#caller.json({
             name: 'getSchedule',
+            response: 'Schedule',
             request: (parameters) => new apis.SchedulesApi().getScheduleRequestOpts(parameters),
             path: { schedule, },
             parameters: {},
@@ -1520,6 +1568,7 @@ export class Operations {
         const page = { items: 'schedules', next: 'next_page_token', parameter: 'page_token' };
         return this.#caller.pages({
             name: 'listSchedules',
+            response: 'ListSchedulesResponse',
             request: (parameters) => new apis.SchedulesApi().listSchedulesRequestOpts(parameters),
             path: {},
             parameters: { pageSize: {}, pageToken: {}, },
@@ -1547,6 +1596,7 @@ export class Operations {
     removeSchedule(schedule, options = {}) {
         return this.#caller.json({
             name: 'removeSchedule',
+            response: 'Schedule',
             request: (parameters) => new apis.SchedulesApi().removeScheduleRequestOpts(parameters),
             path: { schedule, },
             parameters: {},
@@ -1577,6 +1627,7 @@ export class Operations {
     runSchedule(schedule, options = {}) {
         return this.#caller.json({
             name: 'runSchedule',
+            response: 'Job',
             request: (parameters) => new apis.SchedulesApi().runScheduleRequestOpts(parameters),
             path: { schedule, },
             parameters: {},
@@ -1608,6 +1659,7 @@ export class Operations {
     updateSchedule(schedule, request, options = {}) {
         return this.#caller.json({
             name: 'updateSchedule',
+            response: 'Schedule',
             request: (parameters) => new apis.SchedulesApi().updateScheduleRequestOpts(parameters),
             path: { schedule, },
             parameters: {},
@@ -1641,6 +1693,7 @@ export class Operations {
     findStep(jobId, request, options = {}) {
         return this.#caller.json({
             name: 'findStep',
+            response: 'FindStepResponse',
             request: (parameters) => new apis.StepsApi().findStepRequestOpts(parameters),
             path: { jobId, },
             parameters: {},
@@ -1671,6 +1724,7 @@ export class Operations {
         const page = { items: 'steps', next: 'next_page_token', parameter: 'page_token' };
         return this.#caller.pages({
             name: 'listJobSteps',
+            response: 'ListJobStepsResponse',
             request: (parameters) => new apis.StepsApi().listJobStepsRequestOpts(parameters),
             path: { jobId, },
             parameters: { pageSize: {}, pageToken: {}, },
@@ -1707,6 +1761,7 @@ export class Operations {
     saveStep(jobId, request, options = {}) {
         return this.#caller.json({
             name: 'saveStep',
+            response: 'SaveStepResponse',
             request: (parameters) => new apis.StepsApi().saveStepRequestOpts(parameters),
             path: { jobId, },
             parameters: {},
@@ -1734,6 +1789,7 @@ export class Operations {
     getWebhook(webhook, options = {}) {
         return this.#caller.json({
             name: 'getWebhook',
+            response: 'Webhook',
             request: (parameters) => new apis.WebhooksApi().getWebhookRequestOpts(parameters),
             path: { webhook, },
             parameters: {},
@@ -1761,6 +1817,7 @@ export class Operations {
         const page = { items: 'webhooks', next: 'next_page_token', parameter: 'page_token' };
         return this.#caller.pages({
             name: 'listWebhooks',
+            response: 'ListWebhooksResponse',
             request: (parameters) => new apis.WebhooksApi().listWebhooksRequestOpts(parameters),
             path: {},
             parameters: { pageSize: {}, pageToken: {}, },
@@ -1788,6 +1845,7 @@ export class Operations {
     removeWebhook(webhook, options = {}) {
         return this.#caller.json({
             name: 'removeWebhook',
+            response: 'Webhook',
             request: (parameters) => new apis.WebhooksApi().removeWebhookRequestOpts(parameters),
             path: { webhook, },
             parameters: {},
@@ -1821,6 +1879,7 @@ export class Operations {
     updateWebhook(webhook, request, options = {}) {
         return this.#caller.json({
             name: 'updateWebhook',
+            response: 'Webhook',
             request: (parameters) => new apis.WebhooksApi().updateWebhookRequestOpts(parameters),
             path: { webhook, },
             parameters: {},
@@ -1850,6 +1909,7 @@ export class Operations {
         const page = { items: 'workers', next: 'next_page_token', parameter: 'page_token' };
         return this.#caller.pages({
             name: 'listWorkers',
+            response: 'ListWorkersResponse',
             request: (parameters) => new apis.WorkersApi().listWorkersRequestOpts(parameters),
             path: {},
             parameters: { queue: {}, pageSize: {}, pageToken: {}, },

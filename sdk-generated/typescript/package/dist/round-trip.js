@@ -30,10 +30,15 @@ export function roundTripCheck(field, queue, schema, strict) {
         }
     };
 }
+/** Returns how the value would change on its way through JSON and the schema, or undefined if it would not. */
+export function strictProblem(field, schema, sent) {
+    return problemOf(field, schema, true, sent);
+}
 /** Returns a promise only if the check is not strict, because a warning can wait for an async schema. */
 function problemOf(field, schema, strict, sent) {
     try {
-        const json = parseJson(writeJson(sent));
+        // Inside an object, because undefined alone is not JSON.
+        const json = parseJson(writeJson({ [field]: sent }))[field];
         const changed = difference(sent, json, field);
         // A schema may have side effects, so it runs in the producer only if it must.
         const decoding = strict || changed !== undefined ? decode(schema, json) : undefined;

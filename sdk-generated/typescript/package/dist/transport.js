@@ -47,13 +47,7 @@ export class Transport {
             if (typeof json !== 'object' || json === null || Array.isArray(json)) {
                 throw new TypeError('no JSON object');
             }
-            const message = read(json);
-            // The {"status": "ok"} of a gateway is no job. Each answer must have its first field, as job_id; an older server may lack others.
-            const [first, value] = Object.entries(message)[0];
-            if (value === undefined || value === null) {
-                throw new TypeError(`it has no ${first}`);
-            }
-            return message;
+            return read(json);
         }
         catch (unreadable) {
             throw new NoAnswer(`${this.base} answered what is not of its contract: ${String(unreadable)}${CHECK_THE_URL}`, unreadable);

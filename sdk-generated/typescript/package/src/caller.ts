@@ -5,6 +5,7 @@ import { NoAnswer } from './errors.js';
 import { checkedMessage } from './requests.js';
 import type { Fields, Shape } from './requests.js';
 import type { RequestOpts } from './runtime.js';
+import { SHAPES } from './shapes.js';
 import type { Plan, Transport } from './transport.js';
 
 const REQUEST_TIMEOUT_SECONDS_MAX = 86_400;
@@ -17,6 +18,8 @@ type Limits = typeof LIMITS_DEFAULT;
 /** A call of an operation, as the generated methods describe it (ADR-0042). */
 export interface Call {
   readonly name: string;
+  /** The name of the response message. */
+  readonly response: string;
   /** What the path, the query and the body are on the wire. */
   readonly request: (parameters: any) => Promise<RequestOpts>;
   readonly path: Record<string, string>;
@@ -56,6 +59,7 @@ export class Caller {
     const { request, plan } = await this.#prepared(call);
     return this.#transport.json(request, plan, (json) => {
       const response = read(json);
+      requireFirstField(SHAPES[call.response], response as Fields);
       this.#enqueueing.checkEcho(jobsIn(call.name, request.body), jobsIn(call.name, json as Fields));
       return response;
     });
@@ -104,6 +108,14 @@ export class Caller {
       signal: options.signal,
     };
     return { request, plan };
+  }
+}
+
+/** Detects a response that is not the message, such as a gateway's `{"status": "ok"}`. An older server may lack the later required fields. */
+function requireFirstField(shape: Shape, response: Fields): void {
+  const first = Object.keys(shape).find((field) => shape[field].required);
+  if (first !== undefined && (response[first] === undefined || response[first] === null)) {
+    throw new TypeError(`it has no ${first}`);
   }
 }
 

@@ -45,6 +45,7 @@ export class Operations {
   appendJobArtifact(jobId: string, request: messages.AppendJobArtifactRequest, options: CallOptions = {}): Promise<messages.AppendJobArtifactResponse> {
     return this.#caller.json({
       name: 'appendJobArtifact',
+      response: 'AppendJobArtifactResponse',
       request: (parameters) => new apis.ArtifactsApi().appendJobArtifactRequestOpts(parameters),
       path: { jobId, },
       parameters: { },
@@ -76,6 +77,7 @@ export class Operations {
   getDependencyArtifact(jobId: string, request: messages.GetDependencyArtifactRequest, options: CallOptions = {}): Promise<messages.ArtifactChunk> {
     return this.#caller.json({
       name: 'getDependencyArtifact',
+      response: 'ArtifactChunk',
       request: (parameters) => new apis.ArtifactsApi().getDependencyArtifactRequestOpts(parameters),
       path: { jobId, },
       parameters: { },
@@ -106,6 +108,7 @@ export class Operations {
   getJobArtifact(jobId: string, options: types.GetJobArtifactQuery & CallOptions): Promise<messages.ArtifactChunk> {
     return this.#caller.json({
       name: 'getJobArtifact',
+      response: 'ArtifactChunk',
       request: (parameters) => new apis.ArtifactsApi().getJobArtifactRequestOpts(parameters),
       path: { jobId, },
       parameters: { name: { required: true }, offset: { }, },
@@ -136,6 +139,7 @@ export class Operations {
   listDependencyArtifacts(jobId: string, request: messages.ListDependencyArtifactsRequest, options: CallOptions = {}): Promise<messages.DependencyArtifacts> {
     return this.#caller.json({
       name: 'listDependencyArtifacts',
+      response: 'DependencyArtifacts',
       request: (parameters) => new apis.ArtifactsApi().listDependencyArtifactsRequestOpts(parameters),
       path: { jobId, },
       parameters: { },
@@ -167,6 +171,7 @@ export class Operations {
     const page = { items: 'artifacts', next: 'next_page_token', parameter: 'page_token' };
     return this.#caller.pages({
       name: 'listJobArtifacts',
+      response: 'ListJobArtifactsResponse',
       request: (parameters) => new apis.ArtifactsApi().listJobArtifactsRequestOpts(parameters),
       path: { jobId, },
       parameters: { pageSize: { }, pageToken: { }, },
@@ -193,6 +198,7 @@ export class Operations {
   getAuditHead(options: CallOptions = {}): Promise<messages.AuditHead> {
     return this.#caller.json({
       name: 'getAuditHead',
+      response: 'AuditHead',
       request: (parameters) => new apis.AuditApi().getAuditHeadRequestOpts(),
       path: { },
       parameters: { },
@@ -228,6 +234,7 @@ export class Operations {
     const page = { items: 'events', next: 'events.seq', parameter: 'after' };
     return this.#caller.pages({
       name: 'listAuditEvents',
+      response: 'ListAuditEventsResponse',
       request: (parameters) => new apis.AuditApi().listAuditEventsRequestOpts(parameters),
       path: { },
       parameters: { after: { }, limit: { }, },
@@ -265,6 +272,7 @@ export class Operations {
   watchEvents(options: types.WatchEventsQuery & CallOptions = {}): Promise<messages.WatchEventsResponse> {
     return this.#caller.json({
       name: 'watchEvents',
+      response: 'WatchEventsResponse',
       request: (parameters) => new apis.EventsApi().watchEventsRequestOpts(parameters),
       path: { },
       parameters: { queue: { }, jobId: { }, kinds: { }, after: { }, waitSeconds: { }, },
@@ -299,6 +307,7 @@ export class Operations {
   createGate(request: messages.CreateGateRequest, options: CallOptions = {}): Promise<messages.CreateGateResponse> {
     return this.#caller.json({
       name: 'createGate',
+      response: 'CreateGateResponse',
       request: (parameters) => new apis.GatesApi().createGateRequestOpts(parameters),
       path: { },
       parameters: { },
@@ -328,6 +337,7 @@ export class Operations {
   getGate(gateId: string, options: CallOptions = {}): Promise<messages.Gate> {
     return this.#caller.json({
       name: 'getGate',
+      response: 'Gate',
       request: (parameters) => new apis.GatesApi().getGateRequestOpts(parameters),
       path: { gateId, },
       parameters: { },
@@ -357,6 +367,7 @@ export class Operations {
     const page = { items: 'gates', next: 'next_page_token', parameter: 'page_token' };
     return this.#caller.pages({
       name: 'listGates',
+      response: 'ListGatesResponse',
       request: (parameters) => new apis.GatesApi().listGatesRequestOpts(parameters),
       path: { },
       parameters: { commit: { }, repository: { }, branch: { }, author: { }, text: { }, pageSize: { }, pageToken: { }, },
@@ -383,6 +394,7 @@ export class Operations {
   getIntegration(integrationId: string, options: CallOptions = {}): Promise<messages.Integration> {
     return this.#caller.json({
       name: 'getIntegration',
+      response: 'Integration',
       request: (parameters) => new apis.IntegrationsApi().getIntegrationRequestOpts(parameters),
       path: { integrationId, },
       parameters: { },
@@ -428,6 +440,7 @@ export class Operations {
   integrate(request: messages.IntegrateRequest, options: CallOptions = {}): Promise<messages.Integration> {
     return this.#caller.json({
       name: 'integrate',
+      response: 'Integration',
       request: (parameters) => new apis.IntegrationsApi().integrateRequestOpts(parameters),
       path: { },
       parameters: { },
@@ -458,6 +471,7 @@ export class Operations {
     const page = { items: 'integrations', next: 'next_page_token', parameter: 'page_token' };
     return this.#caller.pages({
       name: 'listIntegrations',
+      response: 'ListIntegrationsResponse',
       request: (parameters) => new apis.IntegrationsApi().listIntegrationsRequestOpts(parameters),
       path: { },
       parameters: { repo: { required: true }, pageSize: { }, pageToken: { }, },
@@ -493,6 +507,7 @@ export class Operations {
   changeJobs(request: messages.ChangeJobsRequest, options: CallOptions = {}): Promise<messages.JobChange> {
     return this.#caller.json({
       name: 'changeJobs',
+      response: 'JobChange',
       request: (parameters) => new apis.JobChangesApi().changeJobsRequestOpts(parameters),
       path: { },
       parameters: { },
@@ -521,6 +536,7 @@ export class Operations {
   getJobChange(jobChangeId: string, options: CallOptions = {}): Promise<messages.JobChange> {
     return this.#caller.json({
       name: 'getJobChange',
+      response: 'JobChange',
       request: (parameters) => new apis.JobChangesApi().getJobChangeRequestOpts(parameters),
       path: { jobChangeId, },
       parameters: { },
@@ -549,6 +565,7 @@ export class Operations {
   stopJobChange(jobChangeId: string, options: CallOptions = {}): Promise<messages.JobChange> {
     return this.#caller.json({
       name: 'stopJobChange',
+      response: 'JobChange',
       request: (parameters) => new apis.JobChangesApi().stopJobChangeRequestOpts(parameters),
       path: { jobChangeId, },
       parameters: { },
@@ -578,6 +595,7 @@ export class Operations {
   cancelJob(jobId: string, options: CallOptions = {}): Promise<messages.Job> {
     return this.#caller.json({
       name: 'cancelJob',
+      response: 'Job',
       request: (parameters) => new apis.JobsApi().cancelJobRequestOpts(parameters),
       path: { jobId, },
       parameters: { },
@@ -615,6 +633,7 @@ export class Operations {
   claimJob(request: messages.ClaimJobRequest, options: CallOptions = {}): Promise<messages.ClaimJobResponse> {
     return this.#caller.json({
       name: 'claimJob',
+      response: 'ClaimJobResponse',
       request: (parameters) => new apis.JobsApi().claimJobRequestOpts(parameters),
       path: { },
       parameters: { },
@@ -655,6 +674,7 @@ export class Operations {
   completeJob(jobId: string, request: messages.CompleteJobRequest, options: CallOptions = {}): Promise<messages.Job> {
     return this.#caller.json({
       name: 'completeJob',
+      response: 'Job',
       request: (parameters) => new apis.JobsApi().completeJobRequestOpts(parameters),
       path: { jobId, },
       parameters: { },
@@ -690,6 +710,7 @@ export class Operations {
   completeJobs(request: messages.CompleteJobsRequest, options: CallOptions = {}): Promise<messages.JobResults> {
     return this.#caller.json({
       name: 'completeJobs',
+      response: 'JobResults',
       request: (parameters) => new apis.JobsApi().completeJobsRequestOpts(parameters),
       path: { },
       parameters: { },
@@ -721,6 +742,7 @@ export class Operations {
     const page = { items: 'groups', next: 'next_page_token', parameter: 'page_token' };
     return this.#caller.pages({
       name: 'countJobs',
+      response: 'CountJobsResponse',
       request: (parameters) => new apis.JobsApi().countJobsRequestOpts(parameters),
       path: { },
       parameters: { groupBy: { }, queue: { }, state: { }, pageToken: { }, labels: { }, worker: { }, outcome: { }, errorReason: { }, text: { }, createdAfter: { }, createdBefore: { }, name: { }, uniqueKey: { }, concurrencyKey: { }, sequenceKey: { }, idSuffix: { }, parentId: { }, },
@@ -754,6 +776,7 @@ export class Operations {
   enqueueJob(request: messages.EnqueueJobRequest, options: CallOptions = {}): Promise<messages.Job> {
     return this.#caller.json({
       name: 'enqueueJob',
+      response: 'Job',
       request: (parameters) => new apis.JobsApi().enqueueJobRequestOpts(parameters),
       path: { },
       parameters: { },
@@ -788,6 +811,7 @@ export class Operations {
   enqueueJobs(request: messages.EnqueueJobsRequest, options: CallOptions = {}): Promise<messages.EnqueueJobsResponse> {
     return this.#caller.json({
       name: 'enqueueJobs',
+      response: 'EnqueueJobsResponse',
       request: (parameters) => new apis.JobsApi().enqueueJobsRequestOpts(parameters),
       path: { },
       parameters: { },
@@ -819,6 +843,7 @@ export class Operations {
   failJob(jobId: string, request: messages.FailJobRequest, options: CallOptions = {}): Promise<messages.Job> {
     return this.#caller.json({
       name: 'failJob',
+      response: 'Job',
       request: (parameters) => new apis.JobsApi().failJobRequestOpts(parameters),
       path: { jobId, },
       parameters: { },
@@ -852,6 +877,7 @@ export class Operations {
   failJobs(request: messages.FailJobsRequest, options: CallOptions = {}): Promise<messages.JobResults> {
     return this.#caller.json({
       name: 'failJobs',
+      response: 'JobResults',
       request: (parameters) => new apis.JobsApi().failJobsRequestOpts(parameters),
       path: { },
       parameters: { },
@@ -879,6 +905,7 @@ export class Operations {
   getAttestation(jobId: string, options: CallOptions = {}): Promise<StoredAttestation> {
     return this.#caller.bytes({
       name: 'getAttestation',
+      response: 'Blob',
       request: (parameters) => new apis.JobsApi().getAttestationRequestOpts(parameters),
       path: { jobId, },
       parameters: { },
@@ -905,6 +932,7 @@ export class Operations {
   getJob(jobId: string, options: types.GetJobQuery & CallOptions = {}): Promise<messages.Job> {
     return this.#caller.json({
       name: 'getJob',
+      response: 'Job',
       request: (parameters) => new apis.JobsApi().getJobRequestOpts(parameters),
       path: { jobId, },
       parameters: { waitSeconds: { }, },
@@ -937,6 +965,7 @@ export class Operations {
   heartbeatJob(jobId: string, request: messages.HeartbeatJobRequest, options: CallOptions = {}): Promise<messages.Job> {
     return this.#caller.json({
       name: 'heartbeatJob',
+      response: 'Job',
       request: (parameters) => new apis.JobsApi().heartbeatJobRequestOpts(parameters),
       path: { jobId, },
       parameters: { },
@@ -970,6 +999,7 @@ export class Operations {
   heartbeatJobs(request: messages.HeartbeatJobsRequest, options: CallOptions = {}): Promise<messages.JobResults> {
     return this.#caller.json({
       name: 'heartbeatJobs',
+      response: 'JobResults',
       request: (parameters) => new apis.JobsApi().heartbeatJobsRequestOpts(parameters),
       path: { },
       parameters: { },
@@ -1002,6 +1032,7 @@ export class Operations {
     const page = { items: 'jobs', next: 'next_page_token', parameter: 'page_token' };
     return this.#caller.pages({
       name: 'listDependencies',
+      response: 'ListJobsResponse',
       request: (parameters) => new apis.JobsApi().listDependenciesRequestOpts(parameters),
       path: { jobId, },
       parameters: { pageSize: { }, pageToken: { }, },
@@ -1033,6 +1064,7 @@ export class Operations {
     const page = { items: 'jobs', next: 'next_page_token', parameter: 'page_token' };
     return this.#caller.pages({
       name: 'listDependents',
+      response: 'ListJobsResponse',
       request: (parameters) => new apis.JobsApi().listDependentsRequestOpts(parameters),
       path: { jobId, },
       parameters: { pageSize: { }, pageToken: { }, },
@@ -1065,6 +1097,7 @@ export class Operations {
     const page = { items: 'jobs', next: 'next_page_token', parameter: 'page_token' };
     return this.#caller.pages({
       name: 'listJobs',
+      response: 'ListJobsResponse',
       request: (parameters) => new apis.JobsApi().listJobsRequestOpts(parameters),
       path: { },
       parameters: { queue: { }, state: { }, pageSize: { }, pageToken: { }, labels: { }, worker: { }, outcome: { }, errorReason: { }, text: { }, createdAfter: { }, createdBefore: { }, name: { }, uniqueKey: { }, concurrencyKey: { }, sequenceKey: { }, idSuffix: { }, parentId: { }, },
@@ -1095,6 +1128,7 @@ export class Operations {
   releaseJob(jobId: string, request: messages.ReleaseJobRequest, options: CallOptions = {}): Promise<messages.Job> {
     return this.#caller.json({
       name: 'releaseJob',
+      response: 'Job',
       request: (parameters) => new apis.JobsApi().releaseJobRequestOpts(parameters),
       path: { jobId, },
       parameters: { },
@@ -1134,6 +1168,7 @@ export class Operations {
   rerunJob(jobId: string, options: CallOptions = {}): Promise<messages.Job> {
     return this.#caller.json({
       name: 'rerunJob',
+      response: 'Job',
       request: (parameters) => new apis.JobsApi().rerunJobRequestOpts(parameters),
       path: { jobId, },
       parameters: { },
@@ -1167,6 +1202,7 @@ export class Operations {
   retryJob(jobId: string, options: CallOptions = {}): Promise<messages.Job> {
     return this.#caller.json({
       name: 'retryJob',
+      response: 'Job',
       request: (parameters) => new apis.JobsApi().retryJobRequestOpts(parameters),
       path: { jobId, },
       parameters: { },
@@ -1209,6 +1245,7 @@ export class Operations {
   acquireLease(request: messages.AcquireLeaseRequest, options: CallOptions = {}): Promise<messages.Lease> {
     return this.#caller.json({
       name: 'acquireLease',
+      response: 'Lease',
       request: (parameters) => new apis.LeasesApi().acquireLeaseRequestOpts(parameters),
       path: { },
       parameters: { },
@@ -1240,6 +1277,7 @@ export class Operations {
     const page = { items: 'leases', next: 'next_page_token', parameter: 'page_token' };
     return this.#caller.pages({
       name: 'listLeases',
+      response: 'ListLeasesResponse',
       request: (parameters) => new apis.LeasesApi().listLeasesRequestOpts(parameters),
       path: { },
       parameters: { repo: { required: true }, pageSize: { }, pageToken: { }, },
@@ -1271,6 +1309,7 @@ export class Operations {
   releaseLease(leaseId: string, request: messages.ReleaseLeaseRequest, options: CallOptions = {}): Promise<messages.Lease> {
     return this.#caller.json({
       name: 'releaseLease',
+      response: 'Lease',
       request: (parameters) => new apis.LeasesApi().releaseLeaseRequestOpts(parameters),
       path: { leaseId, },
       parameters: { },
@@ -1304,6 +1343,7 @@ export class Operations {
   renewLease(leaseId: string, request: messages.RenewLeaseRequest, options: CallOptions = {}): Promise<messages.Lease> {
     return this.#caller.json({
       name: 'renewLease',
+      response: 'Lease',
       request: (parameters) => new apis.LeasesApi().renewLeaseRequestOpts(parameters),
       path: { leaseId, },
       parameters: { },
@@ -1342,6 +1382,7 @@ export class Operations {
   appendJobLog(jobId: string, request: messages.AppendJobLogRequest, options: CallOptions = {}): Promise<messages.AppendJobLogResponse> {
     return this.#caller.json({
       name: 'appendJobLog',
+      response: 'AppendJobLogResponse',
       request: (parameters) => new apis.LogsApi().appendJobLogRequestOpts(parameters),
       path: { jobId, },
       parameters: { },
@@ -1376,6 +1417,7 @@ export class Operations {
   getJobLog(jobId: string, options: types.GetJobLogQuery & CallOptions = {}): Promise<messages.JobLog> {
     return this.#caller.json({
       name: 'getJobLog',
+      response: 'JobLog',
       request: (parameters) => new apis.LogsApi().getJobLogRequestOpts(parameters),
       path: { jobId, },
       parameters: { attempt: { }, offset: { }, waitSeconds: { }, },
@@ -1402,6 +1444,7 @@ export class Operations {
   getQueue(queue: string, options: CallOptions = {}): Promise<messages.Queue> {
     return this.#caller.json({
       name: 'getQueue',
+      response: 'Queue',
       request: (parameters) => new apis.QueuesApi().getQueueRequestOpts(parameters),
       path: { queue, },
       parameters: { },
@@ -1427,6 +1470,7 @@ export class Operations {
   getQueueHistory(options: types.GetQueueHistoryQuery & CallOptions): Promise<messages.QueueHistory> {
     return this.#caller.json({
       name: 'getQueueHistory',
+      response: 'QueueHistory',
       request: (parameters) => new apis.QueuesApi().getQueueHistoryRequestOpts(parameters),
       path: { },
       parameters: { queues: { required: true }, period: { }, },
@@ -1452,6 +1496,7 @@ export class Operations {
     const page = { items: 'queues', next: 'next_page_token', parameter: 'page_token' };
     return this.#caller.pages({
       name: 'listQueues',
+      response: 'ListQueuesResponse',
       request: (parameters) => new apis.QueuesApi().listQueuesRequestOpts(parameters),
       path: { },
       parameters: { pageSize: { }, pageToken: { }, },
@@ -1486,6 +1531,7 @@ export class Operations {
   updateQueue(queue: string, request: messages.UpdateQueueRequest, options: CallOptions = {}): Promise<messages.Queue> {
     return this.#caller.json({
       name: 'updateQueue',
+      response: 'Queue',
       request: (parameters) => new apis.QueuesApi().updateQueueRequestOpts(parameters),
       path: { queue, },
       parameters: { },
@@ -1521,6 +1567,7 @@ export class Operations {
   findReusableResults(request: messages.FindReusableResultsRequest, options: CallOptions = {}): Promise<messages.FindReusableResultsResponse> {
     return this.#caller.json({
       name: 'findReusableResults',
+      response: 'FindReusableResultsResponse',
       request: (parameters) => new apis.ReusableResultsApi().findReusableResultsRequestOpts(parameters),
       path: { },
       parameters: { },
@@ -1548,6 +1595,7 @@ export class Operations {
   getSchedule(schedule: string, options: CallOptions = {}): Promise<messages.Schedule> {
     return this.#caller.json({
       name: 'getSchedule',
+      response: 'Schedule',
       request: (parameters) => new apis.SchedulesApi().getScheduleRequestOpts(parameters),
       path: { schedule, },
       parameters: { },
@@ -1574,6 +1622,7 @@ export class Operations {
     const page = { items: 'schedules', next: 'next_page_token', parameter: 'page_token' };
     return this.#caller.pages({
       name: 'listSchedules',
+      response: 'ListSchedulesResponse',
       request: (parameters) => new apis.SchedulesApi().listSchedulesRequestOpts(parameters),
       path: { },
       parameters: { pageSize: { }, pageToken: { }, },
@@ -1602,6 +1651,7 @@ export class Operations {
   removeSchedule(schedule: string, options: CallOptions = {}): Promise<messages.Schedule> {
     return this.#caller.json({
       name: 'removeSchedule',
+      response: 'Schedule',
       request: (parameters) => new apis.SchedulesApi().removeScheduleRequestOpts(parameters),
       path: { schedule, },
       parameters: { },
@@ -1633,6 +1683,7 @@ export class Operations {
   runSchedule(schedule: string, options: CallOptions = {}): Promise<messages.Job> {
     return this.#caller.json({
       name: 'runSchedule',
+      response: 'Job',
       request: (parameters) => new apis.SchedulesApi().runScheduleRequestOpts(parameters),
       path: { schedule, },
       parameters: { },
@@ -1665,6 +1716,7 @@ export class Operations {
   updateSchedule(schedule: string, request: messages.UpdateScheduleRequest, options: CallOptions = {}): Promise<messages.Schedule> {
     return this.#caller.json({
       name: 'updateSchedule',
+      response: 'Schedule',
       request: (parameters) => new apis.SchedulesApi().updateScheduleRequestOpts(parameters),
       path: { schedule, },
       parameters: { },
@@ -1699,6 +1751,7 @@ export class Operations {
   findStep(jobId: string, request: messages.FindStepRequest, options: CallOptions = {}): Promise<messages.FindStepResponse> {
     return this.#caller.json({
       name: 'findStep',
+      response: 'FindStepResponse',
       request: (parameters) => new apis.StepsApi().findStepRequestOpts(parameters),
       path: { jobId, },
       parameters: { },
@@ -1730,6 +1783,7 @@ export class Operations {
     const page = { items: 'steps', next: 'next_page_token', parameter: 'page_token' };
     return this.#caller.pages({
       name: 'listJobSteps',
+      response: 'ListJobStepsResponse',
       request: (parameters) => new apis.StepsApi().listJobStepsRequestOpts(parameters),
       path: { jobId, },
       parameters: { pageSize: { }, pageToken: { }, },
@@ -1767,6 +1821,7 @@ export class Operations {
   saveStep(jobId: string, request: messages.SaveStepRequest, options: CallOptions = {}): Promise<messages.SaveStepResponse> {
     return this.#caller.json({
       name: 'saveStep',
+      response: 'SaveStepResponse',
       request: (parameters) => new apis.StepsApi().saveStepRequestOpts(parameters),
       path: { jobId, },
       parameters: { },
@@ -1795,6 +1850,7 @@ export class Operations {
   getWebhook(webhook: string, options: CallOptions = {}): Promise<messages.Webhook> {
     return this.#caller.json({
       name: 'getWebhook',
+      response: 'Webhook',
       request: (parameters) => new apis.WebhooksApi().getWebhookRequestOpts(parameters),
       path: { webhook, },
       parameters: { },
@@ -1823,6 +1879,7 @@ export class Operations {
     const page = { items: 'webhooks', next: 'next_page_token', parameter: 'page_token' };
     return this.#caller.pages({
       name: 'listWebhooks',
+      response: 'ListWebhooksResponse',
       request: (parameters) => new apis.WebhooksApi().listWebhooksRequestOpts(parameters),
       path: { },
       parameters: { pageSize: { }, pageToken: { }, },
@@ -1851,6 +1908,7 @@ export class Operations {
   removeWebhook(webhook: string, options: CallOptions = {}): Promise<messages.Webhook> {
     return this.#caller.json({
       name: 'removeWebhook',
+      response: 'Webhook',
       request: (parameters) => new apis.WebhooksApi().removeWebhookRequestOpts(parameters),
       path: { webhook, },
       parameters: { },
@@ -1885,6 +1943,7 @@ export class Operations {
   updateWebhook(webhook: string, request: messages.UpdateWebhookRequest, options: CallOptions = {}): Promise<messages.Webhook> {
     return this.#caller.json({
       name: 'updateWebhook',
+      response: 'Webhook',
       request: (parameters) => new apis.WebhooksApi().updateWebhookRequestOpts(parameters),
       path: { webhook, },
       parameters: { },
@@ -1915,6 +1974,7 @@ export class Operations {
     const page = { items: 'workers', next: 'next_page_token', parameter: 'page_token' };
     return this.#caller.pages({
       name: 'listWorkers',
+      response: 'ListWorkersResponse',
       request: (parameters) => new apis.WorkersApi().listWorkersRequestOpts(parameters),
       path: { },
       parameters: { queue: { }, pageSize: { }, pageToken: { }, },

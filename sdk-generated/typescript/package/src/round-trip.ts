@@ -32,10 +32,16 @@ export function roundTripCheck(field: string, queue: string, schema: Schema, str
   };
 }
 
+/** Returns how the value would change on its way through JSON and the schema, or undefined if it would not. */
+export function strictProblem(field: string, schema: Schema, sent: unknown): string | undefined {
+  return problemOf(field, schema, true, sent) as string | undefined;
+}
+
 /** Returns a promise only if the check is not strict, because a warning can wait for an async schema. */
 function problemOf(field: string, schema: Schema, strict: boolean, sent: unknown): string | undefined | Promise<string | undefined> {
   try {
-    const json = parseJson(writeJson(sent));
+    // Inside an object, because undefined alone is not JSON.
+    const json = (parseJson(writeJson({ [field]: sent })) as Record<string, unknown>)[field];
     const changed = difference(sent, json, field);
     // A schema may have side effects, so it runs in the producer only if it must.
     const decoding = strict || changed !== undefined ? decode(schema, json) : undefined;

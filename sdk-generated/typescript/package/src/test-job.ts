@@ -2,11 +2,14 @@ import { fail } from 'node:assert';
 import { Buffer } from 'node:buffer';
 import { checked } from './check.js';
 import { parseJson, writeJson } from './json.js';
+import { MemorySteps } from './memory-steps.js';
+import type { TestHistory } from './memory-steps.js';
+import type { EnqueueJobRequest } from './models/EnqueueJobRequest.js';
 import type { Job } from './models/Job.js';
 import { violation } from './server-limits.js';
 import { SHAPES } from './shapes.js';
 import { warn } from './warnings.js';
-import type { Outcome } from './worker/outcome.js';
+import { Outcome } from './worker/outcome.js';
 import { Router, STRICT_JOBS } from './worker/router.js';
 import { ClaimedJob, outcomeOf } from './worker/worker.js';
 import type { JobHandler } from './worker/worker.js';
@@ -55,20 +58,39 @@ class TestClaim {
 /** A claimed job for unit tests, which needs no server. */
 export class TestJob extends ClaimedJob {
   readonly #claim: TestClaim;
+  readonly #store: MemorySteps;
 
   /**
    * @param fields a job type's `request(payload)`, or any fields of a `Job`. `attempts` is also the fencing token, and defaults to 1. The
    *   payload is converted to JSON and back, as a server would
+   * @param history the saved steps and finished children that the handler finds
    * @throws TypeError if a field is unknown, or JSON cannot represent the payload
    */
-  constructor(fields: Partial<Job> = {}) {
+  constructor(fields: Partial<Job> = {}, history: TestHistory = {}) {
     const given = checked({ name: 'TestJob', fields: Object.keys(SHAPES.Job) as (keyof Job)[] }, fields);
     const now = new Date();
     const times = { runAt: now, createdAt: now, updatedAt: now, claimedAt: now };
     const defaults = { jobId: 'test-job', queue: 'test', state: 'claimed', priority: 0, attempts: 1, maxAttempts: 5, claimedBy: 'local|test' };
     const claim = new TestClaim({ ...defaults, ...times, ...given, payload: parseJson(writeJson(given.payload ?? {})) as Job['payload'] });
-    super(claim);
+    const store = new MemorySteps(claim.job.jobId, claim.stop, checked({ name: 'TestHistory', fields: ['steps', 'children'] }, history));
+    super(claim, () => store);
     this.#claim = claim;
+    this.#store = store;
+  }
+
+  /** The JSON value of each saved step, by name. Pass it as `steps` to another TestJob to resume the job. */
+  get savedSteps(): Record<string, unknown> {
+    return Object.fromEntries(this.#store.values);
+  }
+
+  /** The requests of each call of `children`, by name. */
+  get enqueuedChildren(): Record<string, EnqueueJobRequest[]> {
+    return Object.fromEntries(this.#store.requests);
+  }
+
+  /** Whether the job waits for children. The outcome of `run` is then `Outcome.postpone(0)`. */
+  get isWaiting(): boolean {
+    return this.#store.isWaiting;
   }
 
   /**
@@ -80,9 +102,11 @@ export class TestJob extends ClaimedJob {
   async run(handler: Router | JobHandler, options: { strict?: boolean } = {}): Promise<TestRun> {
     const { strict } = checked({ name: 'the options of run', fields: ['strict'] }, options);
     let error: unknown;
-    const outcome = await outcomeOf(handler instanceof Router ? handler.handler : handler, this, (thrown) => {
-      error = thrown;
+    const returned = await outcomeOf(handler instanceof Router ? handler.handler : handler, this, (thrown) => {
+      error = this.isWaiting ? undefined : thrown;
     });
+    // A worker ignores whatever the handler does after the release.
+    const outcome = this.isWaiting ? Outcome.postpone(0) : returned;
     const problem = violation(this.payload, outcome);
     if (problem !== undefined) {
       (strict || STRICT_JOBS.has(this) ? fail : warn)(problem);

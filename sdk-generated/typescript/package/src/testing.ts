@@ -8,6 +8,7 @@ import process from 'node:process';
 import { AgwpClient } from './client.js';
 import { settlesWithin } from './pause.js';
 
+export type { TestHistory } from './memory-steps.js';
 export { TestJob } from './test-job.js';
 export type { TestRun } from './test-job.js';
 

@@ -97,3 +97,13 @@ test('a_missing_parameter_and_a_mistyped_field_within_a_schedule_are_refused', a
   // @ts-expect-error
   await assert.rejects(aClient().updateSchedule('s', { job: { queue: 'q', prio: 1 } }), /has no field prio/);
 });
+
+test('a_response_must_have_its_first_required_field_but_no_optional_one', async (t) => {
+  let body = '{"next_offset":0,"size":0}';
+  const { url } = await aStub(t, (_seen, response) => answerJson(response, body));
+  assert.equal((await aClient(url).getJobArtifact('j1', { name: 'empty.txt' })).size, 0);
+
+  body = '{"status":"ok"}';
+  await assert.rejects(aClient(url).getJobArtifact('j1', { name: 'empty.txt' }), /it has no nextOffset/);
+  await assert.rejects(aClient(url).getJob('j1'), NoAnswer);
+});

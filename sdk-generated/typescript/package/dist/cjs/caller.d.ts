@@ -12,6 +12,8 @@ type Limits = typeof LIMITS_DEFAULT;
 /** A call of an operation, as the generated methods describe it (ADR-0042). */
 export interface Call {
     readonly name: string;
+    /** The name of the response message. */
+    readonly response: string;
     /** What the path, the query and the body are on the wire. */
     readonly request: (parameters: any) => Promise<RequestOpts>;
     readonly path: Record<string, string>;

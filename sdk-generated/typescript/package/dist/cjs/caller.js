@@ -7,6 +7,7 @@ const check_js_1 = require("./check.js");
 const enqueueing_js_1 = require("./enqueueing.js");
 const errors_js_1 = require("./errors.js");
 const requests_js_1 = require("./requests.js");
+const shapes_js_1 = require("./shapes.js");
 const REQUEST_TIMEOUT_SECONDS_MAX = 86_400;
 const TRIES_MAX_MAX = 100;
 const LIMITS_DEFAULT = { requestTimeoutSeconds: 30, triesMax: 5 };
@@ -25,6 +26,7 @@ class Caller {
         const { request, plan } = await this.#prepared(call);
         return this.#transport.json(request, plan, (json) => {
             const response = read(json);
+            requireFirstField(shapes_js_1.SHAPES[call.response], response);
             this.#enqueueing.checkEcho((0, enqueueing_js_1.jobsIn)(call.name, request.body), (0, enqueueing_js_1.jobsIn)(call.name, json));
             return response;
         });
@@ -73,6 +75,13 @@ class Caller {
     }
 }
 exports.Caller = Caller;
+/** Detects a response that is not the message, such as a gateway's `{"status": "ok"}`. An older server may lack the later required fields. */
+function requireFirstField(shape, response) {
+    const first = Object.keys(shape).find((field) => shape[field].required);
+    if (first !== undefined && (response[first] === undefined || response[first] === null)) {
+        throw new TypeError(`it has no ${first}`);
+    }
+}
 function queryAndOptionsOf(call) {
     const parameters = Object.keys(call.parameters);
     const fields = call.query === undefined ? [...parameters, ...CALL_OPTIONS] : CALL_OPTIONS;

@@ -75,6 +75,7 @@ class Operations {
     appendJobArtifact(jobId, request, options = {}) {
         return this.#caller.json({
             name: 'appendJobArtifact',
+            response: 'AppendJobArtifactResponse',
             request: (parameters) => new apis.ArtifactsApi().appendJobArtifactRequestOpts(parameters),
             path: { jobId, },
             parameters: {},
@@ -105,6 +106,7 @@ class Operations {
     getDependencyArtifact(jobId, request, options = {}) {
         return this.#caller.json({
             name: 'getDependencyArtifact',
+            response: 'ArtifactChunk',
             request: (parameters) => new apis.ArtifactsApi().getDependencyArtifactRequestOpts(parameters),
             path: { jobId, },
             parameters: {},
@@ -134,6 +136,7 @@ class Operations {
     getJobArtifact(jobId, options) {
         return this.#caller.json({
             name: 'getJobArtifact',
+            response: 'ArtifactChunk',
             request: (parameters) => new apis.ArtifactsApi().getJobArtifactRequestOpts(parameters),
             path: { jobId, },
             parameters: { name: { required: true }, offset: {}, },
@@ -163,6 +166,7 @@ class Operations {
     listDependencyArtifacts(jobId, request, options = {}) {
         return this.#caller.json({
             name: 'listDependencyArtifacts',
+            response: 'DependencyArtifacts',
             request: (parameters) => new apis.ArtifactsApi().listDependencyArtifactsRequestOpts(parameters),
             path: { jobId, },
             parameters: {},
@@ -193,6 +197,7 @@ class Operations {
         const page = { items: 'artifacts', next: 'next_page_token', parameter: 'page_token' };
         return this.#caller.pages({
             name: 'listJobArtifacts',
+            response: 'ListJobArtifactsResponse',
             request: (parameters) => new apis.ArtifactsApi().listJobArtifactsRequestOpts(parameters),
             path: { jobId, },
             parameters: { pageSize: {}, pageToken: {}, },
@@ -218,6 +223,7 @@ class Operations {
     getAuditHead(options = {}) {
         return this.#caller.json({
             name: 'getAuditHead',
+            response: 'AuditHead',
             request: (parameters) => new apis.AuditApi().getAuditHeadRequestOpts(),
             path: {},
             parameters: {},
@@ -252,6 +258,7 @@ class Operations {
         const page = { items: 'events', next: 'events.seq', parameter: 'after' };
         return this.#caller.pages({
             name: 'listAuditEvents',
+            response: 'ListAuditEventsResponse',
             request: (parameters) => new apis.AuditApi().listAuditEventsRequestOpts(parameters),
             path: {},
             parameters: { after: {}, limit: {}, },
@@ -288,6 +295,7 @@ class Operations {
     watchEvents(options = {}) {
         return this.#caller.json({
             name: 'watchEvents',
+            response: 'WatchEventsResponse',
             request: (parameters) => new apis.EventsApi().watchEventsRequestOpts(parameters),
             path: {},
             parameters: { queue: {}, jobId: {}, kinds: {}, after: {}, waitSeconds: {}, },
@@ -321,6 +329,7 @@ class Operations {
     createGate(request, options = {}) {
         return this.#caller.json({
             name: 'createGate',
+            response: 'CreateGateResponse',
             request: (parameters) => new apis.GatesApi().createGateRequestOpts(parameters),
             path: {},
             parameters: {},
@@ -349,6 +358,7 @@ class Operations {
     getGate(gateId, options = {}) {
         return this.#caller.json({
             name: 'getGate',
+            response: 'Gate',
             request: (parameters) => new apis.GatesApi().getGateRequestOpts(parameters),
             path: { gateId, },
             parameters: {},
@@ -377,6 +387,7 @@ class Operations {
         const page = { items: 'gates', next: 'next_page_token', parameter: 'page_token' };
         return this.#caller.pages({
             name: 'listGates',
+            response: 'ListGatesResponse',
             request: (parameters) => new apis.GatesApi().listGatesRequestOpts(parameters),
             path: {},
             parameters: { commit: {}, repository: {}, branch: {}, author: {}, text: {}, pageSize: {}, pageToken: {}, },
@@ -402,6 +413,7 @@ class Operations {
     getIntegration(integrationId, options = {}) {
         return this.#caller.json({
             name: 'getIntegration',
+            response: 'Integration',
             request: (parameters) => new apis.IntegrationsApi().getIntegrationRequestOpts(parameters),
             path: { integrationId, },
             parameters: {},
@@ -446,6 +458,7 @@ class Operations {
     integrate(request, options = {}) {
         return this.#caller.json({
             name: 'integrate',
+            response: 'Integration',
             request: (parameters) => new apis.IntegrationsApi().integrateRequestOpts(parameters),
             path: {},
             parameters: {},
@@ -475,6 +488,7 @@ class Operations {
         const page = { items: 'integrations', next: 'next_page_token', parameter: 'page_token' };
         return this.#caller.pages({
             name: 'listIntegrations',
+            response: 'ListIntegrationsResponse',
             request: (parameters) => new apis.IntegrationsApi().listIntegrationsRequestOpts(parameters),
             path: {},
             parameters: { repo: { required: true }, pageSize: {}, pageToken: {}, },
@@ -509,6 +523,7 @@ class Operations {
     changeJobs(request, options = {}) {
         return this.#caller.json({
             name: 'changeJobs',
+            response: 'JobChange',
             request: (parameters) => new apis.JobChangesApi().changeJobsRequestOpts(parameters),
             path: {},
             parameters: {},
@@ -536,6 +551,7 @@ class Operations {
     getJobChange(jobChangeId, options = {}) {
         return this.#caller.json({
             name: 'getJobChange',
+            response: 'JobChange',
             request: (parameters) => new apis.JobChangesApi().getJobChangeRequestOpts(parameters),
             path: { jobChangeId, },
             parameters: {},
@@ -563,6 +579,7 @@ class Operations {
     stopJobChange(jobChangeId, options = {}) {
         return this.#caller.json({
             name: 'stopJobChange',
+            response: 'JobChange',
             request: (parameters) => new apis.JobChangesApi().stopJobChangeRequestOpts(parameters),
             path: { jobChangeId, },
             parameters: {},
@@ -591,6 +608,7 @@ class Operations {
     cancelJob(jobId, options = {}) {
         return this.#caller.json({
             name: 'cancelJob',
+            response: 'Job',
             request: (parameters) => new apis.JobsApi().cancelJobRequestOpts(parameters),
             path: { jobId, },
             parameters: {},
@@ -627,6 +645,7 @@ class Operations {
     claimJob(request, options = {}) {
         return this.#caller.json({
             name: 'claimJob',
+            response: 'ClaimJobResponse',
             request: (parameters) => new apis.JobsApi().claimJobRequestOpts(parameters),
             path: {},
             parameters: {},
@@ -666,6 +685,7 @@ class Operations {
     completeJob(jobId, request, options = {}) {
         return this.#caller.json({
             name: 'completeJob',
+            response: 'Job',
             request: (parameters) => new apis.JobsApi().completeJobRequestOpts(parameters),
             path: { jobId, },
             parameters: {},
@@ -700,6 +720,7 @@ class Operations {
     completeJobs(request, options = {}) {
         return this.#caller.json({
             name: 'completeJobs',
+            response: 'JobResults',
             request: (parameters) => new apis.JobsApi().completeJobsRequestOpts(parameters),
             path: {},
             parameters: {},
@@ -730,6 +751,7 @@ class Operations {
         const page = { items: 'groups', next: 'next_page_token', parameter: 'page_token' };
         return this.#caller.pages({
             name: 'countJobs',
+            response: 'CountJobsResponse',
             request: (parameters) => new apis.JobsApi().countJobsRequestOpts(parameters),
             path: {},
             parameters: { groupBy: {}, queue: {}, state: {}, pageToken: {}, labels: {}, worker: {}, outcome: {}, errorReason: {}, text: {}, createdAfter: {}, createdBefore: {}, name: {}, uniqueKey: {}, concurrencyKey: {}, sequenceKey: {}, idSuffix: {}, parentId: {}, },
@@ -762,6 +784,7 @@ class Operations {
     enqueueJob(request, options = {}) {
         return this.#caller.json({
             name: 'enqueueJob',
+            response: 'Job',
             request: (parameters) => new apis.JobsApi().enqueueJobRequestOpts(parameters),
             path: {},
             parameters: {},
@@ -795,6 +818,7 @@ class Operations {
     enqueueJobs(request, options = {}) {
         return this.#caller.json({
             name: 'enqueueJobs',
+            response: 'EnqueueJobsResponse',
             request: (parameters) => new apis.JobsApi().enqueueJobsRequestOpts(parameters),
             path: {},
             parameters: {},
@@ -825,6 +849,7 @@ class Operations {
     failJob(jobId, request, options = {}) {
         return this.#caller.json({
             name: 'failJob',
+            response: 'Job',
             request: (parameters) => new apis.JobsApi().failJobRequestOpts(parameters),
             path: { jobId, },
             parameters: {},
@@ -857,6 +882,7 @@ class Operations {
     failJobs(request, options = {}) {
         return this.#caller.json({
             name: 'failJobs',
+            response: 'JobResults',
             request: (parameters) => new apis.JobsApi().failJobsRequestOpts(parameters),
             path: {},
             parameters: {},
@@ -883,6 +909,7 @@ class Operations {
     getAttestation(jobId, options = {}) {
         return this.#caller.bytes({
             name: 'getAttestation',
+            response: 'Blob',
             request: (parameters) => new apis.JobsApi().getAttestationRequestOpts(parameters),
             path: { jobId, },
             parameters: {},
@@ -908,6 +935,7 @@ class Operations {
     getJob(jobId, options = {}) {
         return this.#caller.json({
             name: 'getJob',
+            response: 'Job',
             request: (parameters) => new apis.JobsApi().getJobRequestOpts(parameters),
             path: { jobId, },
             parameters: { waitSeconds: {}, },
@@ -939,6 +967,7 @@ class Operations {
     heartbeatJob(jobId, request, options = {}) {
         return this.#caller.json({
             name: 'heartbeatJob',
+            response: 'Job',
             request: (parameters) => new apis.JobsApi().heartbeatJobRequestOpts(parameters),
             path: { jobId, },
             parameters: {},
@@ -971,6 +1000,7 @@ class Operations {
     heartbeatJobs(request, options = {}) {
         return this.#caller.json({
             name: 'heartbeatJobs',
+            response: 'JobResults',
             request: (parameters) => new apis.JobsApi().heartbeatJobsRequestOpts(parameters),
             path: {},
             parameters: {},
@@ -1002,6 +1032,7 @@ class Operations {
         const page = { items: 'jobs', next: 'next_page_token', parameter: 'page_token' };
         return this.#caller.pages({
             name: 'listDependencies',
+            response: 'ListJobsResponse',
             request: (parameters) => new apis.JobsApi().listDependenciesRequestOpts(parameters),
             path: { jobId, },
             parameters: { pageSize: {}, pageToken: {}, },
@@ -1032,6 +1063,7 @@ class Operations {
         const page = { items: 'jobs', next: 'next_page_token', parameter: 'page_token' };
         return this.#caller.pages({
             name: 'listDependents',
+            response: 'ListJobsResponse',
             request: (parameters) => new apis.JobsApi().listDependentsRequestOpts(parameters),
             path: { jobId, },
             parameters: { pageSize: {}, pageToken: {}, },
@@ -1063,6 +1095,7 @@ class Operations {
         const page = { items: 'jobs', next: 'next_page_token', parameter: 'page_token' };
         return this.#caller.pages({
             name: 'listJobs',
+            response: 'ListJobsResponse',
             request: (parameters) => new apis.JobsApi().listJobsRequestOpts(parameters),
             path: {},
             parameters: { queue: {}, state: {}, pageSize: {}, pageToken: {}, labels: {}, worker: {}, outcome: {}, errorReason: {}, text: {}, createdAfter: {}, createdBefore: {}, name: {}, uniqueKey: {}, concurrencyKey: {}, sequenceKey: {}, idSuffix: {}, parentId: {}, },
@@ -1092,6 +1125,7 @@ class Operations {
     releaseJob(jobId, request, options = {}) {
         return this.#caller.json({
             name: 'releaseJob',
+            response: 'Job',
             request: (parameters) => new apis.JobsApi().releaseJobRequestOpts(parameters),
             path: { jobId, },
             parameters: {},
@@ -1130,6 +1164,7 @@ class Operations {
     rerunJob(jobId, options = {}) {
         return this.#caller.json({
             name: 'rerunJob',
+            response: 'Job',
             request: (parameters) => new apis.JobsApi().rerunJobRequestOpts(parameters),
             path: { jobId, },
             parameters: {},
@@ -1162,6 +1197,7 @@ class Operations {
     retryJob(jobId, options = {}) {
         return this.#caller.json({
             name: 'retryJob',
+            response: 'Job',
             request: (parameters) => new apis.JobsApi().retryJobRequestOpts(parameters),
             path: { jobId, },
             parameters: {},
@@ -1203,6 +1239,7 @@ class Operations {
     acquireLease(request, options = {}) {
         return this.#caller.json({
             name: 'acquireLease',
+            response: 'Lease',
             request: (parameters) => new apis.LeasesApi().acquireLeaseRequestOpts(parameters),
             path: {},
             parameters: {},
@@ -1233,6 +1270,7 @@ class Operations {
         const page = { items: 'leases', next: 'next_page_token', parameter: 'page_token' };
         return this.#caller.pages({
             name: 'listLeases',
+            response: 'ListLeasesResponse',
             request: (parameters) => new apis.LeasesApi().listLeasesRequestOpts(parameters),
             path: {},
             parameters: { repo: { required: true }, pageSize: {}, pageToken: {}, },
@@ -1263,6 +1301,7 @@ class Operations {
     releaseLease(leaseId, request, options = {}) {
         return this.#caller.json({
             name: 'releaseLease',
+            response: 'Lease',
             request: (parameters) => new apis.LeasesApi().releaseLeaseRequestOpts(parameters),
             path: { leaseId, },
             parameters: {},
@@ -1295,6 +1334,7 @@ class Operations {
     renewLease(leaseId, request, options = {}) {
         return this.#caller.json({
             name: 'renewLease',
+            response: 'Lease',
             request: (parameters) => new apis.LeasesApi().renewLeaseRequestOpts(parameters),
             path: { leaseId, },
             parameters: {},
@@ -1332,6 +1372,7 @@ class Operations {
     appendJobLog(jobId, request, options = {}) {
         return this.#caller.json({
             name: 'appendJobLog',
+            response: 'AppendJobLogResponse',
             request: (parameters) => new apis.LogsApi().appendJobLogRequestOpts(parameters),
             path: { jobId, },
             parameters: {},
@@ -1365,6 +1406,7 @@ class Operations {
     getJobLog(jobId, options = {}) {
         return this.#caller.json({
             name: 'getJobLog',
+            response: 'JobLog',
             request: (parameters) => new apis.LogsApi().getJobLogRequestOpts(parameters),
             path: { jobId, },
             parameters: { attempt: {}, offset: {}, waitSeconds: {}, },
@@ -1390,6 +1432,7 @@ class Operations {
     getQueue(queue, options = {}) {
         return this.#caller.json({
             name: 'getQueue',
+            response: 'Queue',
             request: (parameters) => new apis.QueuesApi().getQueueRequestOpts(parameters),
             path: { queue, },
             parameters: {},
@@ -1414,6 +1457,7 @@ class Operations {
     getQueueHistory(options) {
         return this.#caller.json({
             name: 'getQueueHistory',
+            response: 'QueueHistory',
             request: (parameters) => new apis.QueuesApi().getQueueHistoryRequestOpts(parameters),
             path: {},
             parameters: { queues: { required: true }, period: {}, },
@@ -1438,6 +1482,7 @@ class Operations {
         const page = { items: 'queues', next: 'next_page_token', parameter: 'page_token' };
         return this.#caller.pages({
             name: 'listQueues',
+            response: 'ListQueuesResponse',
             request: (parameters) => new apis.QueuesApi().listQueuesRequestOpts(parameters),
             path: {},
             parameters: { pageSize: {}, pageToken: {}, },
@@ -1471,6 +1516,7 @@ class Operations {
     updateQueue(queue, request, options = {}) {
         return this.#caller.json({
             name: 'updateQueue',
+            response: 'Queue',
             request: (parameters) => new apis.QueuesApi().updateQueueRequestOpts(parameters),
             path: { queue, },
             parameters: {},
@@ -1505,6 +1551,7 @@ class Operations {
     findReusableResults(request, options = {}) {
         return this.#caller.json({
             name: 'findReusableResults',
+            response: 'FindReusableResultsResponse',
             request: (parameters) => new apis.ReusableResultsApi().findReusableResultsRequestOpts(parameters),
             path: {},
             parameters: {},
@@ -1531,6 +1578,7 @@ class Operations {
     getSchedule(schedule, options = {}) {
         return this.#caller.json({
             name: 'getSchedule',
+            response: 'Schedule',
             request: (parameters) => new apis.SchedulesApi().getScheduleRequestOpts(parameters),
             path: { schedule, },
             parameters: {},
@@ -1556,6 +1604,7 @@ class Operations {
         const page = { items: 'schedules', next: 'next_page_token', parameter: 'page_token' };
         return this.#caller.pages({
             name: 'listSchedules',
+            response: 'ListSchedulesResponse',
             request: (parameters) => new apis.SchedulesApi().listSchedulesRequestOpts(parameters),
             path: {},
             parameters: { pageSize: {}, pageToken: {}, },
@@ -1583,6 +1632,7 @@ class Operations {
     removeSchedule(schedule, options = {}) {
         return this.#caller.json({
             name: 'removeSchedule',
+            response: 'Schedule',
             request: (parameters) => new apis.SchedulesApi().removeScheduleRequestOpts(parameters),
             path: { schedule, },
             parameters: {},
@@ -1613,6 +1663,7 @@ class Operations {
     runSchedule(schedule, options = {}) {
         return this.#caller.json({
             name: 'runSchedule',
+            response: 'Job',
             request: (parameters) => new apis.SchedulesApi().runScheduleRequestOpts(parameters),
             path: { schedule, },
             parameters: {},
@@ -1644,6 +1695,7 @@ class Operations {
     updateSchedule(schedule, request, options = {}) {
         return this.#caller.json({
             name: 'updateSchedule',
+            response: 'Schedule',
             request: (parameters) => new apis.SchedulesApi().updateScheduleRequestOpts(parameters),
             path: { schedule, },
             parameters: {},
@@ -1677,6 +1729,7 @@ class Operations {
     findStep(jobId, request, options = {}) {
         return this.#caller.json({
             name: 'findStep',
+            response: 'FindStepResponse',
             request: (parameters) => new apis.StepsApi().findStepRequestOpts(parameters),
             path: { jobId, },
             parameters: {},
@@ -1707,6 +1760,7 @@ class Operations {
         const page = { items: 'steps', next: 'next_page_token', parameter: 'page_token' };
         return this.#caller.pages({
             name: 'listJobSteps',
+            response: 'ListJobStepsResponse',
             request: (parameters) => new apis.StepsApi().listJobStepsRequestOpts(parameters),
             path: { jobId, },
             parameters: { pageSize: {}, pageToken: {}, },
@@ -1743,6 +1797,7 @@ class Operations {
     saveStep(jobId, request, options = {}) {
         return this.#caller.json({
             name: 'saveStep',
+            response: 'SaveStepResponse',
             request: (parameters) => new apis.StepsApi().saveStepRequestOpts(parameters),
             path: { jobId, },
             parameters: {},
@@ -1770,6 +1825,7 @@ class Operations {
     getWebhook(webhook, options = {}) {
         return this.#caller.json({
             name: 'getWebhook',
+            response: 'Webhook',
             request: (parameters) => new apis.WebhooksApi().getWebhookRequestOpts(parameters),
             path: { webhook, },
             parameters: {},
@@ -1797,6 +1853,7 @@ class Operations {
         const page = { items: 'webhooks', next: 'next_page_token', parameter: 'page_token' };
         return this.#caller.pages({
             name: 'listWebhooks',
+            response: 'ListWebhooksResponse',
             request: (parameters) => new apis.WebhooksApi().listWebhooksRequestOpts(parameters),
             path: {},
             parameters: { pageSize: {}, pageToken: {}, },
@@ -1824,6 +1881,7 @@ class Operations {
     removeWebhook(webhook, options = {}) {
         return this.#caller.json({
             name: 'removeWebhook',
+            response: 'Webhook',
             request: (parameters) => new apis.WebhooksApi().removeWebhookRequestOpts(parameters),
             path: { webhook, },
             parameters: {},
@@ -1857,6 +1915,7 @@ class Operations {
     updateWebhook(webhook, request, options = {}) {
         return this.#caller.json({
             name: 'updateWebhook',
+            response: 'Webhook',
             request: (parameters) => new apis.WebhooksApi().updateWebhookRequestOpts(parameters),
             path: { webhook, },
             parameters: {},
@@ -1886,6 +1945,7 @@ class Operations {
         const page = { items: 'workers', next: 'next_page_token', parameter: 'page_token' };
         return this.#caller.pages({
             name: 'listWorkers',
+            response: 'ListWorkersResponse',
             request: (parameters) => new apis.WorkersApi().listWorkersRequestOpts(parameters),
             path: {},
             parameters: { queue: {}, pageSize: {}, pageToken: {}, },

@@ -7,4 +7,6 @@ type Schema = PayloadSchema<unknown, unknown> | undefined;
  * TypeError if it is strict, and otherwise warns once.
  */
 export declare function roundTripCheck(field: string, queue: string, schema: Schema, strict: boolean): (sent: unknown) => void;
+/** Returns how the value would change on its way through JSON and the schema, or undefined if it would not. */
+export declare function strictProblem(field: string, schema: Schema, sent: unknown): string | undefined;
 export {};

@@ -3,6 +3,7 @@
 "use strict";
 Object.defineProperty(exports, "__esModule", { value: true });
 exports.roundTripCheck = roundTripCheck;
+exports.strictProblem = strictProblem;
 const decode_js_1 = require("./decode.js");
 const json_js_1 = require("./json.js");
 const warnings_js_1 = require("./warnings.js");
@@ -33,10 +34,15 @@ function roundTripCheck(field, queue, schema, strict) {
         }
     };
 }
+/** Returns how the value would change on its way through JSON and the schema, or undefined if it would not. */
+function strictProblem(field, schema, sent) {
+    return problemOf(field, schema, true, sent);
+}
 /** Returns a promise only if the check is not strict, because a warning can wait for an async schema. */
 function problemOf(field, schema, strict, sent) {
     try {
-        const json = (0, json_js_1.parseJson)((0, json_js_1.writeJson)(sent));
+        // Inside an object, because undefined alone is not JSON.
+        const json = (0, json_js_1.parseJson)((0, json_js_1.writeJson)({ [field]: sent }))[field];
         const changed = difference(sent, json, field);
         // A schema may have side effects, so it runs in the producer only if it must.
         const decoding = strict || changed !== undefined ? (0, decode_js_1.decode)(schema, json) : undefined;

@@ -7,9 +7,11 @@ const node_assert_1 = require("node:assert");
 const node_buffer_1 = require("node:buffer");
 const check_js_1 = require("./check.js");
 const json_js_1 = require("./json.js");
+const memory_steps_js_1 = require("./memory-steps.js");
 const server_limits_js_1 = require("./server-limits.js");
 const shapes_js_1 = require("./shapes.js");
 const warnings_js_1 = require("./warnings.js");
+const outcome_js_1 = require("./worker/outcome.js");
 const router_js_1 = require("./worker/router.js");
 const worker_js_1 = require("./worker/worker.js");
 class TestClaim {
@@ -40,19 +42,35 @@ class TestClaim {
 /** A claimed job for unit tests, which needs no server. */
 class TestJob extends worker_js_1.ClaimedJob {
     #claim;
+    #store;
     /**
      * @param fields a job type's `request(payload)`, or any fields of a `Job`. `attempts` is also the fencing token, and defaults to 1. The
      *   payload is converted to JSON and back, as a server would
+     * @param history the saved steps and finished children that the handler finds
      * @throws TypeError if a field is unknown, or JSON cannot represent the payload
      */
-    constructor(fields = {}) {
+    constructor(fields = {}, history = {}) {
         const given = (0, check_js_1.checked)({ name: 'TestJob', fields: Object.keys(shapes_js_1.SHAPES.Job) }, fields);
         const now = new Date();
         const times = { runAt: now, createdAt: now, updatedAt: now, claimedAt: now };
         const defaults = { jobId: 'test-job', queue: 'test', state: 'claimed', priority: 0, attempts: 1, maxAttempts: 5, claimedBy: 'local|test' };
         const claim = new TestClaim({ ...defaults, ...times, ...given, payload: (0, json_js_1.parseJson)((0, json_js_1.writeJson)(given.payload ?? {})) });
-        super(claim);
+        const store = new memory_steps_js_1.MemorySteps(claim.job.jobId, claim.stop, (0, check_js_1.checked)({ name: 'TestHistory', fields: ['steps', 'children'] }, history));
+        super(claim, () => store);
         this.#claim = claim;
+        this.#store = store;
+    }
+    /** The JSON value of each saved step, by name. Pass it as `steps` to another TestJob to resume the job. */
+    get savedSteps() {
+        return Object.fromEntries(this.#store.values);
+    }
+    /** The requests of each call of `children`, by name. */
+    get enqueuedChildren() {
+        return Object.fromEntries(this.#store.requests);
+    }
+    /** Whether the job waits for children. The outcome of `run` is then `Outcome.postpone(0)`. */
+    get isWaiting() {
+        return this.#store.isWaiting;
     }
     /**
      * Runs a router with its middleware, or an untyped handler, on this job. It warns if the server would reject the payload or the outcome, for
@@ -63,9 +81,11 @@ class TestJob extends worker_js_1.ClaimedJob {
     async run(handler, options = {}) {
         const { strict } = (0, check_js_1.checked)({ name: 'the options of run', fields: ['strict'] }, options);
         let error;
-        const outcome = await (0, worker_js_1.outcomeOf)(handler instanceof router_js_1.Router ? handler.handler : handler, this, (thrown) => {
-            error = thrown;
+        const returned = await (0, worker_js_1.outcomeOf)(handler instanceof router_js_1.Router ? handler.handler : handler, this, (thrown) => {
+            error = this.isWaiting ? undefined : thrown;
         });
+        // A worker ignores whatever the handler does after the release.
+        const outcome = this.isWaiting ? outcome_js_1.Outcome.postpone(0) : returned;
         const problem = (0, server_limits_js_1.violation)(this.payload, outcome);
         if (problem !== undefined) {
             (strict || router_js_1.STRICT_JOBS.has(this) ? node_assert_1.fail : warnings_js_1.warn)(problem);

@@ -2,6 +2,7 @@
 
 import { AgwpError, askedMs, LostClaim } from '../errors.js';
 import { LogUploader } from './log.js';
+import { WaitingForChildren } from './steps.js';
 const AGAIN_MS_MIN = 200;
 /** A timer with a longer delay fires immediately. */
 const TIMER_MS_MAX = 2 ** 31 - 1;
@@ -27,6 +28,9 @@ export class Claim {
     #state = 'held';
     #whyLost = '';
     #wasCancelled = false;
+    #isReleased = false;
+    #mayBeReleased = false;
+    #deferredLoss;
     #deadlineMs;
     #timeout;
     #log;
@@ -64,6 +68,31 @@ export class Claim {
             this.lose(`its timeout of ${this.job.timeoutSeconds} s expired`);
         }
         return this.#state === 'lost';
+    }
+    get isHeld() {
+        return !this.isLost && this.#state === 'held';
+    }
+    /** Whether the server has released the claim, so that the job waits for its children. `isLost` is then true too. */
+    get isReleased() {
+        return this.#isReleased;
+    }
+    /** Precedes a request that may release the claim. Until `endWait`, a rejected heartbeat does not prove a loss. */
+    beginWait() {
+        this.#mayBeReleased = true;
+    }
+    endWait(released) {
+        const loss = this.#deferredLoss;
+        this.#mayBeReleased = false;
+        this.#deferredLoss = undefined;
+        if (released && this.#state === 'held') {
+            this.#isReleased = true;
+            this.#state = 'lost';
+            this.end();
+            this.#stop.abort(new WaitingForChildren());
+        }
+        else if (loss !== undefined) {
+            this.lose(loss.why, loss.reason);
+        }
     }
     /** For a handler that asks, and may have blocked the event loop with no thread to stand in: then no timer has looked at the lease. */
     checkLease() {
@@ -175,6 +204,11 @@ export class Claim {
     lose(why, reason) {
         // A heartbeat that was under way when the claim ended finds it ended: that is no loss.
         if (this.#state !== 'held') {
+            return;
+        }
+        // Only a rejection by the server has a reason.
+        if (this.#mayBeReleased && reason !== undefined) {
+            this.#deferredLoss = { why, reason };
             return;
         }
         this.#state = 'lost';

@@ -49,6 +49,9 @@ class LogBuffer {
     get length() {
         return this.#head.length + this.#tail.length;
     }
+    get written() {
+        return this.#written;
+    }
     add(data) {
         const room = Math.max(0, HEAD_BYTES - this.#written);
         this.#head.push(data.subarray(0, room));
@@ -72,10 +75,13 @@ class LogBuffer {
 export class LogUploader {
     #client;
     #claim;
-    #closed = new AbortController();
+    #closed = false;
     #stopped = new AbortController();
     #buffer = new LogBuffer();
     #uploaded = 0;
+    #flushes = 0;
+    /** Ends the delay before the current piece. */
+    #delay;
     /** The upload of the current piece. */
     #uploading;
     constructor(client, claim) {
@@ -83,14 +89,28 @@ export class LogUploader {
         this.#claim = claim;
     }
     write(data) {
-        if (!this.#closed.signal.aborted && data.length > 0) {
+        if (!this.#closed && data.length > 0) {
             this.#buffer.add(data);
             this.#uploading ??= this.#upload();
         }
     }
+    /** Uploads the output so far, and keeps the log open. Gives up if that stalls or takes too long. */
+    async flush() {
+        const size = this.#buffer.written;
+        const untilMs = performance.now() + this.#waitMs(FLUSH_MS);
+        this.#flushes++;
+        this.#delay?.abort();
+        while (this.#uploading !== undefined && this.#uploaded < size) {
+            if (!(await settlesWithin(Math.max(0, Math.min(STALL_MS, untilMs - performance.now())), this.#uploading))) {
+                break;
+            }
+        }
+        this.#flushes--;
+    }
     /** Uploads the remaining output. If that stalls or takes too long, sends only the end, so that the log shows a gap and the final error. */
     async close() {
-        this.#closed.abort();
+        this.#closed = true;
+        this.#delay?.abort();
         const untilMs = performance.now() + this.#waitMs(FLUSH_MS);
         while (this.#uploading !== undefined) {
             if (!(await settlesWithin(Math.max(0, Math.min(STALL_MS, untilMs - performance.now())), this.#uploading))) {
@@ -101,7 +121,8 @@ export class LogUploader {
     }
     /** Discards the remaining output and all later output. */
     stop() {
-        this.#closed.abort();
+        this.#closed = true;
+        this.#delay?.abort();
         this.#stopped.abort();
         this.#buffer = new LogBuffer();
     }
@@ -121,9 +142,10 @@ export class LogUploader {
         }
     }
     async #upload() {
-        if (this.#buffer.length < PIECE_BYTES) {
+        if (this.#buffer.length < PIECE_BYTES && !this.#closed && this.#flushes === 0) {
+            this.#delay = new AbortController();
             // The server rejects output after the timeout, so the last output is sent almost immediately.
-            await pause(Math.min(DELAY_MS, Math.max(FINAL_DELAY_MS, this.#claim.untilTimeoutMs() - FINAL_MS)), this.#closed.signal);
+            await pause(Math.min(DELAY_MS, Math.max(FINAL_DELAY_MS, this.#claim.untilTimeoutMs() - FINAL_MS)), this.#delay.signal);
         }
         await this.#send(this.#buffer.take(), this.#stopped.signal);
         this.#uploading = this.#buffer.length > 0 ? this.#upload() : undefined;

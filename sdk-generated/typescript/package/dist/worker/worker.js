@@ -17,7 +17,9 @@ import { clipped, inCharacters, isOutcome, isRetry, Outcome, snapshot, TEXT_CHAR
 import { Pipeline } from './pipeline.js';
 import { Reports } from './reports.js';
 import { Router } from './router.js';
+import { ServerSteps } from './server-steps.js';
 import { stackTraceOf, wordsOf } from './stack-trace.js';
+import { Steps } from './steps.js';
 import { Watchdog } from './watchdog.js';
 const LEASE_SECONDS_DEFAULT = 60;
 const LEASE_SECONDS_MAX = 86_400;
@@ -61,9 +63,12 @@ const OPTIONS = {
 /** A job this worker holds. It cannot be copied: give another thread its `payload` or `job`, and make the `Outcome` here, of what comes back. */
 export class ClaimedJob {
     #claim;
+    #newStore;
+    #stepsIfUsed;
     /** @internal */
-    constructor(claim) {
+    constructor(claim, newStore) {
         this.#claim = claim;
+        this.#newStore = newStore;
     }
     /** The job as it was when claimed. */
     get job() {
@@ -93,8 +98,8 @@ export class ClaimedJob {
         return { write: (data) => this.#claim.writeLog(types.isUint8Array(data) ? data : Buffer.from(String(data))) };
     }
     /**
-     * Aborted when the handler must stop because the claim is lost, the job times out or the worker closes: pass it to whatever the handler awaits.
-     * After the grace period, the worker reports a result only if the handler never read this property.
+     * Aborted when the handler must stop because the claim is lost, the job times out, the job waits for its children or the worker closes: pass it to
+     * whatever the handler awaits. After the grace period, the worker reports a result only if the handler never read this property.
      */
     get signal() {
         this.#claim.signalWasRead = true;
@@ -119,6 +124,24 @@ export class ClaimedJob {
         }
         // The server would refuse each heartbeat, and the claim would be lost by it.
         this.#claim.progress(percent, message && inCharacters(message));
+    }
+    step(name, run, schema) {
+        return this.#steps.step(name, run, schema);
+    }
+    /**
+     * Enqueues the jobs once, and resolves with them in request order when all have finished, with any outcome.
+     *
+     * While a child is unfinished, the call releases the claim without using an attempt, and rejects with {@link WaitingForChildren}. The handler
+     * later runs again from its start, so put earlier work in a `step`. The name and the other errors are as for `step`.
+     *
+     * @param jobs 0 to 1000 requests, for example from a job type's `request`, without `requestId`, `uniqueKey` or `sequenceKey`
+     */
+    children(name, jobs) {
+        return this.#steps.children(name, jobs);
+    }
+    get #steps() {
+        this.#stepsIfUsed ??= new Steps(this.#newStore());
+        return this.#stepsIfUsed;
     }
     /** @internal */
     [Symbol.for('nodejs.util.inspect.custom')]() {
@@ -390,7 +413,7 @@ export class Worker {
             return undefined;
         }
         if (!claim.beginEnd()) {
-            await this.#endLost(claim);
+            await this.#endUnreported(claim);
             return undefined;
         }
         if (this.#draining && (isRetry(outcome) || claim.signalWasRead)) {
@@ -437,7 +460,7 @@ export class Worker {
         return answer.nextJob === undefined ? undefined : this.#held(answer.nextJob, this.#isLate(sentMs, 0));
     }
     #outcome(claim) {
-        return outcomeOf((job) => this.#handler(job), new ClaimedJob(claim), (thrown) => {
+        return outcomeOf((job) => this.#handler(job), new ClaimedJob(claim, () => new ServerSteps(this.#client, claim)), (thrown) => {
             if (!claim.signal.aborted) {
                 this.#handlerFailed(claim, thrown);
             }
@@ -453,7 +476,11 @@ export class Worker {
         }
         this.#hear(() => this.#listener.handlerFailed?.(claim.job, thrown));
     }
-    async #endLost(claim) {
+    async #endUnreported(claim) {
+        if (claim.isReleased) {
+            this.#hear(() => this.#listener.released?.(claim.job));
+            return;
+        }
         this.#hear(() => this.#listener.lost?.(claim.job, claim.whyLost));
         if (claim.wasCancelled && claim.job.concurrencyKey !== undefined) {
             await this.#reports.freeKey(claim);
@@ -461,7 +488,7 @@ export class Worker {
     }
     async #release(claim, delaySeconds) {
         if (!claim.beginEnd()) {
-            await this.#endLost(claim);
+            await this.#endUnreported(claim);
             return;
         }
         await claim.log?.close();

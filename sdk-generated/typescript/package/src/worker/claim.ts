@@ -3,6 +3,7 @@ import type { HeartbeatJobRequest } from '../models/HeartbeatJobRequest.js';
 import type { Job } from '../models/Job.js';
 import type { Heartbeats } from './heartbeats.js';
 import { LogUploader } from './log.js';
+import { WaitingForChildren } from './steps.js';
 
 const AGAIN_MS_MIN = 200;
 /** A timer with a longer delay fires immediately. */
@@ -29,6 +30,9 @@ export class Claim {
   #state: 'held' | 'ending' | 'ended' | 'lost' = 'held';
   #whyLost = '';
   #wasCancelled = false;
+  #isReleased = false;
+  #mayBeReleased = false;
+  #deferredLoss: { why: string; reason: string } | undefined;
   readonly #deadlineMs: number;
   #timeout: NodeJS.Timeout | undefined;
   #log: LogUploader | undefined;
@@ -73,6 +77,34 @@ export class Claim {
       this.lose(`its timeout of ${this.job.timeoutSeconds} s expired`);
     }
     return this.#state === 'lost';
+  }
+
+  get isHeld(): boolean {
+    return !this.isLost && this.#state === 'held';
+  }
+
+  /** Whether the server has released the claim, so that the job waits for its children. `isLost` is then true too. */
+  get isReleased(): boolean {
+    return this.#isReleased;
+  }
+
+  /** Precedes a request that may release the claim. Until `endWait`, a rejected heartbeat does not prove a loss. */
+  beginWait(): void {
+    this.#mayBeReleased = true;
+  }
+
+  endWait(released: boolean): void {
+    const loss = this.#deferredLoss;
+    this.#mayBeReleased = false;
+    this.#deferredLoss = undefined;
+    if (released && this.#state === 'held') {
+      this.#isReleased = true;
+      this.#state = 'lost';
+      this.end();
+      this.#stop.abort(new WaitingForChildren());
+    } else if (loss !== undefined) {
+      this.lose(loss.why, loss.reason);
+    }
   }
 
   /** For a handler that asks, and may have blocked the event loop with no thread to stand in: then no timer has looked at the lease. */
@@ -202,6 +234,11 @@ export class Claim {
   lose(why: string, reason?: string): void {
     // A heartbeat that was under way when the claim ended finds it ended: that is no loss.
     if (this.#state !== 'held') {
+      return;
+    }
+    // Only a rejection by the server has a reason.
+    if (this.#mayBeReleased && reason !== undefined) {
+      this.#deferredLoss = { why, reason };
       return;
     }
     this.#state = 'lost';

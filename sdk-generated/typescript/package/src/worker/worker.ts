@@ -8,8 +8,10 @@ import { checked, integer } from '../check.js';
 import type { Message } from '../check.js';
 import { AgwpClient } from '../client.js';
 import { AgwpError, isPageOfProxy, mayPass, UnfencedServer } from '../errors.js';
+import type { PayloadSchema } from '../job-type.js';
 import type { ClaimJobRequest } from '../models/ClaimJobRequest.js';
 import type { ClaimJobResponse } from '../models/ClaimJobResponse.js';
+import type { EnqueueJobRequest } from '../models/EnqueueJobRequest.js';
 import type { Job } from '../models/Job.js';
 import { pause, settlesWithin } from '../pause.js';
 import { unreachableWarning, warn } from '../warnings.js';
@@ -20,7 +22,10 @@ import { Pipeline } from './pipeline.js';
 import { Reports } from './reports.js';
 import type { Report } from './reports.js';
 import { Router } from './router.js';
+import { ServerSteps } from './server-steps.js';
 import { stackTraceOf, wordsOf } from './stack-trace.js';
+import { Steps } from './steps.js';
+import type { StepStore } from './steps.js';
 import { Watchdog } from './watchdog.js';
 
 const LEASE_SECONDS_DEFAULT = 60;
@@ -61,7 +66,7 @@ export interface WorkerListener {
   handlerFailed?(job: Job, thrown: unknown): void;
   /** The server has taken the outcome: the handler's, or a failure with the reason `outcome_refused` where it refused that. */
   reported?(job: Job, outcome: Outcome): void;
-  /** The claim went back unused, since the worker drains or the handler postponed the job. */
+  /** The claim went back unused, since the worker drains, the handler postponed the job, or the job waits for its children. */
   released?(job: Job): void;
   /** The claim was lost or the job timed out, so the handler was stopped and nothing is reported. `why` is in words. */
   lost?(job: Job, why: string): void;
@@ -157,10 +162,13 @@ type HeldClaim = Pick<Claim, 'job' | 'fencingToken' | 'signal' | 'signalWasRead'
 /** A job this worker holds. It cannot be copied: give another thread its `payload` or `job`, and make the `Outcome` here, of what comes back. */
 export class ClaimedJob {
   readonly #claim: HeldClaim;
+  readonly #newStore: () => StepStore;
+  #stepsIfUsed: Steps | undefined;
 
   /** @internal */
-  constructor(claim: HeldClaim) {
+  constructor(claim: HeldClaim, newStore: () => StepStore) {
     this.#claim = claim;
+    this.#newStore = newStore;
   }
 
   /** The job as it was when claimed. */
@@ -197,8 +205,8 @@ export class ClaimedJob {
   }
 
   /**
-   * Aborted when the handler must stop because the claim is lost, the job times out or the worker closes: pass it to whatever the handler awaits.
-   * After the grace period, the worker reports a result only if the handler never read this property.
+   * Aborted when the handler must stop because the claim is lost, the job times out, the job waits for its children or the worker closes: pass it to
+   * whatever the handler awaits. After the grace period, the worker reports a result only if the handler never read this property.
    */
   get signal(): AbortSignal {
     this.#claim.signalWasRead = true;
@@ -225,6 +233,42 @@ export class ClaimedJob {
     }
     // The server would refuse each heartbeat, and the claim would be lost by it.
     this.#claim.progress(percent, message && inCharacters(message));
+  }
+
+  /**
+   * Calls `run` and saves its value with the job. If an earlier attempt has saved the step, resolves with that value instead.
+   *
+   * `run` is called again if the attempt ends before the value is saved. If `run` throws, nothing is saved. Transient failures of the server are
+   * retried for as long as the claim lasts. Requires server 1.10.0 or later.
+   *
+   * @param name unique within the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`
+   * @param run returns plain JSON of up to 64 KiB, or undefined; may be async
+   * @throws TypeError if the name is invalid or was already used in this attempt, or the value would not be restored as it was returned
+   * @throws LostClaim if the claim is lost
+   * @throws AgwpError if the server rejects the step
+   */
+  step<T>(name: string, run: () => T | PromiseLike<T>): Promise<T>;
+  /** A step whose value the schema validates and decodes, as for a strict job type. The value can then contain a `Date`, for example. */
+  step<Input, Output>(name: string, run: () => Input | PromiseLike<Input>, schema: PayloadSchema<Input, Output>): Promise<Output>;
+  step(name: string, run: () => unknown, schema?: PayloadSchema<unknown>): Promise<unknown> {
+    return this.#steps.step(name, run, schema);
+  }
+
+  /**
+   * Enqueues the jobs once, and resolves with them in request order when all have finished, with any outcome.
+   *
+   * While a child is unfinished, the call releases the claim without using an attempt, and rejects with {@link WaitingForChildren}. The handler
+   * later runs again from its start, so put earlier work in a `step`. The name and the other errors are as for `step`.
+   *
+   * @param jobs 0 to 1000 requests, for example from a job type's `request`, without `requestId`, `uniqueKey` or `sequenceKey`
+   */
+  children(name: string, jobs: readonly EnqueueJobRequest[]): Promise<Job[]> {
+    return this.#steps.children(name, jobs);
+  }
+
+  get #steps(): Steps {
+    this.#stepsIfUsed ??= new Steps(this.#newStore());
+    return this.#stepsIfUsed;
   }
 
   /** @internal */
@@ -517,7 +561,7 @@ export class Worker {
       return undefined;
     }
     if (!claim.beginEnd()) {
-      await this.#endLost(claim);
+      await this.#endUnreported(claim);
       return undefined;
     }
     if (this.#draining && (isRetry(outcome) || claim.signalWasRead)) {
@@ -569,7 +613,7 @@ export class Worker {
   #outcome(claim: Claim): Promise<Outcome> {
     return outcomeOf(
       (job) => this.#handler(job),
-      new ClaimedJob(claim),
+      new ClaimedJob(claim, () => new ServerSteps(this.#client, claim)),
       (thrown) => {
         if (!claim.signal.aborted) {
           this.#handlerFailed(claim, thrown);
@@ -589,7 +633,11 @@ export class Worker {
     this.#hear(() => this.#listener.handlerFailed?.(claim.job, thrown));
   }
 
-  async #endLost(claim: Claim): Promise<void> {
+  async #endUnreported(claim: Claim): Promise<void> {
+    if (claim.isReleased) {
+      this.#hear(() => this.#listener.released?.(claim.job));
+      return;
+    }
     this.#hear(() => this.#listener.lost?.(claim.job, claim.whyLost));
     if (claim.wasCancelled && claim.job.concurrencyKey !== undefined) {
       await this.#reports.freeKey(claim);
@@ -598,7 +646,7 @@ export class Worker {
 
   async #release(claim: Claim, delaySeconds?: number): Promise<void> {
     if (!claim.beginEnd()) {
-      await this.#endLost(claim);
+      await this.#endUnreported(claim);
       return;
     }
     await claim.log?.close();

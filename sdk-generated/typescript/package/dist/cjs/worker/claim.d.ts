@@ -26,6 +26,12 @@ export declare class Claim {
     /** Aborted when the handler is to stop. */
     get signal(): AbortSignal;
     get isLost(): boolean;
+    get isHeld(): boolean;
+    /** Whether the server has released the claim, so that the job waits for its children. `isLost` is then true too. */
+    get isReleased(): boolean;
+    /** Precedes a request that may release the claim. Until `endWait`, a rejected heartbeat does not prove a loss. */
+    beginWait(): void;
+    endWait(released: boolean): void;
     /** For a handler that asks, and may have blocked the event loop with no thread to stand in: then no timer has looked at the lease. */
     checkLease(): void;
     get whyLost(): string;

@@ -6,6 +6,7 @@ exports.Claim = exports.RAN_OUT = void 0;
 exports.againInMs = againInMs;
 const errors_js_1 = require("../errors.js");
 const log_js_1 = require("./log.js");
+const steps_js_1 = require("./steps.js");
 const AGAIN_MS_MIN = 200;
 /** A timer with a longer delay fires immediately. */
 const TIMER_MS_MAX = 2 ** 31 - 1;
@@ -31,6 +32,9 @@ class Claim {
     #state = 'held';
     #whyLost = '';
     #wasCancelled = false;
+    #isReleased = false;
+    #mayBeReleased = false;
+    #deferredLoss;
     #deadlineMs;
     #timeout;
     #log;
@@ -68,6 +72,31 @@ class Claim {
             this.lose(`its timeout of ${this.job.timeoutSeconds} s expired`);
         }
         return this.#state === 'lost';
+    }
+    get isHeld() {
+        return !this.isLost && this.#state === 'held';
+    }
+    /** Whether the server has released the claim, so that the job waits for its children. `isLost` is then true too. */
+    get isReleased() {
+        return this.#isReleased;
+    }
+    /** Precedes a request that may release the claim. Until `endWait`, a rejected heartbeat does not prove a loss. */
+    beginWait() {
+        this.#mayBeReleased = true;
+    }
+    endWait(released) {
+        const loss = this.#deferredLoss;
+        this.#mayBeReleased = false;
+        this.#deferredLoss = undefined;
+        if (released && this.#state === 'held') {
+            this.#isReleased = true;
+            this.#state = 'lost';
+            this.end();
+            this.#stop.abort(new steps_js_1.WaitingForChildren());
+        }
+        else if (loss !== undefined) {
+            this.lose(loss.why, loss.reason);
+        }
     }
     /** For a handler that asks, and may have blocked the event loop with no thread to stand in: then no timer has looked at the lease. */
     checkLease() {
@@ -179,6 +208,11 @@ class Claim {
     lose(why, reason) {
         // A heartbeat that was under way when the claim ended finds it ended: that is no loss.
         if (this.#state !== 'held') {
+            return;
+        }
+        // Only a rejection by the server has a reason.
+        if (this.#mayBeReleased && reason !== undefined) {
+            this.#deferredLoss = { why, reason };
             return;
         }
         this.#state = 'lost';

@@ -7,6 +7,8 @@ export declare class LogUploader {
     #private;
     constructor(client: AgwpClient, claim: Claim);
     write(data: Uint8Array): void;
+    /** Uploads the output so far, and keeps the log open. Gives up if that stalls or takes too long. */
+    flush(): Promise<void>;
     /** Uploads the remaining output. If that stalls or takes too long, sends only the end, so that the log shows a gap and the final error. */
     close(): Promise<void>;
     /** Discards the remaining output and all later output. */

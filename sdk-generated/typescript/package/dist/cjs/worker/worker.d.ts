@@ -2,6 +2,8 @@
 
 import { AgwpClient } from '../client.js';
 import { AgwpError } from '../errors.js';
+import type { PayloadSchema } from '../job-type.js';
+import type { EnqueueJobRequest } from '../models/EnqueueJobRequest.js';
 import type { Job } from '../models/Job.js';
 import { Outcome } from './outcome.js';
 import { Router } from './router.js';
@@ -21,7 +23,7 @@ export interface WorkerListener {
     handlerFailed?(job: Job, thrown: unknown): void;
     /** The server has taken the outcome: the handler's, or a failure with the reason `outcome_refused` where it refused that. */
     reported?(job: Job, outcome: Outcome): void;
-    /** The claim went back unused, since the worker drains or the handler postponed the job. */
+    /** The claim went back unused, since the worker drains, the handler postponed the job, or the job waits for its children. */
     released?(job: Job): void;
     /** The claim was lost or the job timed out, so the handler was stopped and nothing is reported. `why` is in words. */
     lost?(job: Job, why: string): void;
@@ -108,8 +110,8 @@ export declare class ClaimedJob {
     /** The log of this attempt, which the worker uploads to the server. */
     get log(): LogWriter;
     /**
-     * Aborted when the handler must stop because the claim is lost, the job times out or the worker closes: pass it to whatever the handler awaits.
-     * After the grace period, the worker reports a result only if the handler never read this property.
+     * Aborted when the handler must stop because the claim is lost, the job times out, the job waits for its children or the worker closes: pass it to
+     * whatever the handler awaits. After the grace period, the worker reports a result only if the handler never read this property.
      */
     get signal(): AbortSignal;
     /** True once somebody else may work on the job: stop, and touch nothing outside any more. */
@@ -122,6 +124,30 @@ export declare class ClaimedJob {
      * @throws RangeError when one is out of its range
      */
     progress(percent: number, message?: string): void;
+    /**
+     * Calls `run` and saves its value with the job. If an earlier attempt has saved the step, resolves with that value instead.
+     *
+     * `run` is called again if the attempt ends before the value is saved. If `run` throws, nothing is saved. Transient failures of the server are
+     * retried for as long as the claim lasts. Requires server 1.10.0 or later.
+     *
+     * @param name unique within the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`
+     * @param run returns plain JSON of up to 64 KiB, or undefined; may be async
+     * @throws TypeError if the name is invalid or was already used in this attempt, or the value would not be restored as it was returned
+     * @throws LostClaim if the claim is lost
+     * @throws AgwpError if the server rejects the step
+     */
+    step<T>(name: string, run: () => T | PromiseLike<T>): Promise<T>;
+    /** A step whose value the schema validates and decodes, as for a strict job type. The value can then contain a `Date`, for example. */
+    step<Input, Output>(name: string, run: () => Input | PromiseLike<Input>, schema: PayloadSchema<Input, Output>): Promise<Output>;
+    /**
+     * Enqueues the jobs once, and resolves with them in request order when all have finished, with any outcome.
+     *
+     * While a child is unfinished, the call releases the claim without using an attempt, and rejects with {@link WaitingForChildren}. The handler
+     * later runs again from its start, so put earlier work in a `step`. The name and the other errors are as for `step`.
+     *
+     * @param jobs 0 to 1000 requests, for example from a job type's `request`, without `requestId`, `uniqueKey` or `sequenceKey`
+     */
+    children(name: string, jobs: readonly EnqueueJobRequest[]): Promise<Job[]>;
 }
 /**
  * Claims jobs and runs a handler for each, heartbeats meanwhile and reports how it ended.

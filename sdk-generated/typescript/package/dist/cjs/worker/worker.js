@@ -21,7 +21,9 @@ const outcome_js_1 = require("./outcome.js");
 const pipeline_js_1 = require("./pipeline.js");
 const reports_js_1 = require("./reports.js");
 const router_js_1 = require("./router.js");
+const server_steps_js_1 = require("./server-steps.js");
 const stack_trace_js_1 = require("./stack-trace.js");
+const steps_js_1 = require("./steps.js");
 const watchdog_js_1 = require("./watchdog.js");
 const LEASE_SECONDS_DEFAULT = 60;
 const LEASE_SECONDS_MAX = 86_400;
@@ -65,9 +67,12 @@ const OPTIONS = {
 /** A job this worker holds. It cannot be copied: give another thread its `payload` or `job`, and make the `Outcome` here, of what comes back. */
 class ClaimedJob {
     #claim;
+    #newStore;
+    #stepsIfUsed;
     /** @internal */
-    constructor(claim) {
+    constructor(claim, newStore) {
         this.#claim = claim;
+        this.#newStore = newStore;
     }
     /** The job as it was when claimed. */
     get job() {
@@ -97,8 +102,8 @@ class ClaimedJob {
         return { write: (data) => this.#claim.writeLog(node_util_1.types.isUint8Array(data) ? data : node_buffer_1.Buffer.from(String(data))) };
     }
     /**
-     * Aborted when the handler must stop because the claim is lost, the job times out or the worker closes: pass it to whatever the handler awaits.
-     * After the grace period, the worker reports a result only if the handler never read this property.
+     * Aborted when the handler must stop because the claim is lost, the job times out, the job waits for its children or the worker closes: pass it to
+     * whatever the handler awaits. After the grace period, the worker reports a result only if the handler never read this property.
      */
     get signal() {
         this.#claim.signalWasRead = true;
@@ -123,6 +128,24 @@ class ClaimedJob {
         }
         // The server would refuse each heartbeat, and the claim would be lost by it.
         this.#claim.progress(percent, message && (0, outcome_js_1.inCharacters)(message));
+    }
+    step(name, run, schema) {
+        return this.#steps.step(name, run, schema);
+    }
+    /**
+     * Enqueues the jobs once, and resolves with them in request order when all have finished, with any outcome.
+     *
+     * While a child is unfinished, the call releases the claim without using an attempt, and rejects with {@link WaitingForChildren}. The handler
+     * later runs again from its start, so put earlier work in a `step`. The name and the other errors are as for `step`.
+     *
+     * @param jobs 0 to 1000 requests, for example from a job type's `request`, without `requestId`, `uniqueKey` or `sequenceKey`
+     */
+    children(name, jobs) {
+        return this.#steps.children(name, jobs);
+    }
+    get #steps() {
+        this.#stepsIfUsed ??= new steps_js_1.Steps(this.#newStore());
+        return this.#stepsIfUsed;
     }
     /** @internal */
     [Symbol.for('nodejs.util.inspect.custom')]() {
@@ -395,7 +418,7 @@ class Worker {
             return undefined;
         }
         if (!claim.beginEnd()) {
-            await this.#endLost(claim);
+            await this.#endUnreported(claim);
             return undefined;
         }
         if (this.#draining && ((0, outcome_js_1.isRetry)(outcome) || claim.signalWasRead)) {
@@ -442,7 +465,7 @@ class Worker {
         return answer.nextJob === undefined ? undefined : this.#held(answer.nextJob, this.#isLate(sentMs, 0));
     }
     #outcome(claim) {
-        return outcomeOf((job) => this.#handler(job), new ClaimedJob(claim), (thrown) => {
+        return outcomeOf((job) => this.#handler(job), new ClaimedJob(claim, () => new server_steps_js_1.ServerSteps(this.#client, claim)), (thrown) => {
             if (!claim.signal.aborted) {
                 this.#handlerFailed(claim, thrown);
             }
@@ -458,7 +481,11 @@ class Worker {
         }
         this.#hear(() => this.#listener.handlerFailed?.(claim.job, thrown));
     }
-    async #endLost(claim) {
+    async #endUnreported(claim) {
+        if (claim.isReleased) {
+            this.#hear(() => this.#listener.released?.(claim.job));
+            return;
+        }
         this.#hear(() => this.#listener.lost?.(claim.job, claim.whyLost));
         if (claim.wasCancelled && claim.job.concurrencyKey !== undefined) {
             await this.#reports.freeKey(claim);
@@ -466,7 +493,7 @@ class Worker {
     }
     async #release(claim, delaySeconds) {
         if (!claim.beginEnd()) {
-            await this.#endLost(claim);
+            await this.#endUnreported(claim);
             return;
         }
         await claim.log?.close();

@@ -1,0 +1,87 @@
+import { parseJson, writeJson } from './json.js';
+import type { EnqueueJobRequest } from './models/EnqueueJobRequest.js';
+import type { Job } from './models/Job.js';
+import { checkedMessage } from './requests.js';
+import { lostClaim } from './worker/server-steps.js';
+import { WaitingForChildren } from './worker/steps.js';
+import type { StepStore, StoredStep } from './worker/steps.js';
+
+/** What happened before the attempt that a `TestJob` simulates. */
+export interface TestHistory {
+  /** The JSON values that earlier attempts have saved, by step name. */
+  steps?: Record<string, unknown>;
+  /**
+   * By step name, the fields of each finished child, such as `{ result: { lines: 2 } }`. A child has passed unless its fields specify otherwise.
+   * For any other name, the job waits.
+   */
+  children?: Record<string, readonly Partial<Job>[]>;
+}
+
+/** @internal Stores steps in memory, for tests of handlers. */
+export class MemorySteps implements StepStore {
+  readonly values: Map<string, unknown>;
+  readonly requests = new Map<string, EnqueueJobRequest[]>();
+  readonly #results: Map<string, readonly Partial<Job>[]>;
+  readonly #jobId: string;
+  readonly #stop: AbortController;
+
+  constructor(jobId: string, stop: AbortController, { steps = {}, children = {} }: TestHistory) {
+    this.values = new Map(Object.entries(steps).map(([name, value]) => [name, asJson(value)]));
+    this.#results = new Map(Object.entries(children));
+    this.#jobId = jobId;
+    this.#stop = stop;
+  }
+
+  get isWaiting(): boolean {
+    return this.#stop.signal.reason instanceof WaitingForChildren;
+  }
+
+  async find(name: string): Promise<StoredStep | undefined> {
+    this.#requireHeld();
+    return this.values.has(name) ? this.#stored(name) : undefined;
+  }
+
+  async save(name: string, { value }: { value: unknown }): Promise<StoredStep> {
+    this.#requireHeld();
+    this.values.set(name, asJson(value));
+    return this.#stored(name);
+  }
+
+  async children(name: string, jobs: EnqueueJobRequest[]): Promise<Job[]> {
+    this.#requireHeld();
+    const requests = jobs.map((job) => checkedMessage('EnqueueJobRequest', job) as EnqueueJobRequest);
+    this.requests.set(name, requests);
+    if (jobs.length > 0 && !this.#results.has(name)) {
+      this.#stop.abort(new WaitingForChildren());
+      throw this.#stop.signal.reason;
+    }
+    const results = this.#results.get(name) ?? [];
+    if (results.length !== jobs.length) {
+      throw new RangeError(`step ${name} has ${jobs.length} children, but the test supplies ${results.length} results`);
+    }
+    return requests.map((request, index) => this.#child(request, results[index]));
+  }
+
+  #requireHeld(): void {
+    if (this.#stop.signal.aborted) {
+      throw this.isWaiting ? this.#stop.signal.reason : lostClaim('the test called lose()');
+    }
+  }
+
+  #stored(name: string): StoredStep {
+    return { value: { value: this.values.get(name) }, wait: false };
+  }
+
+  #child(request: EnqueueJobRequest, result: Partial<Job>): Job {
+    const now = new Date();
+    const state = result.state ?? 'succeeded';
+    const identity = { jobId: crypto.randomUUID(), parentId: this.#jobId, priority: 0, attempts: 1, maxAttempts: 5 };
+    const times = { runAt: now, createdAt: now, updatedAt: now, finishedAt: now };
+    const end = { state, outcome: state === 'succeeded' ? 'passed' : undefined };
+    return { ...identity, ...times, ...end, ...request, payload: asJson(request.payload) as Job['payload'], ...result };
+  }
+}
+
+function asJson(value: unknown): unknown {
+  return value === undefined ? undefined : parseJson(writeJson(value));
+}
