@@ -182,12 +182,12 @@ func (c *claim) sendStepRequest(ctx context.Context, mayRelease bool, send func(
 		}
 		var lost *LostClaimError
 		switch err := send(); {
-		case isOfNoOperation(err):
+		case isOfNoOperation(err) && !isPageOfProxy(err):
 			// Not wrapped: the client presents this 404 as a lost claim.
 			return fmt.Errorf("agwp: steps require server 1.10.0 or later: %v", err)
 		case errors.As(err, &lost):
 			c.rejected(lost)
-		case !mayPass(err):
+		case !mayPass(err) && !isPageOfProxy(err):
 			return err
 		case !sleep(ctx, retryAfter(err)+rand.N(stepRetryPauseMax)):
 			return context.Cause(ctx)

@@ -192,6 +192,7 @@ async fn while_held<T, F: Future<Output = Result<T, Error>>>(claim: &Claim, send
     loop {
         claim.check_held()?;
         match send().await {
+            Err(error) if error.refusal().is_some_and(Refusal::is_page_of_proxy) => sleep(up_to(RETRY_PAUSE_MAX)).await,
             // The client presents a 404 without a reason as a lost claim.
             Err(Error::LostClaim(refusal) | Error::Refused(refusal)) if refusal.is_of_no_operation() => {
                 let detail = format!("steps require server 1.10.0 or later: {}", refusal.detail);

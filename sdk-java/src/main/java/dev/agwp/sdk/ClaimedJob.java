@@ -173,7 +173,7 @@ public final class ClaimedJob {
 
   /** True once somebody else may work on the job: stop, and touch nothing outside any more. */
   public boolean isLost() {
-    return claim != null && claim.isLost();
+    return claim != null && (claim.isLost() || claim.isWaiting());
   }
 
   /** Whether a router has passed this job to the handler of a strict job type. */

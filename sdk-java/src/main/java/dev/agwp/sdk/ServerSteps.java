@@ -103,6 +103,9 @@ final class ServerSteps implements StepStore {
   }
 
   private void throwUnlessTransient(AgwpException failed) {
+    if (Transport.isPageOfProxy(failed)) {
+      return;
+    }
     if (failed.isOfNoOperation()) {
       throw new AgwpException(new Refusal(failed.status(), failed.code(), null,
           "the server does not support steps; upgrade every replica to 1.10.0 or later", List.of(), failed.requestId()), failed);

@@ -173,6 +173,17 @@ public final class StepsConformanceTest extends DrivenWorker {
   }
 
   @Test
+  void a_step_is_retried_after_the_404_page_of_a_proxy() {
+    String jobId = running();
+    faults("/steps", Fault.PAGE_404, Fault.PASS, Fault.PAGE_404);
+
+    step(jobId, "export", IntNode.valueOf(1));
+
+    assertThat(stepped("export", true).get("value")).isEqualTo(IntNode.valueOf(1));
+    assertKeptToItsEnd(jobId);
+  }
+
+  @Test
   void a_server_without_steps_causes_an_error_that_names_the_required_version(@TempDir Path directory) {
     try (ServerProcess old = ServerProcess.start(Releases.serverJar("1.9.0"), "jdbc:sqlite:" + directory.resolve("agwp.db"));
         AgwpClient oldClient = AgwpClient.builder(old.uri()).build()) {
