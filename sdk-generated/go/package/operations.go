@@ -111,8 +111,9 @@ func (c *Client) GetJobArtifactWith(ctx context.Context, jobId string, query Get
 /*
 ListDependencyArtifacts: List the artifacts of a held job's dependencies.
 
-Returns up to 1,000 artifacts of the jobs in `after` that have passed, sorted by job ID and name. The call changes nothing, and is
-fenced like a heartbeat. The holder needs no access to the queues of the dependencies, because the job's producer had that access.
+Returns up to 1,000 artifacts of the passed jobs in `after` and the passed children that the job has waited for, sorted by job ID and name.
+The call changes nothing, and is fenced like a heartbeat. The holder needs no access to the queues of the dependencies, because the job's
+producer had that access.
 
 jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
@@ -1075,8 +1076,8 @@ type ListDependentsQuery struct {
 /*
 ListDependents: List the jobs that depend on a job.
 
-Returns one page of the jobs that name this job in `after`, newest first. A credential restricted to specific queues sees only the
-dependents in those queues.
+Returns one page of the jobs that name this job in `after`, newest first. Since 1.10.0, a parent that has waited for this job is included. A
+credential restricted to specific queues sees only the dependents in those queues.
 
 jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
@@ -1794,7 +1795,7 @@ func (c *Client) UpdateSchedule(ctx context.Context, schedule string, request Up
 FindStep: Read a step of a held job, with its children.
 
 Returns the step with this name, if it exists, and one page of its children with their results. The call changes nothing, and is fenced
-like a heartbeat. The holder needs no access to the queues of the children.
+like a heartbeat. The holder needs no access to the queues of the children. An existing job that a child's `unique_key` matched is omitted.
 
 jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
@@ -1809,7 +1810,7 @@ or one of these:
   - permission_denied: The credential lacks the `work` scope.
 
   - invalid_argument: A field is missing, malformed or out of range, or the page token was not issued by this operation. Also returned with the reason
-    `removed` if retention has deleted a child, which it does only while the parent is finished.
+    `removed` if a child has been deleted, for example by the retention of a server before 1.10.0.
 
   - not_found: The job does not exist, or the caller does not currently hold it.
 */

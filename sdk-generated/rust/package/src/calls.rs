@@ -103,8 +103,9 @@ compare the SHA-256 of the bytes with the artifact's `digest`.
 
     /// List the artifacts of a held job's dependencies.
     ///
-    #[doc = r##"Returns up to 1,000 artifacts of the jobs in `after` that have passed, sorted by job ID and name. The call changes nothing, and is
-fenced like a heartbeat. The holder needs no access to the queues of the dependencies, because the job's producer had that access.
+    #[doc = r##"Returns up to 1,000 artifacts of the passed jobs in `after` and the passed children that the job has waited for, sorted by job ID and name.
+The call changes nothing, and is fenced like a heartbeat. The holder needs no access to the queues of the dependencies, because the job's
+producer had that access.
 "##]
     ///
     /// `job_id`: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
@@ -824,8 +825,8 @@ credential restricted to specific queues sees only the jobs in those queues.
 
     /// List the jobs that depend on a job.
     ///
-    #[doc = r##"Returns one page of the jobs that name this job in `after`, newest first. A credential restricted to specific queues sees only the
-dependents in those queues.
+    #[doc = r##"Returns one page of the jobs that name this job in `after`, newest first. Since 1.10.0, a parent that has waited for this job is included. A
+credential restricted to specific queues sees only the dependents in those queues.
 "##]
     ///
     /// `job_id`: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
@@ -1352,7 +1353,7 @@ update changes `job` and the new times do not include that run (since 1.8.0).
     /// Read a step of a held job, with its children.
     ///
     #[doc = r##"Returns the step with this name, if it exists, and one page of its children with their results. The call changes nothing, and is fenced
-like a heartbeat. The holder needs no access to the queues of the children.
+like a heartbeat. The holder needs no access to the queues of the children. An existing job that a child's `unique_key` matched is omitted.
 "##]
     ///
     /// `job_id`: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
@@ -1369,7 +1370,7 @@ like a heartbeat. The holder needs no access to the queues of the children.
     #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
     #[doc = r##"- `permission_denied`: The credential lacks the `work` scope."##]
     #[doc = r##"- `invalid_argument`: A field is missing, malformed or out of range, or the page token was not issued by this operation. Also returned with the reason
-    `removed` if retention has deleted a child, which it does only while the parent is finished.
+    `removed` if a child has been deleted, for example by the retention of a server before 1.10.0.
     "##]
     #[doc = r##"- `not_found`: The job does not exist, or the caller does not currently hold it."##]
     pub fn find_step(&self, job_id: impl AsRef<str>, request: FindStepRequest) -> FindStep {

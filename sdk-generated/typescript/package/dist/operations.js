@@ -110,8 +110,9 @@ export class Operations {
     /**
      * List the artifacts of a held job\'s dependencies.
      *
-     * Returns up to 1,000 artifacts of the jobs in `after` that have passed, sorted by job ID and name. The call changes nothing, and is
-     * fenced like a heartbeat. The holder needs no access to the queues of the dependencies, because the job's producer had that access.
+     * Returns up to 1,000 artifacts of the passed jobs in `after` and the passed children that the job has waited for, sorted by job ID and name.
+     * The call changes nothing, and is fenced like a heartbeat. The holder needs no access to the queues of the dependencies, because the job's
+     * producer had that access.
      *
      *
      * If the response is lost, the request is retried automatically.
@@ -1007,8 +1008,8 @@ export class Operations {
     /**
      * List the jobs that depend on a job.
      *
-     * Returns one page of the jobs that name this job in `after`, newest first. A credential restricted to specific queues sees only the
-     * dependents in those queues.
+     * Returns one page of the jobs that name this job in `after`, newest first. Since 1.10.0, a parent that has waited for this job is included. A
+     * credential restricted to specific queues sees only the dependents in those queues.
      *
      *
      * `await` returns one page; `for await` yields the items of all pages.
@@ -1672,7 +1673,7 @@ export class Operations {
      * Read a step of a held job, with its children.
      *
      * Returns the step with this name, if it exists, and one page of its children with their results. The call changes nothing, and is fenced
-     * like a heartbeat. The holder needs no access to the queues of the children.
+     * like a heartbeat. The holder needs no access to the queues of the children. An existing job that a child's `unique_key` matched is omitted.
      *
      *
      * If the response is lost, the request is retried automatically.
@@ -1686,7 +1687,7 @@ export class Operations {
      * - `unauthenticated`: The credential is invalid, or a required credential is missing.
      * - `permission_denied`: The credential lacks the `work` scope.
      * - `invalid_argument`: A field is missing, malformed or out of range, or the page token was not issued by this operation. Also returned with the reason
-     * `removed` if retention has deleted a child, which it does only while the parent is finished.
+     * `removed` if a child has been deleted, for example by the retention of a server before 1.10.0.
      *
      * - `not_found`: The job does not exist, or the caller does not currently hold it.
      */

@@ -720,7 +720,7 @@ export class JobsApi extends runtime.BaseAPI {
         };
     }
     /**
-     * Returns one page of the jobs that name this job in `after`, newest first. A credential restricted to specific queues sees only the dependents in those queues.
+     * Returns one page of the jobs that name this job in `after`, newest first. Since 1.10.0, a parent that has waited for this job is included. A credential restricted to specific queues sees only the dependents in those queues.
      * List the jobs that depend on a job
      */
     async listDependentsRaw(requestParameters, initOverrides) {
@@ -729,7 +729,7 @@ export class JobsApi extends runtime.BaseAPI {
         return new runtime.JSONApiResponse(response, (jsonValue) => ListJobsResponseFromJSON(jsonValue));
     }
     /**
-     * Returns one page of the jobs that name this job in `after`, newest first. A credential restricted to specific queues sees only the dependents in those queues.
+     * Returns one page of the jobs that name this job in `after`, newest first. Since 1.10.0, a parent that has waited for this job is included. A credential restricted to specific queues sees only the dependents in those queues.
      * List the jobs that depend on a job
      */
     async listDependents(requestParameters, initOverrides) {

@@ -43,7 +43,7 @@ export class StepsApi extends runtime.BaseAPI {
         };
     }
     /**
-     * Returns the step with this name, if it exists, and one page of its children with their results. The call changes nothing, and is fenced like a heartbeat. The holder needs no access to the queues of the children.
+     * Returns the step with this name, if it exists, and one page of its children with their results. The call changes nothing, and is fenced like a heartbeat. The holder needs no access to the queues of the children. An existing job that a child\'s `unique_key` matched is omitted.
      * Read a step of a held job, with its children
      */
     async findStepRaw(requestParameters, initOverrides) {
@@ -52,7 +52,7 @@ export class StepsApi extends runtime.BaseAPI {
         return new runtime.JSONApiResponse(response, (jsonValue) => FindStepResponseFromJSON(jsonValue));
     }
     /**
-     * Returns the step with this name, if it exists, and one page of its children with their results. The call changes nothing, and is fenced like a heartbeat. The holder needs no access to the queues of the children.
+     * Returns the step with this name, if it exists, and one page of its children with their results. The call changes nothing, and is fenced like a heartbeat. The holder needs no access to the queues of the children. An existing job that a child\'s `unique_key` matched is omitted.
      * Read a step of a held job, with its children
      */
     async findStep(requestParameters, initOverrides) {

@@ -359,7 +359,7 @@ export class ArtifactsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Returns up to 1,000 artifacts of the jobs in `after` that have passed, sorted by job ID and name. The call changes nothing, and is fenced like a heartbeat. The holder needs no access to the queues of the dependencies, because the job\'s producer had that access.
+     * Returns up to 1,000 artifacts of the passed jobs in `after` and the passed children that the job has waited for, sorted by job ID and name. The call changes nothing, and is fenced like a heartbeat. The holder needs no access to the queues of the dependencies, because the job\'s producer had that access.
      * List the artifacts of a held job\'s dependencies
      */
     async listDependencyArtifactsRaw(requestParameters: ListDependencyArtifactsOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<DependencyArtifacts>> {
@@ -370,7 +370,7 @@ export class ArtifactsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Returns up to 1,000 artifacts of the jobs in `after` that have passed, sorted by job ID and name. The call changes nothing, and is fenced like a heartbeat. The holder needs no access to the queues of the dependencies, because the job\'s producer had that access.
+     * Returns up to 1,000 artifacts of the passed jobs in `after` and the passed children that the job has waited for, sorted by job ID and name. The call changes nothing, and is fenced like a heartbeat. The holder needs no access to the queues of the dependencies, because the job\'s producer had that access.
      * List the artifacts of a held job\'s dependencies
      */
     async listDependencyArtifacts(requestParameters: ListDependencyArtifactsOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<DependencyArtifacts> {

@@ -1350,7 +1350,7 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Returns one page of the jobs that name this job in `after`, newest first. A credential restricted to specific queues sees only the dependents in those queues.
+     * Returns one page of the jobs that name this job in `after`, newest first. Since 1.10.0, a parent that has waited for this job is included. A credential restricted to specific queues sees only the dependents in those queues.
      * List the jobs that depend on a job
      */
     async listDependentsRaw(requestParameters: ListDependentsRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<ListJobsResponse>> {
@@ -1361,7 +1361,7 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Returns one page of the jobs that name this job in `after`, newest first. A credential restricted to specific queues sees only the dependents in those queues.
+     * Returns one page of the jobs that name this job in `after`, newest first. Since 1.10.0, a parent that has waited for this job is included. A credential restricted to specific queues sees only the dependents in those queues.
      * List the jobs that depend on a job
      */
     async listDependents(requestParameters: ListDependentsRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<ListJobsResponse> {

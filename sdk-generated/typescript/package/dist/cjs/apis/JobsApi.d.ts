@@ -530,12 +530,12 @@ export declare class JobsApi extends runtime.BaseAPI {
      */
     listDependentsRequestOpts(requestParameters: ListDependentsRequest): Promise<runtime.RequestOpts>;
     /**
-     * Returns one page of the jobs that name this job in `after`, newest first. A credential restricted to specific queues sees only the dependents in those queues.
+     * Returns one page of the jobs that name this job in `after`, newest first. Since 1.10.0, a parent that has waited for this job is included. A credential restricted to specific queues sees only the dependents in those queues.
      * List the jobs that depend on a job
      */
     listDependentsRaw(requestParameters: ListDependentsRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<ListJobsResponse>>;
     /**
-     * Returns one page of the jobs that name this job in `after`, newest first. A credential restricted to specific queues sees only the dependents in those queues.
+     * Returns one page of the jobs that name this job in `after`, newest first. Since 1.10.0, a parent that has waited for this job is included. A credential restricted to specific queues sees only the dependents in those queues.
      * List the jobs that depend on a job
      */
     listDependents(requestParameters: ListDependentsRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<ListJobsResponse>;

@@ -756,7 +756,7 @@ class JobsApi extends runtime.BaseAPI {
         };
     }
     /**
-     * Returns one page of the jobs that name this job in `after`, newest first. A credential restricted to specific queues sees only the dependents in those queues.
+     * Returns one page of the jobs that name this job in `after`, newest first. Since 1.10.0, a parent that has waited for this job is included. A credential restricted to specific queues sees only the dependents in those queues.
      * List the jobs that depend on a job
      */
     async listDependentsRaw(requestParameters, initOverrides) {
@@ -765,7 +765,7 @@ class JobsApi extends runtime.BaseAPI {
         return new runtime.JSONApiResponse(response, (jsonValue) => (0, ListJobsResponse_js_1.ListJobsResponseFromJSON)(jsonValue));
     }
     /**
-     * Returns one page of the jobs that name this job in `after`, newest first. A credential restricted to specific queues sees only the dependents in those queues.
+     * Returns one page of the jobs that name this job in `after`, newest first. Since 1.10.0, a parent that has waited for this job is included. A credential restricted to specific queues sees only the dependents in those queues.
      * List the jobs that depend on a job
      */
     async listDependents(requestParameters, initOverrides) {

@@ -49,12 +49,12 @@ export declare class StepsApi extends runtime.BaseAPI {
      */
     findStepRequestOpts(requestParameters: FindStepOperationRequest): Promise<runtime.RequestOpts>;
     /**
-     * Returns the step with this name, if it exists, and one page of its children with their results. The call changes nothing, and is fenced like a heartbeat. The holder needs no access to the queues of the children.
+     * Returns the step with this name, if it exists, and one page of its children with their results. The call changes nothing, and is fenced like a heartbeat. The holder needs no access to the queues of the children. An existing job that a child\'s `unique_key` matched is omitted.
      * Read a step of a held job, with its children
      */
     findStepRaw(requestParameters: FindStepOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<FindStepResponse>>;
     /**
-     * Returns the step with this name, if it exists, and one page of its children with their results. The call changes nothing, and is fenced like a heartbeat. The holder needs no access to the queues of the children.
+     * Returns the step with this name, if it exists, and one page of its children with their results. The call changes nothing, and is fenced like a heartbeat. The holder needs no access to the queues of the children. An existing job that a child\'s `unique_key` matched is omitted.
      * Read a step of a held job, with its children
      */
     findStep(requestParameters: FindStepOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<FindStepResponse>;

@@ -50,7 +50,8 @@ public record QueueDemand(QueueLoad load, int demand, @Nullable Long readyAgeMs)
   }
 
   private static QueueDemand of(Transaction tx, QueueLoad load, Backlog backlog, @Nullable FairQueue fair) {
-    Ready ready = fair != null ? inTurn(tx, load, fair) : backlog.limited() ? inClaimOrder(tx, load, backlog) : new Ready(backlog.jobs(), load.ageMs());
+    Ready ready =
+        fair != null ? inTurn(tx, load, fair) : backlog.limited() ? inClaimOrder(tx, load, backlog) : new Ready(backlog.jobs(), load.ageMs());
     long room = backlog.paused() ? 0 : Math.max(0, requireNonNullElse(backlog.concurrencyLimit(), Long.MAX_VALUE) - load.claimed());
     return new QueueDemand(load, (int) (load.claimed() + Math.min(Math.min(ready.jobs(), MAX_READY_JOBS), room)), ready.ageMs());
   }

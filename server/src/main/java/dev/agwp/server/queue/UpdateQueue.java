@@ -50,7 +50,8 @@ public final class UpdateQueue {
     boolean limits = isAnySaid(request.getConcurrencyLimit(), request.getConcurrencyLimitPerKey(), request.getRateLimit(),
         request.getRateLimitPeriodSeconds()) || Boolean.TRUE.equals(request.getFair());
     boolean ofLater = limits || FairSettings.areIn(request) || isAnySaid(request.getRequireFencing(), attestation,
-        request.getRetainSucceededSeconds(), request.getRetainDeadSeconds(), request.getRetainCancelledSeconds(), request.getRetainAttestationsSeconds(),
+        request.getRetainSucceededSeconds(), request.getRetainDeadSeconds(), request.getRetainCancelledSeconds(),
+        request.getRetainAttestationsSeconds(),
         request.getRetryDelaySeconds(), request.getRetryDelayMaxSeconds(), request.getNonRetryableReasons(), request.getMaxAttempts(),
         request.getDeadLetterQueue(), request.getRetryJitterPercent(), request.getTimeoutSeconds(), request.getKeepKeyAfterCancel());
     if (Boolean.TRUE.equals(request.getFair())) {

@@ -29,7 +29,8 @@ final class QueueDemandTest {
 
     assertThat(api.get("/metrics").text()).contains("agwp_queue_demand{queue=\"q\"} 1002.0");
     assertThat(List.of("\"concurrency_limit\": 5000", "\"fair\": true", "\"concurrency_limit\": 7", "\"concurrency_limit\": 1",
-        "\"concurrency_limit\": 0, \"paused\": true")).extracting(setting -> api.patch("/v1/queues/q", "{" + setting + "}").ok().get("demand").asInt())
+        "\"concurrency_limit\": 0, \"paused\": true"))
+        .extracting(setting -> api.patch("/v1/queues/q", "{" + setting + "}").ok().get("demand").asInt())
         .containsExactly(1002, 1002, 7, 2, 2);
   }
 

@@ -54,7 +54,8 @@ final class FairClaimCostTest {
     Api api = database.serve();
     api.patch("/v1/queues/q", "{\"fair\": true}").ok();
     api.server().close();
-    String insert = "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, payload, concurrency_key) ";
+    String insert =
+        "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, payload, concurrency_key) ";
     database.change("with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < " + backlog + ") "
         + insert + "select 'flood' || n, 'q', 'queued', true, 1, n, 5, n, n, '{}', 'flood' from numbers");
     database.change(insert + "values ('tenant', 'q', 'queued', true, 0, 999999, 5, 1, 1, '{}', 'tenant'), "
@@ -66,7 +67,8 @@ final class FairClaimCostTest {
       limited.start();
       Bookmarks bookmarks = new Bookmarks(opened);
       JobMeters meters = new JobMeters(new SimpleMeterRegistry(), new QueueActivity());
-      JobClaimer claimer = new JobClaimer(new JobWrites(new ValidatedChanges(), limited, bookmarks, signals, meters, jobId -> {}), limited, bookmarks);
+      JobClaimer claimer =
+          new JobClaimer(new JobWrites(new ValidatedChanges(), limited, bookmarks, signals, meters, jobId -> {}), limited, bookmarks);
       return opened.inTransaction(tx -> measure(database, tx, claimer));
     }
   }

@@ -103,7 +103,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * List the artifacts of a held job's dependencies.
    *
-   * Returns up to 1,000 artifacts of the jobs in `after` that have passed, sorted by job ID and name. The call changes nothing, and is fenced like a heartbeat. The holder needs no access to the queues of the dependencies, because the job's producer had that access.
+   * Returns up to 1,000 artifacts of the passed jobs in `after` and the passed children that the job has waited for, sorted by job ID and name. The call changes nothing, and is fenced like a heartbeat. The holder needs no access to the queues of the dependencies, because the job's producer had that access.
    *
    * If the response is lost, the request is retried automatically.
    *
@@ -864,7 +864,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * List the jobs that depend on a job.
    *
-   * Returns one page of the jobs that name this job in `after`, newest first. A credential restricted to specific queues sees only the dependents in those queues.
+   * Returns one page of the jobs that name this job in `after`, newest first. Since 1.10.0, a parent that has waited for this job is included. A credential restricted to specific queues sees only the dependents in those queues.
    *
    * Requires server 1.9.0 or later.
    *
@@ -1420,7 +1420,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * Read a step of a held job, with its children.
    *
-   * Returns the step with this name, if it exists, and one page of its children with their results. The call changes nothing, and is fenced like a heartbeat. The holder needs no access to the queues of the children.
+   * Returns the step with this name, if it exists, and one page of its children with their results. The call changes nothing, and is fenced like a heartbeat. The holder needs no access to the queues of the children. An existing job that a child's `unique_key` matched is omitted.
    *
    * If the response is lost, the request is retried automatically.
    *

@@ -59,7 +59,8 @@ final class LimitedClaim {
     jobs.stream().map(job -> new Position(job.priority(), job.runAt(), job.seq())).min(Position.ORDER).ifPresent(first -> {
       for (int turn = 0; turn < jobs.size(); turn++) {
         Candidate job = jobs.get(turn);
-        turns.put(job.seq(), new Turn(new Position(first.priority(), first.runAt() + turn, job.seq()), fair.queue().name(), job.bytes(), job.isQueued()));
+        turns.put(job.seq(),
+            new Turn(new Position(first.priority(), first.runAt() + turn, job.seq()), fair.queue().name(), job.bytes(), job.isQueued()));
       }
     });
   }
@@ -93,7 +94,8 @@ final class LimitedClaim {
       lowerPriority = false;
       bytesLeft -= jobs.stream().mapToLong(JobRow::bytes).sum();
       // A partial batch continues only if a key can have cut it short, and its payload budget cannot have.
-      boolean topsUp = bytesLeft >= JsonObject.BYTES_MAX && jobs.stream().anyMatch(job -> job.concurrencyKey() != null && scanned.contains(job.queue()));
+      boolean topsUp =
+          bytesLeft >= JsonObject.BYTES_MAX && jobs.stream().anyMatch(job -> job.concurrencyKey() != null && scanned.contains(job.queue()));
       deliver(waiting, jobs);
       waiting = waiting.stream().filter(claim -> topsUp ? claim.size() < maxJobs : claim.isEmpty()).toList();
     }

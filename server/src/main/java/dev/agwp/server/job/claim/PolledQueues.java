@@ -27,8 +27,9 @@ final class PolledQueues {
   List<String> worthTrying(Collection<String> queues) {
     List<String> claimable = database.read(tx -> QueueMapper.of(tx).claimableAmong(queues.toArray(String[]::new)));
     Map<String, String> previous = fingerprints;
-    Map<String, String> current = claimable.isEmpty() ? Map.of() : database.read(tx -> ClaimMapper.of(tx).fingerprints(claimable.toArray(String[]::new)))
-        .stream().collect(toMap(Fingerprint::queue, Fingerprint::state));
+    Map<String, String> current =
+        claimable.isEmpty() ? Map.of() : database.read(tx -> ClaimMapper.of(tx).fingerprints(claimable.toArray(String[]::new)))
+            .stream().collect(toMap(Fingerprint::queue, Fingerprint::state));
     fingerprints = current;
     return claimable.stream().filter(queue -> !current.containsKey(queue) || !Objects.equals(current.get(queue), previous.get(queue))).toList();
   }

@@ -27,7 +27,8 @@ public final class FollowUps {
       for (Dependent job : dependencies.lockDependents(new String[] {requeued.remove()})) {
         if (parent.jobId().equals(job.parentId()) && job.blocked() && job.cancelledByDependency() && mayBeRetried(tx, writes, job)) {
           String[] jobIds = {job.jobId()};
-          dependencies.requeue(jobIds).forEach(row -> events.add(JobEvents.requeued(caller, row.jobId(), row.queue(), row.attempts(), row.updatedAt())));
+          dependencies.requeue(jobIds)
+              .forEach(row -> events.add(JobEvents.requeued(caller, row.jobId(), row.queue(), row.attempts(), row.updatedAt())));
           // BlockedJobs cancels the child again if another of its dependencies has failed too.
           dependencies.unsettleFailed(jobIds);
           requeued.add(job.jobId());

@@ -53,7 +53,8 @@ final class StepWriter {
       return stored;
     }
     Usage usage = steps.usage(job.seq());
-    checkLimit(usage.bytes() + StepRow.bytes(step.value()) - StepRow.bytes(stored == null ? null : stored.value()), MAX_BYTES, "bytes of step values");
+    checkLimit(usage.bytes() + StepRow.bytes(step.value()) - StepRow.bytes(stored == null ? null : stored.value()), MAX_BYTES,
+        "bytes of step values");
     if (stored == null) {
       checkLimit(usage.steps() + 1L, MAX_STEPS, "steps");
       checkLimit((long) usage.children() + step.children(), MAX_CHILDREN, "children");

@@ -81,7 +81,7 @@ final class KeyWalk {
     List<WaitingKey> found = new ArrayList<>();
     String after = start;
     int missing = wanted;
-    for (int pageSize = Math.min(wanted + 2, MAX_STEPS); ; pageSize = Math.min(4 * pageSize, MAX_STEPS)) {
+    for (int pageSize = Math.min(wanted + 2, MAX_STEPS);; pageSize = Math.min(4 * pageSize, MAX_STEPS)) {
       List<WaitingKey> page = mapper.keysAfter(queue, after, pageSize);
       for (WaitingKey key : page) {
         after = key.concurrencyKey();

@@ -176,7 +176,8 @@ final class FairQueuesTest {
     IntStream.range(0, 4).forEach(i -> api.post("/v1/jobs", "{\"queue\": \"other\"}").ok());
     database.expireLease(expired);
 
-    assertThat(IntStream.range(0, 4).mapToObj(i -> keys(api.post("/v1/jobs/claim", "{\"queues\": [\"q\", \"other\"], \"worker\": \"w\"}").ok()).get(0)))
+    assertThat(
+        IntStream.range(0, 4).mapToObj(i -> keys(api.post("/v1/jobs/claim", "{\"queues\": [\"q\", \"other\"], \"worker\": \"w\"}").ok()).get(0)))
         .containsExactly(NO_KEY, "z", "b", NO_KEY);
   }
 

@@ -96,7 +96,8 @@ final class StepsTest {
     Api api = database.serve();
     StepCalls job = StepCalls.ofClaimedJob(api);
     List<String> children = childIds(job.save("notify",
-        "\"jobs\": [{\"queue\": \"parts\", \"name\": \"a\", \"after\": [\"" + job.jobId() + "\"]}, {\"queue\": \"parts\", \"after\": [\"a\"]}]").ok());
+        "\"jobs\": [{\"queue\": \"parts\", \"name\": \"a\", \"after\": [\"" + job.jobId() + "\"]}, {\"queue\": \"parts\", \"after\": [\"a\"]}]")
+        .ok());
     Supplier<List<String>> states = () -> children.stream().map(id -> api.job(id).get("state").asText()).toList();
     Runnable cancelParent = () -> {
       api.cancel(job.jobId()).ok();
@@ -124,7 +125,8 @@ final class StepsTest {
     job.save("plain").ok();
     job.api().aQueuedJob("\"sequence_key\": \"k\"", "\"sequence_version\": 2");
 
-    for (String field : List.of("\"unique_key\": \"u\"", "\"sequence_key\": \"k\"", "\"after\": [\"" + job.jobId() + "\"]", "\"request_id\": \"r\"")) {
+    for (String field : List.of("\"unique_key\": \"u\"", "\"sequence_key\": \"k\"", "\"after\": [\"" + job.jobId() + "\"]",
+        "\"request_id\": \"r\"")) {
       assertRejected(database, () -> job.save("split", "\"wait\": true", "\"jobs\": [{\"queue\": \"q\"}, {\"queue\": \"q\", " + field + "}]"), 400,
           "jobs[1]." + field.split("\"", -1)[1]);
     }

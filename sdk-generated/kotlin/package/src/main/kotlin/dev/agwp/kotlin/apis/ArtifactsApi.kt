@@ -58,7 +58,7 @@ interface ArtifactsApi {
     /**
      * POST v1/jobs/{job_id}/dependency-artifacts
      * List the artifacts of a held job&#39;s dependencies
-     * Returns up to 1,000 artifacts of the jobs in &#x60;after&#x60; that have passed, sorted by job ID and name. The call changes nothing, and is fenced like a heartbeat. The holder needs no access to the queues of the dependencies, because the job&#39;s producer had that access.
+     * Returns up to 1,000 artifacts of the passed jobs in &#x60;after&#x60; and the passed children that the job has waited for, sorted by job ID and name. The call changes nothing, and is fenced like a heartbeat. The holder needs no access to the queues of the dependencies, because the job&#39;s producer had that access.
      * Responses:
      *  - 200: A page of artifacts.
      *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.

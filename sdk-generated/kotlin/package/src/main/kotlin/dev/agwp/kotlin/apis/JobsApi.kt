@@ -268,7 +268,7 @@ interface JobsApi {
     /**
      * GET v1/jobs/{job_id}/dependents
      * List the jobs that depend on a job
-     * Returns one page of the jobs that name this job in &#x60;after&#x60;, newest first. A credential restricted to specific queues sees only the dependents in those queues.
+     * Returns one page of the jobs that name this job in &#x60;after&#x60;, newest first. Since 1.10.0, a parent that has waited for this job is included. A credential restricted to specific queues sees only the dependents in those queues.
      * Responses:
      *  - 200: A page of jobs.
      *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.

@@ -12,7 +12,7 @@ interface StepsApi {
     /**
      * POST v1/jobs/{job_id}/steps/find
      * Read a step of a held job, with its children
-     * Returns the step with this name, if it exists, and one page of its children with their results. The call changes nothing, and is fenced like a heartbeat. The holder needs no access to the queues of the children.
+     * Returns the step with this name, if it exists, and one page of its children with their results. The call changes nothing, and is fenced like a heartbeat. The holder needs no access to the queues of the children. An existing job that a child&#39;s &#x60;unique_key&#x60; matched is omitted.
      * Responses:
      *  - 200: The step and a page of its children.
      *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
