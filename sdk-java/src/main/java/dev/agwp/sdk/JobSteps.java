@@ -7,6 +7,7 @@ import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
@@ -47,14 +48,26 @@ public final class JobSteps {
     usedNames.remove(name);
   }
 
-  /** Returns the stored JSON object of a step, or null if the step does not exist. */
+  /** Returns the stored JSON object of a step with exact decimals, or null if the step does not exist. */
   public @Nullable Map<String, @Nullable Object> find(String name) {
+    Map<String, @Nullable Object> value = findReceived(name);
+    return value == null ? null : withExactDecimals(value);
+  }
+
+  /** Saves a JSON object unless the step exists, and returns the stored object with exact decimals. */
+  public Map<String, @Nullable Object> save(String name, Map<String, @Nullable Object> value) {
+    return withExactDecimals(saveReceived(name, value));
+  }
+
+  /** Like {@link #find}, with decimals as the client reads them in a payload. */
+  @Nullable
+  Map<String, @Nullable Object> findReceived(String name) {
     Step step = store.find(name);
     return step == null ? null : valueOf(step);
   }
 
-  /** Saves a JSON object unless the step exists, and returns the stored object. */
-  public Map<String, @Nullable Object> save(String name, Map<String, @Nullable Object> value) {
+  /** Like {@link #save}, with decimals as the client reads them in a payload. */
+  Map<String, @Nullable Object> saveReceived(String name, Map<String, @Nullable Object> value) {
     return valueOf(store.save(name, value));
   }
 
@@ -69,6 +82,11 @@ public final class JobSteps {
       release(name);
       throw failed;
     }
+  }
+
+  @SuppressWarnings("unchecked") // The copy of an object is an object.
+  private static Map<String, @Nullable Object> withExactDecimals(Map<String, @Nullable Object> value) {
+    return (Map<String, @Nullable Object>) Objects.requireNonNull(ReceivedObject.exact(value));
   }
 
   private static Map<String, @Nullable Object> valueOf(Step step) {

@@ -18,8 +18,8 @@ record TypedStep(String name, Type type, JobCodec codec, String queue) {
   Object run(JobSteps steps, Callable<?> function) throws Exception {
     steps.reserve(name);
     try {
-      Map<String, @Nullable Object> stored = steps.find(name);
-      return decode(stored != null ? stored : steps.save(name, encode(function.call())));
+      Map<String, @Nullable Object> stored = steps.findReceived(name);
+      return decode(stored != null ? stored : steps.saveReceived(name, encode(function.call())));
     } catch (Exception | Error failed) {
       steps.release(name);
       throw failed;
