@@ -2,6 +2,7 @@ package dev.agwp.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
 
 import dev.agwp.sdk.AgwpClient;
 import dev.agwp.sdk.JobState;
@@ -62,7 +63,6 @@ final class StepsEndToEndTest {
       Driver last = start(server.uri(), 600, "parts", "all");
       last.await("blocked");
       Job held = client.getJob(jobId);
-      List<AuditEvent> history = client.listAuditEvents(null, 1000);
 
       // The job has no step of this name yet, so only fencing can reject the stale request.
       staleFanOutDelivered.complete(true);
@@ -72,7 +72,6 @@ final class StepsEndToEndTest {
 
       assertThat(held.getAttempts()).isEqualTo(3);
       assertThat(client.getJob(jobId)).isEqualTo(held);
-      assertThat(client.listAuditEvents(null, 1000)).isEqualTo(history);
       assertThat(children(client)).isEmpty();
 
       last.send(Driver.order("continue"));
@@ -83,7 +82,10 @@ final class StepsEndToEndTest {
       assertThat(children(client)).allMatch(child -> jobId.equals(child.getParentId())).extracting(Job::getPayload)
           .containsExactlyInAnyOrderElementsOf(
               IntStream.rangeClosed(1, CHILDREN).mapToObj(number -> Map.<String, Object>of("number", number, "parentAttempt", 3)).toList());
-      assertThat(client.listAuditEvents(null, 1000)).filteredOn(event -> event.getKind().equals("job_step_saved"))
+      List<AuditEvent> history = sealedHistory(client, jobId);
+      assertThat(history).filteredOn(event -> Long.valueOf(2).equals(event.getAttempts())).extracting(AuditEvent::getKind)
+          .as("the events of the stale claim").endsWith("job_lease_expired");
+      assertThat(history).filteredOn(event -> event.getKind().equals("job_step_saved"))
           .extracting(AuditEvent::getDetail, AuditEvent::getAttempts).containsExactly(tuple("step=plan revision=0 children=0", 1L),
               tuple("step=prepare revision=0 children=0", 2L), tuple("step=parts revision=0 children=100", 3L));
       assertThat(workers).map(StepsEndToEndTest::functionsRun).containsExactly(List.of("plan"), List.of("prepare"), List.of());
@@ -119,6 +121,13 @@ final class StepsEndToEndTest {
     Driver worker = new Driver(command.command(commandLine));
     workers.add(worker);
     return worker;
+  }
+
+  /** Returns the job's audit events, which are listed only after the server has sealed them. */
+  private static List<AuditEvent> sealedHistory(AgwpClient client, String jobId) {
+    return await().atMost(Duration.ofSeconds(30)).until(
+        () -> client.listAuditEvents(null, 1000).stream().filter(event -> jobId.equals(event.getJobId())).toList(),
+        events -> events.stream().anyMatch(event -> event.getKind().equals("job_completed")));
   }
 
   private static List<Job> children(AgwpClient client) {
