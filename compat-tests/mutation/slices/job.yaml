@@ -165,7 +165,7 @@ survivors:
     - line: repeated.close();
       change: removed call
       why: The thread of a server that has stopped then stays, and fails at the closed database. No test looks for it.
-    - line: anyUnsettled()
+    - line: hasWork.test(
       change: 'True'
       why: It then looks more often than it need, which costs processor time and changes no answer.
     - line: writes.mayBeClaimable(

@@ -131,7 +131,7 @@ export class ClaimedJob {
     /**
      * Enqueues the jobs once, and resolves with them in request order when all have finished, with any outcome.
      *
-     * While a child is unfinished, the call releases the claim without using an attempt, and rejects with {@link WaitingForChildren}. The handler
+     * While a child is unfinished, the call releases the claim without using an attempt, and rejects with `WaitingForChildren`. The handler
      * later runs again from its start, so put earlier work in a `step`. The name and the other errors are as for `step`.
      *
      * @param jobs 0 to 1000 requests, for example from a job type's `request`, without `requestId`, `uniqueKey` or `sequenceKey`

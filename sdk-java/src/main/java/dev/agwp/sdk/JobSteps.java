@@ -76,11 +76,15 @@ public final class JobSteps {
       throw new IllegalArgumentException("a step can have at most " + CHILDREN_MAX + " children, got " + jobs.size());
     }
     reserve(name);
+    boolean returned = false;
     try {
-      return store.children(name, jobs);
-    } catch (RuntimeException failed) {
-      release(name);
-      throw failed;
+      List<Job> children = store.children(name, jobs);
+      returned = true;
+      return children;
+    } finally {
+      if (!returned) {
+        release(name);
+      }
     }
   }
 

@@ -54,7 +54,9 @@
   <!-- An integration needs its job, and a parent that can still run or be retried needs the results of its children. -->
   <sql id="is_unneeded">
     not exists (select 1 from integration where integration.job_id = job.job_id)
-    and (select 1 from job as parent where parent.job_id = <include refid="dev.agwp.server.job.store.JobMapper.parent_id"/> and parent.state &lt;&gt; 'succeeded') is null
+    and (select 1
+           from job as parent
+          where parent.job_id = <include refid="dev.agwp.server.job.store.JobMapper.parent_id"/> and parent.state &lt;&gt; 'succeeded') is null
   </sql>
 
   <!--

@@ -75,6 +75,7 @@ final class AuditEventsTest {
     changes.put("changeJobs", () -> api.post("/v1/job-changes", "{\"change\": \"cancel\", \"queue\": \"none\", \"request_id\": \"1\"}").ok());
     changes.put("updateWebhook", () -> api.patch("/v1/webhooks/w", Webhooks.PAUSED).ok());
     changes.put("removeWebhook", () -> api.send(api.request("/v1/webhooks/w/remove").POST(BodyPublishers.noBody()).build()).ok());
+    changes.put("saveStep", () -> api.call("steps", held.get(7), "w", "\"fencing_token\": 1", "\"name\": \"s\"").ok());
 
     changes.forEach((operation, change) -> {
       List<String> before = AuditRows.kinds(database);
@@ -82,10 +83,11 @@ final class AuditEventsTest {
       assertThat(AuditRows.kinds(database)).as(operation).hasSize(before.size() + 1);
     });
 
-    assertThat(AuditRows.kinds(database).subList(16, 40)).containsExactly("job_heartbeat", "job_heartbeat", "job_completed",
+    assertThat(AuditRows.kinds(database).subList(16, 41)).containsExactly("job_heartbeat", "job_heartbeat", "job_completed",
         "job_completed", "job_failed", "job_failed", "job_cancelled", "job_released", "job_claimed", "job_retried", "job_enqueued",
         "job_enqueued", "queue_updated", "lease_acquired", "lease_renewed", "integration_accepted", "lease_released",
-        "schedule_updated", "job_enqueued", "job_enqueued", "schedule_removed", "jobs_changed", "webhook_updated", "webhook_removed");
+        "schedule_updated", "job_enqueued", "job_enqueued", "schedule_removed", "jobs_changed", "webhook_updated", "webhook_removed",
+        "job_step_saved");
     Set<String> changing = Contract.load().operations().stream().filter(operation -> !operation.method().equals("get"))
         .map(Contract.Operation::id).collect(Collectors.toSet());
     // Its event needs a change that is still running: a_change_that_is_stopped_changes_no_more_jobs.
@@ -96,7 +98,7 @@ final class AuditEventsTest {
     // A gate only describes jobs, whose changes are audited.
     changing.remove("createGate");
     // These change nothing.
-    changing.removeAll(Set.of("listDependencyArtifacts", "getDependencyArtifact", "findReusableResults"));
+    changing.removeAll(Set.of("listDependencyArtifacts", "getDependencyArtifact", "findReusableResults", "findStep"));
     assertThat(changes.keySet()).as("An operation that comes to the contract must come to the table of this test")
         .containsExactlyInAnyOrderElementsOf(changing);
   }

@@ -10,6 +10,7 @@ import dev.agwp.server.job.ReusableResultResource;
 import dev.agwp.server.job.artifact.ArtifactResource;
 import dev.agwp.server.job.bulk.JobChangeResource;
 import dev.agwp.server.job.log.LogResource;
+import dev.agwp.server.job.step.StepResource;
 import dev.agwp.server.lease.LeaseResource;
 import dev.agwp.server.lease.integration.IntegrationResource;
 import dev.agwp.server.problem.ErrorCode;
@@ -45,14 +46,14 @@ final class ContractRoutesTest {
 
     Set<String> served = Stream.of(
         JobResource.class, QueueResource.class, AuditResource.class, LeaseResource.class, IntegrationResource.class, WorkerResource.class,
-        LogResource.class, ArtifactResource.class, ReusableResultResource.class, GateResource.class,
+        LogResource.class, ArtifactResource.class, StepResource.class, ReusableResultResource.class, GateResource.class,
         ScheduleResource.class, JobChangeResource.class, EventResource.class, WebhookResource.class)
         .flatMap(resource -> Arrays.stream(resource.getInterfaces()))
         .flatMap(contract -> Arrays.stream(contract.getMethods()))
         .map(ContractRoutesTest::route)
         .collect(Collectors.toSet());
 
-    assertThat(served).isEqualTo(promised).hasSize(56);
+    assertThat(served).isEqualTo(promised).hasSize(60);
   }
 
   @Test

@@ -39,7 +39,9 @@
     select exists (select 1 from orphaned_child)
   </select>
 
-  <sql id="is_next_orphan" databaseId="postgresql">ctid = any (array(select ctid from orphaned_child limit #{rowsMax} for update skip locked))</sql>
+  <sql id="is_next_orphan" databaseId="postgresql">
+    ctid = any (array(select ctid from orphaned_child limit #{rowsMax} for update skip locked))
+  </sql>
   <sql id="is_next_orphan" databaseId="sqlite">(child_id, parent_id) in (select child_id, parent_id from orphaned_child limit #{rowsMax})</sql>
 
   <select id="takeOrphans" resultType="dev.agwp.server.job.graph.DependencyMapper$Orphan" affectData="true" flushCache="true">

@@ -20,7 +20,7 @@
                limit cast(#{jobsMax} as bigint) <include refid="dialect.skip_locked"/>) as of_one_queue
     ),
     given as materialized (select <include refid="dialect.json"/> as requests),
-    <include refid="claim_for_new_requests"/>
+    <include refid="claim_candidates"/>
     returning <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
   </select>
 
@@ -28,21 +28,39 @@
     Gives candidates to requests that want up to maxJobs each: the first ones in claim order to the first request. They were picked and locked
     in a materialized step: as a plain sub-select of the UPDATE the planner may run it again for each row and take more than jobsMax.
     Beyond the payloads that there is memory for, each request is given its first job only. A lease is no longer than the job's timeout.
-    The property "before" is the position of a candidate, from 0, counting the jobs that the first request already has.
   -->
   <sql id="claim_candidates">
     picked as materialized (
       select candidate_seq as picked_seq,
-             cast((${before}) % #{maxJobs} + 1 as integer) as place,
-             (select requests from given) -> cast((${before}) / #{maxJobs} as integer) as request
-        from (
-          select candidate_seq, row_number() over claim_order as position, sum(bytes) over claim_order as bytes_until
-            from candidate
-          window claim_order as (order by priority desc, run_at, candidate_seq)
-        ) as in_order
+             cast((position - 1) % #{maxJobs} + 1 as integer) as place,
+             (select requests from given) -> cast((position - 1) / #{maxJobs} as integer) as request
+        from <include refid="numbered_candidates"/>
        where position &lt;= #{jobsMax}
-         and (bytes_until &lt;= cast(${max_bytes} as bigint) or (${before}) % #{maxJobs} = 0)
+         and (bytes_until &lt;= cast(#{rows[0].payloadBytesMax} as bigint) or (position - 1) % #{maxJobs} = 0)
     )
+    <include refid="claim_picked"/>
+  </sql>
+
+  <!-- The same, if the first request already has some jobs. -->
+  <sql id="continue_with_candidates">
+    picked as materialized (
+      select candidate_seq as picked_seq,
+             cast((position - 1 + #{filled}) % #{maxJobs} + 1 as integer) as place,
+             (select requests from given) -> cast((position - 1 + #{filled}) / #{maxJobs} as integer) as request
+        from <include refid="numbered_candidates"/>
+       where position &lt;= #{jobsMax}
+         and (bytes_until &lt;= cast(#{maxBytes} as bigint) or (position - 1 + #{filled}) % #{maxJobs} = 0)
+    )
+    <include refid="claim_picked"/>
+  </sql>
+
+  <sql id="numbered_candidates">
+    (select candidate_seq, row_number() over claim_order as position, sum(bytes) over claim_order as bytes_until
+       from candidate
+     window claim_order as (order by priority desc, run_at, candidate_seq)) as in_order
+  </sql>
+
+  <sql id="claim_picked">
     update job
        set state = 'claimed',
            claimable = false,
@@ -66,13 +84,6 @@
            updated_at = (select now_ms from clock)
       from picked
      where seq = picked_seq
-  </sql>
-
-  <sql id="claim_for_new_requests">
-    <include refid="claim_candidates">
-      <property name="before" value="position - 1"/>
-      <property name="max_bytes" value="#{rows[0].payloadBytesMax}"/>
-    </include>
   </sql>
 
   <sql id="may_be_claimed">
@@ -104,7 +115,7 @@
       </foreach>
     ),
     given as materialized (select <include refid="dialect.json"/> as requests),
-    <include refid="claim_for_new_requests"/>
+    <include refid="claim_candidates"/>
     returning <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
   </select>
 
@@ -145,7 +156,7 @@
       </foreach>
     ),
     given as materialized (select <include refid="dialect.json"/> as requests),
-    <include refid="claim_for_new_requests"/>
+    <include refid="claim_candidates"/>
     returning <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
   </select>
 
@@ -216,10 +227,7 @@
     ),
     candidate as materialized (<include refid="within_limits"/>),
     given as materialized (select <include refid="dialect.json"/> as requests),
-    <include refid="claim_candidates">
-      <property name="before" value="position - 1 + #{filled}"/>
-      <property name="max_bytes" value="#{maxBytes}"/>
-    </include>
+    <include refid="continue_with_candidates"/>
     returning <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
   </select>
 

@@ -63,12 +63,12 @@
      group by used_key
   </select>
 
-  <!-- How many claims the key ${key} has in its rate window. Like the queue's own window, it ignores claims far in the future. -->
+  <!-- How many claims the key of the row "keyed" has in its rate window. Like the queue's own window, it ignores claims far in the future. -->
   <sql id="recent_claims">
     (select cast(coalesce(sum(jobs), 0) as bigint)
        from key_claims
       where key_claims.queue = #{queue.name}
-        and key_claims.concurrency_key = ${key}
+        and key_claims.concurrency_key = keyed.concurrency_key
         and key_claims.claimed_at between #{queue.windowStartMs} and #{queue.windowEndMs})
   </sql>
 
@@ -77,8 +77,8 @@
   <!-- The case keeps the database from reading the backlog in job_claim_order. -->
   <select id="expiredClaims" resultType="dev.agwp.server.queue.fair.FairMapper$Expired" affectData="true" flushCache="true">
     select <include refid="candidate_columns"/>, lease_expires_at,
-           <include refid="recent_claims"><property name="key" value="job.concurrency_key"/></include> as recent_claims
-      from job
+           <include refid="recent_claims"/> as recent_claims
+      from job as keyed
      where queue = #{queue.name}
        and state = 'claimed'
        and case when claimable then lease_expires_at &lt;= #{queue.nowMs} and attempts_used &lt; max_attempts else false end
@@ -104,15 +104,14 @@
         from walk
        where walked is not null and step &lt; #{maxKeys}
     )
-    select walked as concurrency_key,
+    select concurrency_key,
            coalesce((select seq
                        from job
                       where <include refid="waits"/> and <include refid="key"/> = walked
                       order by priority desc, run_at, seq
                       limit 1), 0) as next_seq,
-           <include refid="recent_claims"><property name="key" value="walked"/></include> as recent_claims
-      from walk
-     where walked is not null
+           <include refid="recent_claims"/> as recent_claims
+      from (select step, walked, walked as concurrency_key from walk where walked is not null) as keyed
      order by step
   </select>
 

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.server.gate.resource.GateCalls;
 import dev.agwp.server.job.SignedChecks;
 import dev.agwp.server.job.artifact.ArtifactCalls;
+import dev.agwp.server.job.step.StepCalls;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
@@ -37,6 +38,7 @@ final class ServerDefaultsTest {
       does.putAll(ofJobs(api));
       does.putAll(ofLogs(api));
       does.putAll(ofArtifacts(api));
+      does.putAll(ofSteps(database));
       does.putAll(ofReuse(database));
       does.putAll(ofGates(api));
       does.putAll(ofWorkers(api));
@@ -107,6 +109,18 @@ final class ServerDefaultsTest {
         "listJobArtifacts.page_size", String.valueOf(page.get("artifacts").size()),
         "getJobArtifact.offset", offset,
         "GetDependencyArtifactRequest.offset", String.valueOf("abc".length() - ArtifactCalls.data(smoke.readDependency(build, "f0").ok()).length));
+  }
+
+  private static Map<String, String> ofSteps(TestDatabase database) {
+    try (TestDatabase own = database.empty()) {
+      Api api = own.serve();
+      StepCalls job = StepCalls.ofClaimedJob(api);
+      IntStream.range(0, 100).forEach(i -> job.save("s" + i).ok());
+      String revision = job.fanOut("split", 101).at("/step/revision").asText();
+      return Map.of("SaveStepRequest.revision", revision,
+          "listJobSteps.page_size", String.valueOf(api.get("/v1/jobs/" + job.jobId() + "/steps").ok().get("steps").size()),
+          "listDependencies.page_size", String.valueOf(api.get("/v1/jobs/" + job.jobId() + "/dependencies").ok().get("jobs").size()));
+    }
   }
 
   private static Map<String, String> ofReuse(TestDatabase database) {
