@@ -48,6 +48,8 @@ func Test_a_parent_resumes_with_exact_numbers_and_every_page_of_its_children(t *
 		return agwp.Passed("").WithResult(agwp.Object{"text": strings.Repeat("x", resultBytes)}), nil
 	})
 
+	// The race detector makes these megabytes of JSON slow.
+	equal(t, "parent", must(client.AwaitJob(context.Background(), parent.JobId, 6*deadline))(t).State, agwp.JobStateSucceeded)
 	children := receive(t, "children", collected)
 	equal(t, "children", len(children), count)
 	for i, child := range children {

@@ -32,6 +32,11 @@ public final class ClaimedJob {
     this.steps = new JobSteps(claim.steps());
   }
 
+  /** A released signature, which tests in this package can call. */
+  ClaimedJob(Job job, OutputStream logSink) {
+    this(job, logSink, new MemorySteps(job.getJobId()));
+  }
+
   ClaimedJob(Job job, OutputStream logSink, StepStore store) {
     this.job = job;
     this.claim = null;

@@ -1727,6 +1727,53 @@ open class Operations internal constructor(internal val transport: Transport) {
       keepKeyAfterCancel = null,
     )
 
+  /** [updateQueue] with the parameters of release 1.9.0. */
+  suspend fun updateQueue(
+    queue: String,
+    paused: kotlin.Boolean? = null,
+    requireFencing: kotlin.Boolean? = null,
+    attestation: AttestationPolicy? = null,
+    retainSucceededSeconds: kotlin.Int? = null,
+    retainDeadSeconds: kotlin.Int? = null,
+    retainCancelledSeconds: kotlin.Int? = null,
+    retainAttestationsSeconds: kotlin.Int? = null,
+    concurrencyLimit: kotlin.Int? = null,
+    concurrencyLimitPerKey: kotlin.Int? = null,
+    rateLimit: kotlin.Int? = null,
+    rateLimitPeriodSeconds: kotlin.Int? = null,
+    retryDelaySeconds: kotlin.Int? = null,
+    retryDelayMaxSeconds: kotlin.Int? = null,
+    nonRetryableReasons: kotlin.String? = null,
+    maxAttempts: kotlin.Long? = null,
+    deadLetterQueue: kotlin.String? = null,
+    retryJitterPercent: kotlin.Int? = null,
+    timeoutSeconds: kotlin.Int? = null,
+    keepKeyAfterCancel: kotlin.Boolean? = null,
+  ): Queue =
+    updateQueue(
+      queue,
+      paused,
+      requireFencing,
+      attestation,
+      retainSucceededSeconds,
+      retainDeadSeconds,
+      retainCancelledSeconds,
+      retainAttestationsSeconds,
+      concurrencyLimit,
+      concurrencyLimitPerKey,
+      rateLimit,
+      rateLimitPeriodSeconds,
+      retryDelaySeconds,
+      retryDelayMaxSeconds,
+      nonRetryableReasons,
+      maxAttempts,
+      deadLetterQueue,
+      retryJitterPercent,
+      timeoutSeconds,
+      keepKeyAfterCancel,
+      fair = null,
+    )
+
   /** [enqueueJob] with the parameters of release 1.9.0. */
   suspend fun enqueueJob(
     queue: kotlin.String,

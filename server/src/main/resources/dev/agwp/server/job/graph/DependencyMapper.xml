@@ -48,7 +48,9 @@
     delete from orphaned_child
      where <include refid="is_next_orphan"/>
     returning child_id, parent_id,
-              coalesce((select <include refid="dev.agwp.server.job.store.JobMapper.parent_id"/> = parent_id from job where job_id = child_id), false) as is_child
+              coalesce((select <include refid="dev.agwp.server.job.store.JobMapper.parent_id"/> = parent_id
+                          from job
+                         where job_id = child_id), false) as is_child
   </select>
 
   <select id="markParentCancelled" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
