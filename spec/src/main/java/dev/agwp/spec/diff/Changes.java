@@ -33,6 +33,17 @@ final class Changes {
     }
   }
 
+  /**
+   * Reports a keyword whose change no client or server can notice.
+   *
+   * @param before the old value; empty if the keyword is new
+   * @param after the new value; empty if the keyword was removed
+   * @param why a full sentence
+   */
+  void withoutEffect(String place, String keyword, String before, String after, String why) {
+    add(Rule.KEYWORD_WITHOUT_EFFECT, place, before.isEmpty() ? "" : keyword + " " + before, after.isEmpty() ? "" : keyword + " " + after, why);
+  }
+
   void words(String place, JsonNode before, JsonNode after) {
     changed(Rule.DESCRIPTION_CHANGED, place, before.path("description"), after.path("description"));
   }

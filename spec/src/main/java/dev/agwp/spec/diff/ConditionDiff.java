@@ -22,6 +22,8 @@ final class ConditionDiff {
   /** What fits them does not fit the whole: whatever changes in them tightens the one or the other. */
   private static final List<String> NEGATIONS = List.of("not", "if");
   private static final List<String> WHOLE = List.of("contentEncoding", "contentMediaType", "$dynamicRef", "dependencies");
+  /** Keywords that can affect a message, but have no comparison. */
+  private static final List<String> UNSUPPORTED = List.of("xml", "additionalItems", "$recursiveRef");
 
   private final Changes changes;
   private final SchemaDiff schemas;
@@ -49,6 +51,7 @@ final class ConditionDiff {
       }
     }
     WHOLE.forEach(keyword -> changes.changed(Rule.VARIANTS_CHANGED, place + " " + keyword, old.path(keyword), now.path(keyword)));
+    UNSUPPORTED.forEach(keyword -> changes.changed(Rule.NOT_COMPARED, place + " " + keyword, old.path(keyword), now.path(keyword)));
     dependencies(place + " dependentRequired", old.path("dependentRequired"), now.path("dependentRequired"), direction);
   }
 

@@ -1,9 +1,11 @@
 package dev.agwp.spec.diff;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.spec.diff.SchemaDiff.Direction;
 import dev.agwp.spec.diff.document.Document;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -42,18 +44,35 @@ final class ContentDiff {
       }
       bodies(place + " " + same.getKey(), body, same.getValue(), direction);
       encodings(place + " " + same.getKey(), body, same.getValue());
-    }, () -> changes.removed(request ? Rule.REQUEST_MEDIA_TYPE_REMOVED : Rule.RESPONSE_MEDIA_TYPE_REMOVED, place, type)));
+    }, () -> removed(place, type, body, is, direction)));
     added.forEach((type, body) -> {
       changes.added(request ? Rule.REQUEST_MEDIA_TYPE_ADDED : Rule.RESPONSE_MEDIA_TYPE_ADDED, place, type);
-      JsonNode range = was.getOrDefault(type.replaceFirst("/.*", "/*"), was.get("*/*"));
-      if (range != null) {
-        bodies(place + " " + type, range, body, direction);
-      }
+      range(type, was).ifPresent(range -> bodies(place + " " + type, was.get(range), body, direction));
     });
     String oldFirst = was.keySet().stream().findFirst().orElse("");
     String newFirst = is.keySet().stream().findFirst().orElse("");
     successor(oldFirst, is).filter(same -> !areEquivalent(oldFirst, newFirst) || !same.getValue().equals(is.get(newFirst))).ifPresent(
         same -> changes.add(request ? Rule.REQUEST_MEDIA_TYPE_ORDER_CHANGED : Rule.RESPONSE_MEDIA_TYPE_ORDER_CHANGED, place, oldFirst, newFirst));
+  }
+
+  /** A request may widen to a range, and a response may narrow from one. */
+  private void removed(String place, String type, JsonNode body, Map<String, JsonNode> is, Direction direction) {
+    boolean request = direction == Direction.REQUEST;
+    Optional<String> other = request ? range(type, is) : is.keySet().stream().filter(each -> HttpNames.covers(type, each)).findFirst();
+    if (other.isEmpty()) {
+      changes.removed(request ? Rule.REQUEST_MEDIA_TYPE_REMOVED : Rule.RESPONSE_MEDIA_TYPE_REMOVED, place, type);
+      return;
+    }
+    changes.add(Rule.MEDIA_TYPE_COVERED, place, type, other.get());
+    // The body of a response is compared with that of its range when its media type is added.
+    if (request) {
+      bodies(place + " " + other.get(), body, is.get(other.get()), direction);
+    }
+  }
+
+  /** The most specific range that includes a media type. */
+  private static Optional<String> range(String type, Map<String, JsonNode> types) {
+    return types.keySet().stream().filter(each -> HttpNames.covers(each, type)).max(Comparator.comparing(String::length));
   }
 
   private static Optional<Map.Entry<String, JsonNode>> successor(String type, Map<String, JsonNode> types) {
@@ -105,22 +124,28 @@ final class ContentDiff {
   /** Compares how the parts of a form or multipart body are written. Parts can be nested. */
   private void encodings(String place, JsonNode old, JsonNode now) {
     Stream.of(old, now).flatMap(body -> body.path("encoding").propertyStream()).map(Map.Entry::getKey).distinct()
-        .forEach(part -> encoding(place + " encoding " + part, old.path("encoding").path(part), now.path("encoding").path(part)));
+        .forEach(part -> encoding(place + " encoding " + part, old.path("encoding").path(part), now.path("encoding").path(part),
+            before.schema(old.path(SCHEMA)).path("properties").path(part)));
     for (int i = 0; i < Math.max(old.path("prefixEncoding").size(), now.path("prefixEncoding").size()); i++) {
-      encoding(place + " prefixEncoding " + i, old.path("prefixEncoding").path(i), now.path("prefixEncoding").path(i));
+      encoding(place + " prefixEncoding " + i, old.path("prefixEncoding").path(i), now.path("prefixEncoding").path(i), MissingNode.getInstance());
     }
-    encoding(place + " itemEncoding", old.path("itemEncoding"), now.path("itemEncoding"));
+    encoding(place + " itemEncoding", old.path("itemEncoding"), now.path("itemEncoding"), MissingNode.getInstance());
   }
 
-  private void encoding(String place, JsonNode old, JsonNode now) {
+  private void encoding(String place, JsonNode old, JsonNode now, JsonNode schema) {
     if (old.equals(now)) {
       return;
     }
     if (!HttpNames.mediaTypes(old.path("contentType").asText()).equals(HttpNames.mediaTypes(now.path("contentType").asText()))) {
       changes.changed(Rule.ENCODING_CHANGED, place + " contentType", old.path("contentType"), now.path("contentType"));
     }
-    for (String keyword : List.of("style", "explode", "allowReserved")) {
-      changes.changed(Rule.ENCODING_CHANGED, place + " " + keyword, old.path(keyword), now.path(keyword));
+    Serialisation values = new Serialisation(new Values(before, before.schema(schema)));
+    for (String keyword : Serialisation.KEYWORDS) {
+      if (!old.path(keyword).equals(now.path(keyword)) && values.ignores(keyword, old, now)) {
+        changes.withoutEffect(place, keyword, old.path(keyword).asText(), now.path(keyword).asText(), Serialisation.SAME_TEXT);
+      } else {
+        changes.changed(Rule.ENCODING_CHANGED, place + " " + keyword, old.path(keyword), now.path(keyword));
+      }
     }
     encodings(place, old, now);
   }

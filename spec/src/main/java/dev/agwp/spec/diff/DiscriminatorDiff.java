@@ -8,9 +8,12 @@ import dev.agwp.spec.diff.document.Document;
 import dev.agwp.spec.diff.document.Reference;
 import dev.agwp.spec.diff.document.SchemaForm;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Compares which schema each discriminator value selects. Only the value is sent, so a compatible schema may replace the selected one. */
@@ -61,7 +64,42 @@ final class DiscriminatorDiff {
         renames.add(new Rename(from, to));
       }
     });
+    if (direction == Direction.RESPONSE && now.has(SchemaForm.VARIANTS)) {
+      // A new variant, and a value that replaces another, are reported as such.
+      is.forEach((value, target) -> {
+        if (!was.containsKey(value) && !value.equals("defaultMapping") && was.containsValue(target) && keepsValues(target, was, is)) {
+          changes.added(Rule.RESPONSE_VARIANT_ADDED, place, value);
+        }
+      });
+    }
     return renames;
+  }
+
+  /** Whether different discriminator values select two variants of these unions. Clients then distinguish them, however similar they are. */
+  boolean distinguishes(JsonNode oldUnion, JsonNode oldVariant, JsonNode newUnion, JsonNode newVariant) {
+    Set<String> was = values(before, oldUnion, oldVariant);
+    Set<String> is = values(after, newUnion, newVariant);
+    return !was.isEmpty() && !is.isEmpty() && Collections.disjoint(was, is);
+  }
+
+  /** The values that select a variant, through the union's discriminator or an inherited one; empty if they are unknown. */
+  private static Set<String> values(Document document, JsonNode union, JsonNode variant) {
+    Reference reference = document.reference(variant);
+    if (reference == null) {
+      return Set.of();
+    }
+    ObjectNode schema = document.schema(variant);
+    JsonNode discriminator = (union.has(DISCRIMINATOR) ? union : schema).path(DISCRIMINATOR);
+    if (!discriminator.isObject() || Document.nameOf(discriminator.path("defaultMapping").asText()).equals(reference.name())) {
+      return Set.of();
+    }
+    Set<String> mapped = discriminator.path("mapping").propertyStream()
+        .filter(entry -> Document.nameOf(entry.getValue().asText()).equals(reference.name())).map(Map.Entry::getKey).collect(Collectors.toSet());
+    Set<String> selecting = mapped.isEmpty() ? Set.of(reference.name()) : mapped;
+    // Many documents omit the mapping and fix the value in the variant instead.
+    Set<String> listed = document.schema(schema.path("properties").path(discriminator.path("propertyName").asText())).path("enum").valueStream()
+        .map(JsonNode::asText).collect(Collectors.toSet());
+    return !listed.isEmpty() && Collections.disjoint(listed, selecting) ? listed : selecting;
   }
 
   /** Whether the reader knows every value with which the writer selects this schema. */

@@ -15,6 +15,7 @@ final class HttpNames {
   private static final Set<String> IGNORED_PARAMETERS = Set.of("accept", "content-type", "authorization");
   private static final Pattern INSIGNIFICANT = Pattern.compile("charset=utf-?8|(boundary|q)=.*|");
   private static final Pattern ORIGIN = Pattern.compile("^([\\w+.-]+:)?//[^/]*");
+  private static final Pattern DEFAULT_PORT = Pattern.compile("^(https://.*):443$|^(http://.*):80$");
 
   private HttpNames() {}
 
@@ -31,14 +32,23 @@ final class HttpNames {
     return Stream.concat(Stream.of(parts.get(0)), parameters).collect(Collectors.joining(";"));
   }
 
+  /** Whether a range such as {@code image/*} or {@code application/*+json} includes another media type. */
+  static boolean covers(String range, String type) {
+    String wide = mediaType(range).split(";", -1)[0];
+    String narrow = mediaType(type).split(";", -1)[0];
+    return wide.contains("*") && !wide.equals(narrow) && (wide.equals("*/*")
+        || (narrow.startsWith(wide.substring(0, wide.indexOf('*'))) && narrow.endsWith(wide.substring(wide.indexOf('*') + 1))));
+  }
+
   /** The canonical media types of a comma-separated list. */
   static Set<String> mediaTypes(String list) {
     return Stream.of(list.split(",", -1)).map(HttpNames::mediaType).collect(Collectors.toSet());
   }
 
-  /** A server URL to which a path can be appended, with its scheme and host in lower case. */
+  /** A server URL to which a path can be appended, with its scheme and host in lower case and without a default port. */
   static String baseUrl(String url) {
-    String canonical = ORIGIN.matcher(url).replaceFirst(origin -> Matcher.quoteReplacement(origin.group().toLowerCase(Locale.ROOT)));
+    String canonical = ORIGIN.matcher(url).replaceFirst(origin -> Matcher.quoteReplacement(
+        DEFAULT_PORT.matcher(origin.group().toLowerCase(Locale.ROOT)).replaceFirst("$1$2")));
     return canonical.endsWith("/") ? canonical.substring(0, canonical.length() - 1) : canonical;
   }
 }

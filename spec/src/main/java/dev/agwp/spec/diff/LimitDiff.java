@@ -5,12 +5,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.spec.diff.SchemaDiff.Direction;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Objects;
 
 /** Compares the limits of two schemas: whether the newer allows more or less. */
 final class LimitDiff {
   /** Where a larger number allows more. */
   private static final List<String> UPPER = List.of("maxLength", "maxItems", "maxProperties", "maxContains");
   private static final List<String> LOWER = List.of("minLength", "minItems", "minProperties", "minContains");
+  private static final String IMPLIED = "Other keywords of the schema imply the limit.";
 
   private final Changes changes;
   private final PatternDiff patterns;
@@ -28,15 +30,33 @@ final class LimitDiff {
   }
 
   void compare(String place, ObjectNode old, ObjectNode now, Direction direction) {
-    limit(place, bound(place, old, "maximum", "exclusiveMaximum", 1), bound(place, now, "maximum", "exclusiveMaximum", 1), direction, 1);
-    limit(place, bound(place, old, "minimum", "exclusiveMinimum", -1), bound(place, now, "minimum", "exclusiveMinimum", -1), direction, -1);
-    UPPER.forEach(keyword -> limit(place, of(place, old, keyword), of(place, now, keyword), direction, 1));
-    LOWER.forEach(keyword -> limit(place, of(place, old, keyword), of(place, now, keyword), direction, -1));
-    patterns.compare(place, old, now, direction);
-    if (!old.path("uniqueItems").equals(now.path("uniqueItems"))) {
+    Schemas schemas = new Schemas(place, old, now, direction);
+    if (!TypeDiff.isOnOneSide("number", old, now)) {
+      limit(schemas, bound(place, old, "maximum", "exclusiveMaximum", 1), bound(place, now, "maximum", "exclusiveMaximum", 1), 1);
+      limit(schemas, bound(place, old, "minimum", "exclusiveMinimum", -1), bound(place, now, "minimum", "exclusiveMinimum", -1), -1);
+    }
+    UPPER.stream().filter(schemas::applies).forEach(keyword -> limit(schemas, of(place, old, keyword), of(place, now, keyword), 1));
+    LOWER.stream().filter(schemas::applies).forEach(keyword -> limit(schemas, of(place, old, keyword), of(place, now, keyword), -1));
+    if (!TypeDiff.isOnOneSide("string", old, now)) {
+      patterns.compare(place, old, now, direction);
+    }
+    if (schemas.applies("uniqueItems") && !old.path("uniqueItems").equals(now.path("uniqueItems"))) {
       tell(place, "uniqueItems", old.path("uniqueItems"), now.path("uniqueItems"), direction, !now.has("uniqueItems"));
     }
-    multiples(place, old.path("multipleOf"), now.path("multipleOf"), direction);
+    JsonNode was = old.path("multipleOf");
+    JsonNode is = now.path("multipleOf");
+    if (was.isMissingNode() ? ImpliedLimits.isMultipleOf(old, is) : is.isMissingNode() && ImpliedLimits.isMultipleOf(now, was)) {
+      changes.withoutEffect(place, "multipleOf", Change.text(was), Change.text(is), IMPLIED);
+    } else if (!TypeDiff.isOnOneSide("number", old, now)) {
+      multiples(place, was, is, direction);
+    }
+  }
+
+  private record Schemas(String place, ObjectNode old, ObjectNode now, Direction direction) {
+    /** False for a size limit of a type that is added or removed. */
+    boolean applies(String keyword) {
+      return !TypeDiff.isOnOneSide(keyword.endsWith("Length") ? "string" : keyword.endsWith("Properties") ? "object" : "array", old, now);
+    }
   }
 
   /** The stricter of the two; null when there is none. */
@@ -54,7 +74,7 @@ final class LimitDiff {
     return value.isMissingNode() ? null : new Limit(keyword, value);
   }
 
-  private void limit(String place, Limit old, Limit now, Direction direction, int larger) {
+  private void limit(Schemas schemas, Limit old, Limit now, int larger) {
     if (old == null && now == null) {
       return;
     }
@@ -62,8 +82,15 @@ final class LimitDiff {
     if (sign == 0 && !old.keyword().equals(now.keyword())) {
       sign = now.keyword().startsWith("exclusive") ? -1 : 1;
     }
-    if (sign != 0) {
-      tell(place, text(old), text(now), direction, sign > 0);
+    if (sign == 0) {
+      return;
+    }
+    Limit stricter = Objects.requireNonNull(sign < 0 ? now : old);
+    boolean breaks = sign < 0 || schemas.direction() == Direction.RESPONSE;
+    if (breaks && ImpliedLimits.satisfies(sign < 0 ? schemas.old() : schemas.now(), stricter.keyword(), stricter.number())) {
+      changes.add(Rule.KEYWORD_WITHOUT_EFFECT, schemas.place(), text(old), text(now), IMPLIED);
+    } else {
+      tell(schemas.place(), text(old), text(now), schemas.direction(), sign > 0);
     }
   }
 

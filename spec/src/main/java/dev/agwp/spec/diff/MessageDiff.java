@@ -63,10 +63,12 @@ final class MessageDiff {
   }
 
   void responses(String place, JsonNode old, JsonNode now) {
+    boolean hadSuccess = !successes(old).isEmpty();
     old.properties().stream().filter(response -> !response.getKey().startsWith("x-")).forEach(response -> {
       String status = response.getKey();
       String where = place + " " + status;
-      List<String> same = now.has(status) ? List.of(status) : regrouped(now, status);
+      // Where no other response describes success, the default response does.
+      List<String> same = now.has(status) ? List.of(status) : status.equals("default") && !hadSuccess ? successes(now) : regrouped(now, status);
       if (same.isEmpty()) {
         changes.removed(Rule.RESPONSE_STATUS_REMOVED, where, status);
       } else if (!now.has(status)) {
@@ -76,16 +78,40 @@ final class MessageDiff {
     });
     now.fieldNames().forEachRemaining(status -> {
       if (old.propertyStream().map(Map.Entry::getKey).noneMatch(status::equalsIgnoreCase) && !status.startsWith("x-")) {
-        boolean known = !status.startsWith("2") || !regrouped(old, status).isEmpty();
+        boolean known = !status.startsWith("2") || !hadSuccess || !regrouped(old, status).isEmpty();
         changes.added(known ? Rule.RESPONSE_STATUS_ADDED : Rule.RESPONSE_SUCCESS_STATUS_ADDED, place + " " + status, status);
         String range = status.replaceFirst("..$", "XX");
         if (old.has(range) && now.has(range)) {
-          response(place + " " + status, old.get(range), now.get(status));
+          listed(place + " " + status, status, old.get(range), now.get(status));
         } else if (!old.has(range) && old.has("default") && status.matches("[45]..")) {
-          response(place + " " + status, old.get("default"), now.get(status));
+          listed(place + " " + status, status, old.get("default"), now.get(status));
         }
       }
     });
+  }
+
+  private static List<String> successes(JsonNode responses) {
+    return responses.propertyStream().map(Map.Entry::getKey).filter(status -> status.matches("[123]..")).toList();
+  }
+
+  /** A status that a range or the default covered. Generators list an error without repeating its body or headers, which removes neither. */
+  private void listed(String place, String status, JsonNode covering, JsonNode now) {
+    JsonNode written = after.follow(now);
+    if (!status.matches("[45]..")) {
+      response(place, covering, now);
+      return;
+    }
+    String where = place(place, covering, now);
+    JsonNode was = before.follow(covering);
+    if (!written.path("content").isEmpty()) {
+      content(where, was.path("content"), written.get("content"), Direction.RESPONSE);
+    }
+    if (!written.path("headers").isEmpty()) {
+      headers(where, was.path("headers"), written.get("headers"), Direction.RESPONSE);
+    }
+    if (!written.path("links").isEmpty()) {
+      links(where, was.path("links"), written.get("links"));
+    }
   }
 
   private void response(String own, JsonNode old, JsonNode now) {
@@ -156,7 +182,7 @@ final class MessageDiff {
       changes.add(Rule.ENCODING_CHANGED, place + " explode", String.valueOf(!exploded), String.valueOf(exploded));
     }
     changes.words(place, old, now);
-    schemas.compare(place, old.path("schema"), now.path("schema"), direction);
+    schemas.inText().compare(place, old.path("schema"), now.path("schema"), direction);
     if (old.has("content") || now.has("content")) {
       content(place, old.path("content"), now.path("content"), direction);
     }

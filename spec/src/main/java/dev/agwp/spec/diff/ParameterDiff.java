@@ -1,5 +1,7 @@
 package dev.agwp.spec.diff;
 
+import static dev.agwp.spec.diff.Serialisation.effective;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -44,12 +46,24 @@ final class ParameterDiff {
     Map<String, JsonNode> was = followed(before, wasWritten);
     Map<String, JsonNode> is = followed(after, isWritten);
     Map<QueryField, QueryField> moved = new HashMap<>();
+    boolean reordered = PathTemplates.areReordered(old.path(), now.path());
+    if (reordered) {
+      changes.add(Rule.PATH_PARAMETER_MOVED, place, old.path(), now.path());
+    }
+    if (Document.shape(old.path()).equals(Document.shape(now.path()))) {
+      onlyDeclared(place, was, is, "path", "");
+      onlyDeclared(place, is, was, "", "path");
+    }
     was.forEach((key, parameter) -> {
       if (HttpNames.isIgnoredParameter(after, parameter)) {
         messages.ignoredHeader(place + " " + name(parameter), name(parameter), parameter, is.getOrDefault(key, MissingNode.getInstance()));
       } else if (is.containsKey(key)) {
         String shared = Document.shared(wasWritten.get(key), isWritten.get(key));
-        kept(shared == null ? place + " " + name(is.get(key)) : shared, parameter, is.get(key));
+        String where = shared == null ? place + " " + name(is.get(key)) : shared;
+        if (!reordered && !name(parameter).equals(name(is.get(key)))) {
+          changes.add(Rule.PATH_PARAMETER_RENAMED, where, name(parameter), name(is.get(key)));
+        }
+        kept(where, parameter, is.get(key));
       } else {
         moved.putAll(removedOrRegrouped(place, parameter, is.values()));
       }
@@ -69,8 +83,17 @@ final class ParameterDiff {
     }
     List<String> oldOrder = was.keySet().stream().filter(is::containsKey).toList();
     List<String> newOrder = order.stream().filter(was::containsKey).toList();
-    if (!oldOrder.equals(newOrder)) {
+    if (!reordered && !oldOrder.equals(newOrder)) {
       changes.add(Rule.PARAMETER_ORDER_CHANGED, place, String.join(", ", oldOrder), String.join(", ", newOrder));
+    }
+  }
+
+  /** Reports and removes the path parameters that only one side declares. The path template determines the URL. */
+  private void onlyDeclared(String place, Map<String, JsonNode> parameters, Map<String, JsonNode> others, String was, String is) {
+    for (String key : List.copyOf(parameters.keySet())) {
+      if (key.startsWith("path ") && !others.containsKey(key)) {
+        changes.withoutEffect(place + " " + name(parameters.remove(key)), "in", was, is, "Only the declaration changed, not the path.");
+      }
     }
   }
 
@@ -133,40 +156,61 @@ final class ParameterDiff {
   }
 
   private void kept(String where, JsonNode old, JsonNode now) {
-    if (!name(old).equals(name(now))) {
-      changes.add(Rule.PATH_PARAMETER_RENAMED, where, name(old), name(now));
-    }
     boolean required = Document.isRequired(now);
     if (Document.isRequired(old) != required) {
       changes.add(required ? Rule.PARAMETER_REQUIRED : Rule.PARAMETER_OPTIONAL, where, "", required ? "required" : "optional");
     }
-    for (String keyword : List.of("style", "explode", "allowReserved")) {
-      String was = effective(old, keyword);
-      String is = effective(now, keyword);
-      if (!was.equals(is)) {
-        changes.add(Rule.PARAMETER_STYLE_CHANGED, where, was, is);
-      }
-    }
+    Serialisation.KEYWORDS.forEach(keyword -> serialisation(where, keyword, old, now));
     changes.words(where, old, now);
     lifetimes.compare(Rule.PARAMETER_DEPRECATED, where, old, now);
     sdkExtensions.compare(where, old, now);
     String serverDefault = "x-server-default";
-    if (old.has(serverDefault) || now.has(serverDefault)) {
-      changes.changed(!old.has(serverDefault) ? Rule.DEFAULT_ADDED : now.has(serverDefault) ? Rule.DEFAULT_CHANGED : Rule.DEFAULT_REMOVED,
-          where, old.path(serverDefault), now.path(serverDefault));
-    }
+    schemas.defaults(where, serverDefault, old, now, Document.isRequired(old));
     if (old.has("content") || now.has("content")) {
-      messages.content(where, old.path("content"), now.path("content"), Direction.REQUEST);
+      content(where, old, now);
     } else if (isReadAsBefore(before.schema(old.path("schema")), now)) {
       changes.add(Rule.PARAMETER_TYPE_WIDENED, where, type(before, old), type(after, now));
     } else {
-      schemas.compare(where, old.path("schema"), now.path("schema"), Direction.REQUEST);
+      schemas.inText().compare(where, old.path("schema"), now.path("schema"), Direction.REQUEST, Document.isRequired(old));
     }
     if (old.path("allowEmptyValue").asBoolean() != now.path("allowEmptyValue").asBoolean()) {
       boolean allowed = now.path("allowEmptyValue").asBoolean();
       changes.add(allowed ? Rule.REQUEST_LIMIT_LOOSENED : Rule.REQUEST_LIMIT_TIGHTENED, where, allowed ? "" : "allowEmptyValue",
           allowed ? "allowEmptyValue" : "");
     }
+  }
+
+  private void serialisation(String where, String keyword, JsonNode old, JsonNode now) {
+    String was = effective(old, keyword);
+    String is = effective(now, keyword);
+    if (was.equals(is)) {
+      return;
+    }
+    if (sentValues(old.path("schema")).ignores(keyword, old, now)) {
+      changes.withoutEffect(where, keyword, was, is, Serialisation.SAME_TEXT);
+    } else {
+      changes.add(Rule.PARAMETER_STYLE_CHANGED, where, was, is);
+    }
+  }
+
+  /** A parameter has either a schema and a style, or a single media type. */
+  private void content(String where, JsonNode old, JsonNode now) {
+    String was = old.path("content").propertyStream().map(Map.Entry::getKey).findFirst().orElse("");
+    String is = now.path("content").propertyStream().map(Map.Entry::getKey).findFirst().orElse("");
+    JsonNode oldSchema = (was.isEmpty() ? old : before.follow(old.get("content").get(was))).path("schema");
+    JsonNode newSchema = (is.isEmpty() ? now : after.follow(now.get("content").get(is))).path("schema");
+    if (was.isEmpty() != is.isEmpty() && sentValues(oldSchema).isSameAs(was.isEmpty() ? old : now, was + is)) {
+      changes.withoutEffect(where, "content", was, is, Serialisation.SAME_TEXT);
+      schemas.compare(where, oldSchema, newSchema, Direction.REQUEST, Document.isRequired(old));
+    } else if (was.isEmpty() && !is.isEmpty()) {
+      changes.add(Rule.PARAMETER_STYLE_CHANGED, where, effective(old, "style"), is);
+    } else {
+      messages.content(where, old.path("content"), now.path("content"), Direction.REQUEST);
+    }
+  }
+
+  private Serialisation sentValues(JsonNode schema) {
+    return new Serialisation(new Values(before, before.schema(schema)));
   }
 
   /** A number is written as a text is, and one value as a list of one. */
@@ -204,17 +248,6 @@ final class ParameterDiff {
     Map<String, JsonNode> followed = new LinkedHashMap<>();
     written.forEach((key, parameter) -> followed.put(key, document.follow(parameter)));
     return followed;
-  }
-
-  /** With the default that OpenAPI gives to what is not said. */
-  private static String effective(JsonNode parameter, String keyword) {
-    boolean inForm = List.of("query", "cookie").contains(parameter.path("in").asText());
-    String style = parameter.path("style").asText(inForm ? "form" : "simple");
-    return switch (keyword) {
-      case "style" -> style;
-      case "explode" -> parameter.path(keyword).asText(String.valueOf(style.equals("form") || style.equals("cookie")));
-      default -> parameter.path(keyword).asText("false");
-    };
   }
 
   /** Which of the path's parameters it is, counted from 0. */

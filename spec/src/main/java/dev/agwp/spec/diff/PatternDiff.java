@@ -73,6 +73,21 @@ final class PatternDiff {
         && !(search(sent, List.of(pattern(sent), pattern(now)), pattern(old)) instanceof Included);
   }
 
+  /** Whether a pattern provably matches a string. */
+  static boolean matches(String pattern, String text) {
+    try {
+      return new PatternSearch(List.of(""), pattern).among(List.of(text)).isEmpty();
+    } catch (UndecidableException undecidable) {
+      return false;
+    }
+  }
+
+  /** Whether the schema's pattern provably matches no string whose length is in this inclusive range. */
+  static boolean excludesLengths(ObjectNode schema, int min, int max) {
+    ObjectNode range = schema.objectNode().put(PATTERN, pattern(schema)).put("minLength", min).put("maxLength", max);
+    return schema.has(PATTERN) && search(range, List.of(pattern(schema)), MATCHES_NOTHING) instanceof Included;
+  }
+
   /** Whether the target's pattern accepts every string that the source allows. */
   private Inclusion inclusion(ObjectNode source, ObjectNode target) {
     if (!target.has(PATTERN)) {

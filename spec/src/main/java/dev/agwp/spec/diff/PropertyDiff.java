@@ -6,7 +6,9 @@ import dev.agwp.spec.diff.SchemaDiff.Direction;
 import dev.agwp.spec.diff.document.Document;
 import dev.agwp.spec.diff.document.SchemaForm;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Compares the properties of two objects. One that is never sent this way cannot break who sends or reads it. */
 final class PropertyDiff {
@@ -72,7 +74,8 @@ final class PropertyDiff {
       boolean was = wasRequired.contains(property.getKey());
       boolean is = isRequired.contains(property.getKey());
       if (isSent(after, property.getValue(), request)) {
-        changes.added(addition(is && !was, request), where, kind(after, property.getValue()));
+        boolean forbidden = !request && forbids(old, property.getKey(), property.getValue());
+        changes.added(forbidden ? Rule.RESPONSE_FORBIDDEN_PROPERTY_ADDED : addition(is && !was, request), where, kind(after, property.getValue()));
         // Callers could send it already, as an entry of the map.
         if (request && old.path("additionalProperties").isObject()) {
           schemas.compare(where, old.get("additionalProperties"), property.getValue(), Direction.REQUEST);
@@ -83,6 +86,16 @@ final class PropertyDiff {
       }
       lifetimes.added(where, property.getValue());
     });
+  }
+
+  /** Whether a response schema rejects a property that it does not declare. */
+  private boolean forbids(ObjectNode old, String name, JsonNode property) {
+    // A variant or a conditional schema can declare the property for unevaluatedProperties.
+    boolean conditional = Stream.of(SchemaForm.VARIANTS, SchemaForm.ALSO, "if", "dependentSchemas").anyMatch(old::has);
+    JsonNode others = old.path("patternProperties").propertyStream().filter(pattern -> PatternDiff.matches(pattern.getKey(), name))
+        .map(Map.Entry::getValue).findFirst()
+        .orElse(old.path(old.has("additionalProperties") || conditional ? "additionalProperties" : "unevaluatedProperties"));
+    return others.isObject() ? !schemas.isCompatible(others, property, Direction.RESPONSE) : !others.asBoolean(true);
   }
 
   private void undeclared(String place, ObjectNode old, ObjectNode now, Set<String> wasRequired, Set<String> isRequired, boolean request) {
@@ -98,7 +111,7 @@ final class PropertyDiff {
       required(place, isRequired, direction == Direction.REQUEST);
     }
     lifetimes.compare(Rule.PROPERTY_DEPRECATED, place, old, now);
-    schemas.compare(place, old, now, direction);
+    schemas.compare(place, old, now, direction, wasRequired);
   }
 
   private void required(String place, boolean required, boolean request) {

@@ -69,6 +69,7 @@ public enum Rule {
   PARAMETER_STYLE_CHANGED("Clients and servers of different versions will disagree on how the value is serialised.", OLD_CLIENTS, OLD_SERVERS),
   PARAMETER_TYPE_WIDENED("Existing requests still work, but the argument's type will change in generated code.", GENERATED_SOURCE),
   PATH_PARAMETER_RENAMED("Requests are the same, but a named argument may change in generated code."),
+  PATH_PARAMETER_MOVED("Clients will send a value in the position of another parameter.", OLD_CLIENTS, OLD_SERVERS),
   IGNORED_HEADER_CHANGED("OpenAPI ignores this header definition, because media types and security schemes determine the header."),
 
   REQUEST_BODY_ADDED("Existing clients can omit the body."),
@@ -86,6 +87,7 @@ public enum Rule {
   RESPONSE_MEDIA_TYPE_REMOVED("Clients that expect this media type will fail.", OLD_CLIENTS),
   RESPONSE_MEDIA_TYPE_ORDER_CHANGED("Clients that accept any media type may get a different one.", OLD_CLIENTS),
   MEDIA_TYPE_REWRITTEN("Both media types describe the same format, so clients are not affected."),
+  MEDIA_TYPE_COVERED("The range includes the specific media type, so existing clients are not affected."),
   RESPONSE_HEADER_ADDED("Existing clients will ignore the header."),
   RESPONSE_HEADER_REMOVED("Clients that read the header will not find it.", OLD_CLIENTS),
   RESPONSE_HEADER_OPTIONAL("Clients that rely on the header will fail when it is missing.", OLD_CLIENTS),
@@ -121,9 +123,11 @@ public enum Rule {
   REQUEST_READ_ONLY("The server will ignore or reject the value that clients send.", OLD_CLIENTS, GENERATED_SOURCE),
   DEFAULT_CHANGED("Clients that omit the value will get different behaviour.", OLD_CLIENTS),
   DEFAULT_REMOVED("Clients that rely on the default may get different behaviour.", OLD_CLIENTS),
+  DEFAULT_UNUSED("The value was required here, so no valid request used the default."),
   DEFAULT_ADDED("The default documents what happens when clients omit the value."),
 
   RESPONSE_PROPERTY_ADDED("Clients are expected to ignore unknown properties."),
+  RESPONSE_FORBIDDEN_PROPERTY_ADDED("The old schema forbids the property, so clients that validate responses will reject it.", OLD_CLIENTS),
   RESPONSE_PROPERTY_REMOVED("Clients that read the property will not find it.", OLD_CLIENTS, GENERATED_SOURCE),
   RESPONSE_PROPERTY_RETIRED("The announced sunset has passed, and clients that still read the property will not find it.",
       OLD_CLIENTS, GENERATED_SOURCE),
@@ -175,6 +179,8 @@ public enum Rule {
   PROTOBUF_NAME_CHANGED("Code that uses the old Protobuf name will fail.", WIRE_ONLY, GENERATED_SOURCE),
   RESERVED_NUMBER_FREED("A later field could reuse the number and be confused with the removed field.", WIRE_ONLY),
 
+  KEYWORD_WITHOUT_EFFECT("Existing clients and servers are not affected."),
+  NOT_COMPARED("A breaking change here would not be detected, so review it manually."),
   DESCRIPTION_CHANGED("Only the documentation is affected."),
   VERSION_TOO_LOW("A breaking change needs a new major version, and an addition needs a new minor version.");
 
@@ -238,7 +244,7 @@ public enum Rule {
   public boolean needsNewVersion() {
     return switch (this) {
       case DESCRIPTION_CHANGED, PATTERN_REWRITTEN, MEDIA_TYPE_REWRITTEN, IGNORED_HEADER_CHANGED, ENUM_VALUE_DEPRECATED, SDK_EXTENSION_ADDED,
-          SDK_EXTENSION_CHANGED, SDK_EXTENSION_REMOVED -> false;
+          SDK_EXTENSION_CHANGED, SDK_EXTENSION_REMOVED, KEYWORD_WITHOUT_EFFECT, DEFAULT_UNUSED, NOT_COMPARED -> false;
       default -> true;
     };
   }

@@ -31,23 +31,25 @@ final class SchemaDiff {
   private final ConditionDiff conditions;
   private final PropertyDiff properties;
   private final SdkExtensionDiff sdkExtensions;
+  private final DynamicReferenceDiff dynamicReferences;
+  private final SchemaDiff inText;
   private final Alike alike;
   private final Set<List<Object>> compared = new HashSet<>();
   private final Map<List<Object>, Boolean> compatible = new HashMap<>();
   private final boolean trial;
 
   SchemaDiff(Document before, Document after, Changes changes, Policy policy, Alike alike) {
-    this(before, after, changes, policy, alike, false);
+    this(before, after, changes, policy, alike, false, false);
   }
 
-  private SchemaDiff(Document before, Document after, Changes changes, Policy policy, Alike alike, boolean trial) {
+  private SchemaDiff(Document before, Document after, Changes changes, Policy policy, Alike alike, boolean trial, boolean isText) {
     Lifetimes lifetimes = new Lifetimes(changes, policy.deprecationDays());
     this.trial = trial;
     this.before = before;
     this.after = after;
     this.changes = changes;
     this.alike = alike;
-    types = new TypeDiff(changes);
+    types = new TypeDiff(changes, isText);
     values = new ValueDiff(changes, lifetimes);
     limits = new LimitDiff(changes);
     variants = new VariantDiff(before, after, changes, lifetimes, this);
@@ -55,24 +57,37 @@ final class SchemaDiff {
     conditions = new ConditionDiff(changes, this);
     properties = new PropertyDiff(before, after, changes, lifetimes, this);
     sdkExtensions = new SdkExtensionDiff(changes, policy);
+    dynamicReferences = new DynamicReferenceDiff(before, after, changes, this);
+    inText = isText || trial ? this : new SchemaDiff(before, after, changes, policy, alike, false, true);
+  }
+
+  /** The comparison for values in a URL or header. */
+  SchemaDiff inText() {
+    return inText;
   }
 
   /** @param place the place of an inline schema; a named one is reported under its name */
   void compare(String place, JsonNode old, JsonNode now, Direction direction) {
+    compare(place, old, now, direction, false);
+  }
+
+  /** @param required whether existing clients always send the value */
+  void compare(String place, JsonNode old, JsonNode now, Direction direction, boolean required) {
     if (alike.are(old, now)) {
       return;
     }
+    boolean unusedDefault = required && direction == Direction.REQUEST && DEFAULTS.stream().anyMatch(before.schema(old)::has);
     Reference was = before.reference(old);
     Reference is = after.reference(now);
     if (was != null && is != null) {
-      if (compared.add(List.of(direction, was.to(), is.to()))) {
+      if (compared.add(List.of(direction, was.to(), is.to(), unusedDefault))) {
         // What is used in place of another schema that stays has not changed itself.
         boolean itself = was.name().equals(is.name()) || !before.schemas().containsKey(is.name());
         String named = itself ? is.name() : place;
-        contents(named, was.alone(), is.alone(), direction);
+        contents(named, was.alone(), is.alone(), direction, unusedDefault);
         variants.subtypes(named, was, is, direction);
       }
-      beside(place, old, was.beside(), now, is.beside(), direction);
+      beside(place, old, was.beside(), now, is.beside(), direction, unusedDefault);
       return;
     }
     if (was != null && isTypeOfItsOwn(before.schema(old)) && !isVariant(was, now)) {
@@ -80,8 +95,8 @@ final class SchemaDiff {
     }
     // Whatever refers is compared once, with all that stands beside the reference: schemas may contain themselves.
     boolean refers = old.findValue("$ref") != null || now.findValue("$ref") != null;
-    if (!refers || compared.add(List.of(direction, old, now))) {
-      contents(place, old, now, direction);
+    if (!refers || compared.add(List.of(direction, old, now, unusedDefault))) {
+      contents(place, old, now, direction, unusedDefault);
     }
   }
 
@@ -92,7 +107,7 @@ final class SchemaDiff {
   boolean isCompatible(JsonNode old, JsonNode now, Direction direction) {
     return trial || compatible.computeIfAbsent(List.of(direction, old, now), none -> {
       Changes found = new Changes();
-      new SchemaDiff(before, after, found, Policy.DEFAULT, alike, true).compare("", old, now, direction);
+      new SchemaDiff(before, after, found, Policy.DEFAULT, alike, true, false).compare("", old, now, direction);
       return found.list().stream().noneMatch(change -> change.rule().breaks().contains(Breaks.OLD_CLIENTS));
     });
   }
@@ -106,46 +121,67 @@ final class SchemaDiff {
     return schema.has("properties") || schema.has("enum");
   }
 
-  private void beside(String place, JsonNode old, ObjectNode was, JsonNode now, ObjectNode is, Direction direction) {
+  private void beside(String place, JsonNode old, ObjectNode was, JsonNode now, ObjectNode is, Direction direction, boolean unusedDefault) {
+    if (was.has("$defs") || is.has("$defs")) {
+      dynamicReferences.anchors(place, old, now, direction);
+    }
     if (was.equals(is)) {
       return;
     }
-    if (before.schema(old).has("nullable") == after.schema(now).has("nullable")) {
+    if (TypeDiff.acceptsNull(before.schema(old)) == TypeDiff.acceptsNull(after.schema(now))) {
       was.remove("nullable");
       is.remove("nullable");
     }
-    inside(place, was, is, direction);
+    inside(place, was, is, direction, unusedDefault);
   }
 
-  private void contents(String place, JsonNode old, JsonNode now, Direction direction) {
+  private void contents(String place, JsonNode old, JsonNode now, Direction direction, boolean unusedDefault) {
     ObjectNode was = before.schema(old);
     ObjectNode is = after.schema(now);
+    dynamicReferences.anchors(place, old, now, direction);
+    dynamicReferences.reference(place, was, is, direction);
     overlaps.compare(place, old, was, now, is, direction);
+    // A single value is compared as one of the variants.
+    if (was.path("enum").size() > 1 || is.path("enum").size() > 1) {
+      was = ConstantVariants.asEnum(before, was);
+      is = ConstantVariants.asEnum(after, is);
+    }
+    if (was.has("nullable") != is.has("nullable") && TypeDiff.acceptsNull(was) && TypeDiff.acceptsNull(is)) {
+      was = was.deepCopy().put("nullable", true);
+      is = is.deepCopy().put("nullable", true);
+    }
     if (variants.areAll(place, old, was, now, is, direction)) {
       types.nulls(place, was, is, direction);
       changes.words(place, was, is);
     } else {
-      inside(place, was, is, direction);
+      inside(place, was, is, direction, unusedDefault);
     }
   }
 
-  private void inside(String place, ObjectNode old, ObjectNode now, Direction direction) {
+  private void inside(String place, ObjectNode old, ObjectNode now, Direction direction, boolean unusedDefault) {
     if (!types.compare(place, old, now, direction)) {
       return;
     }
     values.compare(place, old, now, direction);
     limits.compare(place, old, now, direction);
-    openness(place, old.path("additionalProperties"), now.path("additionalProperties"), direction == Direction.REQUEST);
+    boolean objects = !TypeDiff.isOnOneSide("object", old, now);
+    if (objects) {
+      openness(place, old.path("additionalProperties"), now.path("additionalProperties"), direction == Direction.REQUEST);
+    }
     if (direction == Direction.REQUEST) {
-      DEFAULTS.forEach(keyword -> defaults(place, old.path(keyword), now.path(keyword)));
+      DEFAULTS.forEach(keyword -> defaults(place, keyword, old, now, unusedDefault));
     }
     variants.compare(place, old, now, direction);
     conditions.compare(place, old, now, direction);
     changes.words(place, old, now);
     sdkExtensions.compare(place, old, now);
-    elements(place + "[]", old.path("items"), now.path("items"), direction);
-    elements(place + ".*", old.path("additionalProperties"), now.path("additionalProperties"), direction);
-    properties.compare(place, old, now, direction);
+    if (!TypeDiff.isOnOneSide("array", old, now)) {
+      elements(place + "[]", old.path("items"), now.path("items"), direction);
+    }
+    if (objects) {
+      elements(place + ".*", old.path("additionalProperties"), now.path("additionalProperties"), direction);
+      properties.compare(place, old, now, direction);
+    }
   }
 
   /** The values of a list or a map. Where only one side says what they are, the other lets them be anything. */
@@ -184,9 +220,13 @@ final class SchemaDiff {
     return additional.isMissingNode() ? "" : "additionalProperties: " + (additional.isObject() ? "true" : additional.asText());
   }
 
-  private void defaults(String place, JsonNode old, JsonNode now) {
+  /** @param required whether existing clients always send the value */
+  void defaults(String place, String keyword, JsonNode oldOwner, JsonNode newOwner, boolean required) {
+    JsonNode old = oldOwner.path(keyword);
+    JsonNode now = newOwner.path(keyword);
     if (!JsonValues.areEqual(old, now)) {
-      Rule rule = old.isMissingNode() ? Rule.DEFAULT_ADDED : now.isMissingNode() ? Rule.DEFAULT_REMOVED : Rule.DEFAULT_CHANGED;
+      Rule rule = old.isMissingNode() ? Rule.DEFAULT_ADDED
+          : required ? Rule.DEFAULT_UNUSED : now.isMissingNode() ? Rule.DEFAULT_REMOVED : Rule.DEFAULT_CHANGED;
       changes.add(rule, place, Change.text(old), Change.text(now));
     }
   }

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -71,13 +72,13 @@ final class ServerDiff {
   }
 
   void ofAll(Collection<Match> matches) {
-    compare("servers", urls(before.root().path("servers")), urls(after.root().path("servers")),
+    compare("servers", before.root().path("servers"), after.root().path("servers"),
         matches.stream().filter(match -> !hasOwn(match.old())).toList());
   }
 
   void of(String place, Operation old, Operation now) {
     if (hasOwn(old) || hasOwn(now)) {
-      compare(place + " servers", urls(servers(before, old)), urls(servers(after, now)), List.of(new Match(old, now)));
+      compare(place + " servers", servers(before, old), servers(after, now), List.of(new Match(old, now)));
     }
   }
 
@@ -91,11 +92,21 @@ final class ServerDiff {
   }
 
   /** @param users the operations that the old servers apply to */
-  private void compare(String place, Map<String, String> was, Map<String, String> is, List<Match> users) {
+  private void compare(String place, JsonNode old, JsonNode now, List<Match> users) {
+    if (old.equals(now)) {
+      return;
+    }
+    Map<String, String> was = urls(old);
+    Map<String, String> is = urls(now);
+    Set<String> offered = ServerAddresses.of(now.valueStream());
     Map<String, String> added = new TreeMap<>(is);
     added.keySet().removeAll(was.keySet());
     was.forEach((url, base) -> {
       if (is.containsKey(url) || added.entrySet().removeIf(other -> other.getKey().equalsIgnoreCase(url) && other.getValue().equals(base))) {
+        return;
+      }
+      Stream<JsonNode> template = old.valueStream().filter(server -> withoutSlash(server.path("url").asText()).equals(url));
+      if (offered.contains(base) && offered.containsAll(ServerAddresses.of(template))) {
         return;
       }
       Optional<String> moved = users.stream().filter(Match::hasMoved).findFirst().flatMap(match -> successor(base, match));

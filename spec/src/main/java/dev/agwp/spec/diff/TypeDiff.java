@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.spec.diff.SchemaDiff.Direction;
 import dev.agwp.spec.diff.document.JsonValues;
+import dev.agwp.spec.diff.document.SchemaForm;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,9 +25,12 @@ final class TypeDiff {
       "array", List.of("items", "minItems", "maxItems"), "string", List.of("minLength", "maxLength", "pattern"));
 
   private final Changes changes;
+  private final boolean inText;
 
-  TypeDiff(Changes changes) {
+  /** @param inText whether the values are in a URL or header rather than in JSON */
+  TypeDiff(Changes changes, boolean inText) {
     this.changes = changes;
+    this.inText = inText;
   }
 
   /** @return whether what is below is worth comparing: one set of types holds the other */
@@ -70,6 +74,20 @@ final class TypeDiff {
         && List.of(narrow.split("\\|")).stream().allMatch(type -> all.contains(type) || type.equals("integer") && all.contains("number"));
   }
 
+  /** Whether exactly one of the schemas allows a type. The type's keywords then restrict no value that both versions know. */
+  static boolean isOnOneSide(String type, ObjectNode old, ObjectNode now) {
+    return allows(old, type) != allows(now, type);
+  }
+
+  private static boolean allows(ObjectNode schema, String type) {
+    return holds(schema.path("type").asText(), type.equals("number") ? "integer" : type);
+  }
+
+  /** Whether a schema is nullable or has no type. Keywords such as {@code properties} imply a type, which authors often omit. */
+  static boolean acceptsNull(ObjectNode schema) {
+    return schema.has("nullable") || schema.propertyStream().map(Map.Entry::getKey).allMatch(SchemaForm::isNote);
+  }
+
   private void format(String place, ObjectNode old, ObjectNode now, boolean request) {
     JsonNode was = old.path("format");
     JsonNode is = now.path("format");
@@ -93,7 +111,9 @@ final class TypeDiff {
     boolean request = direction == Direction.REQUEST;
     boolean was = old.path("nullable").asBoolean();
     boolean is = now.path("nullable").asBoolean();
-    if (was && !is) {
+    if (inText && was != is && was == request) {
+      changes.add(Rule.KEYWORD_WITHOUT_EFFECT, place, was ? "nullable" : "", is ? "nullable" : "", "A URL or header cannot carry null.");
+    } else if (was && !is) {
       changes.removed(request ? Rule.REQUEST_NULL_REFUSED : Rule.RESPONSE_NULL_REFUSED, place, "nullable");
     } else if (is && !was) {
       changes.added(request ? Rule.REQUEST_NULL_ALLOWED : Rule.RESPONSE_NULL_ALLOWED, place, "nullable");

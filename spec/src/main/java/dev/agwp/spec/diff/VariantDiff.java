@@ -39,7 +39,7 @@ final class VariantDiff {
   /** One schema on one side is one of several on the other: tells which came or went, and returns true when that is so. */
   boolean areAll(String place, JsonNode old, ObjectNode was, JsonNode now, ObjectNode is, Direction direction) {
     if (isAlternative(was) && isOne(is)) {
-      members(place, list(was, 0), byType(one(after, now, is)), direction);
+      members(place, list(was, 0), byType(one(after, now, is)), direction, apart(was, is));
       return true;
     }
     if (isOne(was) && isAlternative(is)) {
@@ -48,7 +48,7 @@ final class VariantDiff {
         // Only what fits exactly one of them is taken.
         changes.add(Rule.VARIANTS_CHANGED, place + " oneOf", name(before, one), names(after, list(is, 0)));
       }
-      members(place, byType(one), list(is, 0), direction);
+      members(place, byType(one), list(is, 0), direction, apart(was, is));
       return true;
     }
     return false;
@@ -106,7 +106,7 @@ final class VariantDiff {
         removeUnlessKept(rename.from(), before, oldMembers, after, newMembers);
         removeUnlessKept(rename.to(), after, newMembers, before, oldMembers);
       });
-      members(place + " " + keyword(now, i), oldMembers, newMembers, direction);
+      members(place + " " + keyword(now, i), oldMembers, newMembers, direction, apart(old, now));
     }
     for (int i = is; i < was; i++) {
       // Beside what else is said they allowed less, so that without them more fits.
@@ -167,18 +167,23 @@ final class VariantDiff {
     return members;
   }
 
-  private void members(String place, List<JsonNode> old, List<JsonNode> now, Direction direction) {
+  /** Tests whether an old and a new variant of these unions have different discriminator values. */
+  private BiPredicate<JsonNode, JsonNode> apart(ObjectNode old, ObjectNode now) {
+    return (was, is) -> !isSameName(was, is) && discriminators.distinguishes(old, was, now, is);
+  }
+
+  private void members(String place, List<JsonNode> old, List<JsonNode> now, Direction direction, BiPredicate<JsonNode, JsonNode> apart) {
     List<JsonNode> gone = new ArrayList<>(old);
     List<JsonNode> come = new ArrayList<>(now);
-    pair(place, gone, come, direction);
+    pair(place, gone, come, direction, apart);
     List<JsonNode> wasPaired = old.stream().filter(variant -> !gone.contains(variant)).toList();
     List<JsonNode> isPaired = now.stream().filter(variant -> !come.contains(variant)).toList();
     boolean expanded = expand(before, gone) | expand(after, come);
     // What says the same as another that is kept says nothing.
-    gone.removeIf(variant -> isPaired.stream().anyMatch(other -> isEqual(variant, other)));
-    come.removeIf(variant -> wasPaired.stream().anyMatch(other -> isEqual(other, variant)));
+    gone.removeIf(variant -> isPaired.stream().anyMatch(other -> isEqual(variant, other) && !apart.test(variant, other)));
+    come.removeIf(variant -> wasPaired.stream().anyMatch(other -> isEqual(other, variant) && !apart.test(other, variant)));
     if (expanded) {
-      pair(place, gone, come, direction);
+      pair(place, gone, come, direction, apart);
     }
     boolean request = direction == Direction.REQUEST;
     gone.forEach(variant -> changes.removed(!request ? Rule.RESPONSE_VARIANT_REMOVED
@@ -214,11 +219,11 @@ final class VariantDiff {
   }
 
   /** Compares those that are alike, and takes them out of both lists. */
-  private void pair(String place, List<JsonNode> gone, List<JsonNode> come, Direction direction) {
+  private void pair(String place, List<JsonNode> gone, List<JsonNode> come, Direction direction, BiPredicate<JsonNode, JsonNode> apart) {
     List<BiPredicate<JsonNode, JsonNode>> alike = List.of(this::isSameName, this::isEqual, this::isSameConstant, this::isOfOneKind);
     for (BiPredicate<JsonNode, JsonNode> same : alike) {
       for (JsonNode variant : List.copyOf(gone)) {
-        Optional<JsonNode> other = come.stream().filter(each -> same.test(variant, each)).findFirst();
+        Optional<JsonNode> other = come.stream().filter(each -> same.test(variant, each) && !apart.test(variant, each)).findFirst();
         if (other.isPresent()) {
           gone.remove(variant);
           come.remove(other.get());

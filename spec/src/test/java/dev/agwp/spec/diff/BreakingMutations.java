@@ -266,7 +266,7 @@ final class BreakingMutations extends Mutations {
     add("a parameter that was a number is any text", Rule.PARAMETER_TYPE_WIDENED,
         d -> ((ObjectNode) parameters(d, "listJobs").get(2)).putObject("schema").put("type", "string"));
     add("a parameter is written otherwise", Rule.PARAMETER_STYLE_CHANGED,
-        d -> ((ObjectNode) parameters(d, "listJobs").get(0)).put("style", "pipeDelimited"));
+        d -> ((ObjectNode) parameters(d, "listJobs").get(0)).put("style", "deepObject"));
   }
 
   private void ofNames() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.agwp.spec.Contract;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -49,7 +50,6 @@ final class EveryPlaceTest {
       type: string, enum: [a, b]                | type: string, const: a
       type: string                              | type: string, const: a
       type: string                              | type: string, format: uuid
-      type: [string, 'null']                    | type: string
       type: [string, integer]                   | type: string
       type: number                              | type: integer
       type: integer                             | type: integer, maximum: 9
@@ -93,6 +93,16 @@ final class EveryPlaceTest {
       Contract less = with(place, "{" + tight + "}");
       assertThat(breaksOldClients(more, less)).as("tightened in " + place).isEqualTo(sent);
       assertThat(breaksOldClients(less, more)).as("loosened in " + place).isEqualTo(!sent);
+    });
+  }
+
+  @Test
+  void null_matters_only_in_bodies() {
+    SENT.forEach((place, sent) -> {
+      boolean inBody = !List.of("parameter", "path", "header").contains(place);
+      Contract nullable = with(place, "{type: [string, 'null']}");
+      assertThat(breaksOldClients(nullable, with(place, NOTHING))).as("removed in " + place).isEqualTo(inBody && sent);
+      assertThat(breaksOldClients(with(place, NOTHING), nullable)).as("added in " + place).isEqualTo(inBody && !sent);
     });
   }
 

@@ -232,3 +232,240 @@ pagination added: {response: "«¦x-page: {items: pets}»", rules: [sdk-extensio
 retry changed: {operation: "x-repeat: {«always¦never»: true}", rules: [sdk-extension-changed]}
 generated value removed: {request: "properties: {a: {«x-made-by-client: true¦»}}", rules: [sdk-extension-removed]}
 configured extension: {extension: x-long-poll, operation: "x-long-poll: «wait¦timeout»", rules: [extension-tightened]}
+
+# Discriminator values
+unmapped response variant renamed:
+  response: "oneOf: [«@Cat¦@Kitten», @Dog], discriminator: {propertyName: is}"
+  components: "schemas: {«Cat¦Kitten»: {properties: {is: {}, lives: {}}}, Dog: {properties: {is: {}}}}"
+  rules: [response-variant-added, response-variant-removed, schema-renamed]
+unmapped request variant renamed:
+  request: "oneOf: [«@Cat¦@Kitten», @Dog], discriminator: {propertyName: is}"
+  components: "schemas: {«Cat¦Kitten»: {properties: {is: {}, lives: {}}}, Dog: {properties: {is: {}}}}"
+  rules: [request-variant-added, request-variant-removed, schema-renamed]
+variant renamed together with its mapped value:
+  response: "oneOf: [«@Cat¦@Kitten», @Dog], discriminator: {propertyName: is, mapping: {«cat: Cat¦kitten: Kitten»}}"
+  components: "schemas: {«Cat¦Kitten»: {properties: {is: {}, lives: {}}}, Dog: {properties: {is: {}}}}"
+  rules: [response-variant-added, response-variant-removed, schema-renamed]
+variant renamed under an inherited discriminator:
+  response: "oneOf: [«@Cat¦@Kitten», @Dog]"
+  components: "schemas: {Pet: {discriminator: {propertyName: is}}, «Cat¦Kitten»: {allOf: [@Pet], maxProperties: 2}, Dog: {allOf: [@Pet]}}"
+  rules: [response-variant-added, response-variant-removed, schema-renamed]
+renamed variant fixes its own value:
+  response: "oneOf: [«@Cat¦@Kitten», @Dog], discriminator: {propertyName: is}"
+  components: "schemas: {«Cat¦Kitten»: {properties: {is: {const: cat}}}, Dog: {properties: {is: {const: dog}}}}"
+  rules: [schema-renamed]
+new variant with the structure of another:
+  response: "oneOf: [@Cat, @Dog«¦, @Wolf»], discriminator: {propertyName: is}"
+  components: "schemas: {Cat: {properties: {is: {}, lives: {}}}, Dog: {properties: {is: {}}}«¦, Wolf: {properties: {is: {}}}»}"
+  rules: [response-variant-added, schema-added]
+second value for a response variant:
+  response: "oneOf: [@Cat, @Dog], discriminator: {propertyName: is, mapping: {cat: Cat«¦, kitten: Cat»}}"
+  components: "schemas: {Cat: {properties: {is: {}, lives: {}}}, Dog: {properties: {is: {}}}}"
+  rules: [response-variant-added]
+
+# Closed responses
+property added to a closed response: {response: "additionalProperties: false, properties: {«¦a: {}»}", rules: [response-forbidden-property-added]}
+property added under unevaluatedProperties:
+  response: "unevaluatedProperties: false, allOf: [{properties: {«¦a: {}»}}]"
+  rules: [response-forbidden-property-added]
+property added while the response is opened:
+  response: "«additionalProperties: false¦properties: {a: {}}»"
+  rules: [response-forbidden-property-added, response-opened]
+property added while the response is closed:
+  response: "«¦additionalProperties: false, properties: {a: {}}»"
+  rules: [response-property-added, response-closed]
+added property matches a pattern:
+  response: "additionalProperties: false, patternProperties: {^a: {}}, properties: {«¦age: {}»}"
+  rules: [response-property-added]
+added property fits the map's values:
+  response: "additionalProperties: {type: string}, properties: {«¦a: {type: string, format: date}»}"
+  rules: [response-property-added]
+added property contradicts the map's values:
+  response: "additionalProperties: {type: string}, properties: {«¦a: {type: integer}»}"
+  rules: [response-forbidden-property-added]
+property added to a closed request: {request: "additionalProperties: false, properties: {«¦a: {}»}", rules: [request-property-added]}
+
+# Path parameters
+path parameters swapped:
+  document: "paths: {'/«{owner}/{pet}¦{pet}/{owner}»': {get: {parameters: [{in: path, name: owner}, {in: path, name: pet}]}}}"
+  rules: [path-parameter-moved]
+path parameters swapped and one renamed:
+  document: "paths: {'/«{owner}/{pet}¦{pet}/{user}»': {get: {parameters: [{in: path, name: «owner¦user»}, {in: path, name: pet}]}}}"
+  rules: [path-parameter-moved]
+generic name moves by renaming:
+  document: "paths: {'/«{id}/{pet_id}¦{ownerId}/{id}»': {get: {parameters: [{in: path, name: «id¦ownerId»}, {in: path, name: «pet_id¦id»}]}}}"
+  rules: [path-parameter-renamed]
+path parameter declared late:
+  document: "paths: {'/{owner}/{pet}': {get: {parameters: [«¦{in: path, name: owner, required: true}, »{in: path, name: pet}]}}}"
+  rules: [keyword-without-effect]
+declaration of a path parameter removed:
+  document: "paths: {'/{pet}': {get: {parameters: [«{in: path, name: pet}¦»]}}}"
+  rules: [keyword-without-effect]
+
+# Serialisation
+object parameter becomes JSON:
+  parameters: "{in: query, name: q, «schema: {type: object}¦content: {application/json: {schema: {type: object}}}»}"
+  rules: [parameter-style-changed]
+string header becomes JSON:
+  parameters: "{in: header, name: q, «schema: {type: string}¦content: {application/json: {schema: {type: string}}}»}"
+  rules: [parameter-style-changed]
+JSON parameter gets a style:
+  parameters: "{in: query, name: q, «content: {application/json: {schema: {type: object}}}¦schema: {type: object}»}"
+  rules: [request-media-type-removed]
+integer parameter becomes JSON with a limit:
+  parameters: "{in: query, name: q, «schema: {type: integer}¦content: {application/json: {schema: {type: integer, minimum: 1}}}»}"
+  rules: [keyword-without-effect, request-limit-tightened]
+plain text parameter gets a style:
+  parameters: "{in: query, name: q, «content: {text/plain: {schema: {type: string}}}¦schema: {type: string}»}"
+  rules: [keyword-without-effect]
+explode on a string: {parameters: "{in: query, name: q, schema: {type: string}«¦, explode: false»}", rules: [keyword-without-effect]}
+explode on an untyped enum: {parameters: "{in: query, name: q, schema: {enum: [a, 1]}«¦, explode: false»}", rules: [keyword-without-effect]}
+explode on an array: {parameters: "{in: query, name: q, schema: {type: array}«¦, explode: false»}", rules: [parameter-style-changed]}
+explode on any type: {parameters: "{in: query, name: q, schema: {}«¦, explode: false»}", rules: [parameter-style-changed]}
+explode on a string or array:
+  parameters: "{in: query, name: q, schema: {anyOf: [{type: string, maxLength: 3}, {type: array}]}«¦, explode: false»}"
+  rules: [parameter-style-changed]
+explode on an array in a header: {parameters: "{in: header, name: q, schema: {type: array}«¦, explode: true»}", rules: [keyword-without-effect]}
+delimiter of an exploded array:
+  parameters: "{in: query, name: q, schema: {type: array}, explode: true«¦, style: pipeDelimited»}"
+  rules: [keyword-without-effect]
+delimiter of a joined array:
+  parameters: "{in: query, name: q, schema: {type: array}, explode: false«¦, style: pipeDelimited»}"
+  rules: [parameter-style-changed]
+allowReserved on an integer: {parameters: "{in: query, name: q, schema: {type: integer}«¦, allowReserved: true»}", rules: [keyword-without-effect]}
+explode on a string in a form:
+  operation: "requestBody: {content: {multipart/form-data: {schema: {properties: {a: {type: string}}}«¦, encoding: {a: {explode: false}}»}}}"
+  rules: [keyword-without-effect]
+explode on an array in a form:
+  operation: "requestBody: {content: {multipart/form-data: {schema: {properties: {a: {type: array}}}«¦, encoding: {a: {explode: false}}»}}}"
+  rules: [encoding-changed]
+
+# Dynamic references
+dynamic target changes its type:
+  response: "items: {$dynamicRef: '#T'}, $defs: {t: {$dynamicAnchor: T, type: «string¦integer»}}"
+  rules: [response-type-changed]
+type argument of a generic changes:
+  response: "allOf: [@Pets]"
+  components: >-
+    schemas: {List: {items: {$dynamicRef: '#T'}, $defs: {t: {$dynamicAnchor: T}}}, Pet: {properties: {«name: {}¦»}},
+    Pets: {$ref: '#/components/schemas/List', $defs: {t: {$dynamicAnchor: T, $ref: '#/components/schemas/Pet'}}}}
+  rules: [response-property-removed]
+type argument beside the reference changes:
+  request: "$ref: '#/components/schemas/List', $defs: {t: {$dynamicAnchor: T, maxLength: «9¦5»}}"
+  components: "schemas: {List: {items: {$dynamicRef: '#T'}, $defs: {t: {$dynamicAnchor: T}}}}"
+  rules: [request-limit-tightened]
+another instance of the generic is used:
+  response: "allOf: [«@Names¦@Ages»]"
+  components: >-
+    schemas: {List: {items: {$dynamicRef: '#T'}},
+    Names: {allOf: [@List], $defs: {t: {$dynamicAnchor: T, type: string}}}, Ages: {allOf: [@List], $defs: {t: {$dynamicAnchor: T, type: integer}}}}
+  rules: [response-type-changed]
+dynamic target is another component:
+  response: "items: {$dynamicRef: '#pet'}"
+  components: "schemas: {Pet: {$dynamicAnchor: pet, type: «string¦integer»}}"
+  rules: [response-type-changed]
+recursive dynamic target:
+  response: "allOf: [@Tree]"
+  components: "schemas: {Tree: {$dynamicAnchor: node, properties: {«name: {}, ¦»child: {$dynamicRef: '#node'}}}}"
+  rules: [response-property-removed]
+dynamic target in another document: {response: "items: {$dynamicRef: 'other.json#T'}", rules: [not-compared]}
+XML name changed: {response: "xml: {name: «pet¦animal»}", rules: [not-compared]}
+
+# Defaults
+default of a required property: {request: "required: [a], properties: {a: {default: «1¦2»}}", rules: [default-unused]}
+default of a property that becomes optional:
+  request: "«required: [a], ¦»properties: {a: {default: «1¦2»}}"
+  rules: [request-property-optional, default-unused]
+default inside a required property: {request: "required: [a], properties: {a: {properties: {b: {default: «1¦2»}}}}", rules: [default-changed]}
+shared default of a required property:
+  request: "required: [a], properties: {a: @Size}"
+  components: "schemas: {Size: {default: «1¦2»}}"
+  rules: [default-unused]
+shared default of a required and an optional property:
+  request: "required: [a], properties: {a: @Size, b: @Size}"
+  components: "schemas: {Size: {default: «1¦2»}}"
+  rules: [default-unused, default-changed]
+default of a required parameter: {parameters: "{in: query, name: q, required: true, schema: {«default: ''¦»}}", rules: [default-unused]}
+
+# Statuses
+error listed beside the default:
+  operation: "responses: {204: {}, default: {headers: {A: {}}, content: {application/json: {}}}«¦, 409: {}»}"
+  rules: [response-status-added]
+error listed beside its range: {operation: "responses: {4XX: {content: {application/json: {}}}«¦, 409: {}»}", rules: [response-status-added]}
+listed error has another body:
+  operation: "responses: {default: {content: {text/csv: {}}}«¦, 409: {content: {text/html: {}}}»}"
+  rules: [response-status-added, response-media-type-added, response-media-type-removed]
+first success status: {operation: "responses: {404: {}«¦, 201: {}»}", rules: [response-status-added]}
+success status beside a redirect: {operation: "responses: {302: {}«¦, 200: {}»}", rules: [response-success-status-added]}
+default response becomes the success status:
+  operation: "responses: {«default¦200»: {content: {application/json: {schema: {type: «string¦integer»}}}}}"
+  rules: [response-status-regrouped, response-status-added, response-type-changed]
+
+# Null
+query parameter loses null: {parameters: "{in: query, name: q, schema: {type: [boolean«, 'null'¦»]}}", rules: [keyword-without-effect]}
+shared schema loses null in a parameter and a body:
+  operation: "parameters: [{in: query, name: q, schema: @Flag}], requestBody: {content: {application/json: {schema: @Flag}}}"
+  components: "schemas: {Flag: {type: [boolean«, 'null'¦»]}}"
+  rules: [keyword-without-effect, request-null-refused]
+JSON parameter loses null:
+  parameters: "{in: query, name: q, content: {application/json: {schema: {type: [boolean«, 'null'¦»]}}}}"
+  rules: [request-null-refused]
+nullable request becomes untyped: {request: "«type: [string, 'null']¦»", rules: [request-type-widened]}
+untyped response becomes nullable: {response: "«¦type: [string, 'null']»", rules: [response-type-narrowed]}
+implied object becomes nullable: {response: "properties: {a: {}}«¦, type: [object, 'null']»", rules: [response-null-allowed]}
+
+# Enums as constants
+response enum becomes constants: {response: "«type: string, enum: [a, b]¦oneOf: [{const: a, title: A}, {const: b, title: B}]»", rules: []}
+request constants become an enum: {request: "«anyOf: [{const: 1}, {const: 2}]¦type: integer, enum: [2, 1]»", rules: []}
+constants add a response value: {response: "«enum: [a, b]¦oneOf: [{const: a}, {const: b}, {const: c}]»", rules: [response-enum-value-added]}
+constants omit a request value: {request: "«enum: [a, b, c]¦oneOf: [{const: a}, {const: b}]»", rules: [request-enum-value-removed]}
+
+# Implied limits
+bounds of int32: {request: "format: int32«¦, minimum: -2147483648, maximum: 2147483647»", rules: [keyword-without-effect]}
+bound within int32: {request: "format: int32«¦, maximum: 2147483646»", rules: [request-limit-tightened]}
+exclusive bound at the end of int32: {request: "format: int32«¦, exclusiveMaximum: 2147483647»", rules: [request-limit-tightened]}
+response loses the bound of its format: {response: "format: uint8«, minimum: 0¦»", rules: [keyword-without-effect]}
+length of every enum value: {request: "enum: [a, bc]«¦, minLength: 1, maxLength: 2»", rules: [keyword-without-effect]}
+length below an enum value: {request: "enum: [a, bc]«¦, maxLength: 1»", rules: [request-limit-tightened]}
+length of a UUID: {request: "format: uuid«¦, maxLength: 36»", rules: [keyword-without-effect]}
+lengths of the pattern: {request: "pattern: '^a{2,4}$'«¦, minLength: 2, maxLength: 4»", rules: [keyword-without-effect]}
+length below the pattern: {request: "pattern: '^a{2,4}$'«¦, maxLength: 3»", rules: [request-limit-tightened]}
+length above the pattern: {request: "pattern: '^a{2,4}$'«¦, minLength: 3»", rules: [request-limit-tightened]}
+integer is a multiple of one: {request: "type: integer«¦, multipleOf: 1»", rules: [keyword-without-effect]}
+required properties imply a minimum: {request: "required: [a]«¦, minProperties: 1»", rules: [keyword-without-effect]}
+string limits on a newly allowed string: {request: "type: «integer¦[integer, string], pattern: '^1', minLength: 1»", rules: [request-type-widened]}
+number limit beside a newly allowed string:
+  request: "type: «integer¦[integer, string], minimum: 1»"
+  rules: [request-type-widened, request-limit-tightened]
+items of a newly allowed array: {request: "type: «string¦[string, array], items: {type: string}, minItems: 1»", rules: [request-type-widened]}
+properties of a newly allowed object: {request: "type: «string¦[string, object], required: [a]»", rules: [request-type-widened]}
+limits of a type that a response loses: {response: "type: «[integer, string], maxLength: 3¦integer»", rules: [response-type-narrowed]}
+
+# Server templates
+server becomes a template:
+  document: "paths: {}, servers: [{url: «'https://a.test'¦'https://{zone}.test', variables: {zone: {default: b, enum: [a, b]}}»}]"
+  rules: [server-url-added]
+template omits the old server:
+  document: "paths: {}, servers: [{url: «'https://c.test'¦'https://{zone}.test', variables: {zone: {default: b, enum: [a, b]}}»}]"
+  rules: [server-url-added, server-url-removed]
+server variable renamed:
+  document: "paths: {}, servers: [{url: 'https://{«zone¦region»}.test', variables: {«zone¦region»: {default: a}}}]"
+  rules: [server-url-added]
+free server variable is fixed:
+  document: "paths: {}, servers: [{url: «'https://{zone}.test', variables: {zone: {default: a}}¦'https://a.test'»}]"
+  rules: [server-url-added, server-url-removed]
+default port written out: {document: "paths: {}, servers: [{url: 'https://a.test«¦:443»/v1'}]", rules: [server-url-added]}
+
+# Media type ranges
+response narrows from a range: {content: "'«*/*¦image/png»': {}", rules: [media-type-covered, response-media-type-added]}
+response narrows from a range and changes:
+  content: "'«application/*¦application/json»': {schema: {type: «string¦integer»}}"
+  rules: [media-type-covered, response-media-type-added, response-type-changed]
+response leaves its range: {content: "'«text/*¦image/png»': {}", rules: [response-media-type-removed, response-media-type-added]}
+response widens to a range: {content: "'«image/png¦*/*»': {}", rules: [response-media-type-removed, response-media-type-added]}
+request widens to a range and changes:
+  operation: "requestBody: {content: {'application/«a¦*»+json': {schema: {maxLength: «9¦5»}}}}"
+  rules: [media-type-covered, request-media-type-added, request-limit-tightened]
+request narrows from a range:
+  operation: "requestBody: {content: {'«*/*¦text/csv»': {}}}"
+  rules: [request-media-type-removed, request-media-type-added]

@@ -46,7 +46,7 @@ public final class Alike {
   }
 
   private boolean leadsToNoChange(JsonNode node) {
-    if (changed.contains(node.path("$ref").asText())) {
+    if (changed.contains(node.path("$ref").asText()) || node.has(DynamicAnchors.REFERENCE)) {
       return false;
     }
     for (JsonNode each : node) {
@@ -60,6 +60,10 @@ public final class Alike {
   private static void gather(JsonNode node, Set<String> references) {
     if (node.path("$ref").isTextual()) {
       references.add(node.get("$ref").asText());
+    }
+    // The target depends on the enclosing schemas. This name has no target, so it counts as changed.
+    if (node.has(DynamicAnchors.REFERENCE)) {
+      references.add(DynamicAnchors.REFERENCE);
     }
     for (JsonNode each : node) {
       gather(each, references);

@@ -46,10 +46,25 @@ final class Reach {
     if (used != null && bases.add(used.to())) {
       document.subtypes().of(used.to()).forEach(subtype -> visit(Reference.to(subtype), Role.USE));
     }
+    if (role != Role.DATA && node.path(DynamicAnchors.REFERENCE).isTextual()) {
+      dynamicTargets(node.get(DynamicAnchors.REFERENCE).asText());
+    }
     node.forEachEntry((key, member) -> visit(member, roleUnder(key, role)));
     if (node.isArray()) {
       node.forEach(each -> visit(each, role));
     }
+  }
+
+  /** Anchors in {@code $defs} are reached with the schema that declares them. */
+  private void dynamicTargets(String reference) {
+    if (!document.target(reference).isMissingNode()) {
+      visit(Reference.to(reference), Role.DEFINITION);
+    }
+    document.schemas().forEach((name, schema) -> {
+      if (DynamicAnchors.names(reference, schema)) {
+        visit(Document.toSchema(name), Role.DEFINITION);
+      }
+    });
   }
 
   private static Role roleUnder(String key, Role around) {

@@ -55,6 +55,6 @@ record Gate(Set<Breaks> counts, Map<Rule, Severity> severities, AcceptedBreaks a
 
   private Severity severity(Rule rule) {
     Severity usual = !rule.isBreaking() ? Severity.info : rule.breaks().stream().anyMatch(counts::contains) ? Severity.error : Severity.warning;
-    return severities.getOrDefault(rule, usual);
+    return severities.getOrDefault(rule, rule == Rule.NOT_COMPARED ? Severity.warning : usual);
   }
 }

@@ -85,6 +85,7 @@ final class ChangeSentence {
       case PARAMETER_ORDER_CHANGED -> value("the parameter order of " + target, parameterNames(before), parameterNames(after));
       case PARAMETER_REQUIRED -> after.equals("required") ? made("required") : "Added required " + subject.phrase("to");
       case PATH_PARAMETER_RENAMED -> "Renamed " + new Subject("parameter " + code(before), subject.owner()).phrase("of") + " to " + code(after);
+      case PATH_PARAMETER_MOVED -> "Reordered the path parameters of " + target + ", which was " + code(before);
       case PARAMETER_OPTIONAL, REQUEST_BODY_OPTIONAL, RESPONSE_HEADER_OPTIONAL, REQUEST_PROPERTY_OPTIONAL, RESPONSE_PROPERTY_OPTIONAL ->
           made("optional");
       case RESPONSE_HEADER_REQUIRED, REQUEST_PROPERTY_REQUIRED, RESPONSE_PROPERTY_REQUIRED -> made("required");
@@ -94,14 +95,14 @@ final class ChangeSentence {
       case REQUEST_MEDIA_TYPE_ADDED, RESPONSE_MEDIA_TYPE_ADDED -> added("media type");
       case REQUEST_MEDIA_TYPE_REMOVED, RESPONSE_MEDIA_TYPE_REMOVED -> removed("media type");
       case REQUEST_MEDIA_TYPE_ORDER_CHANGED, RESPONSE_MEDIA_TYPE_ORDER_CHANGED -> attribute("the first media type");
-      case MEDIA_TYPE_REWRITTEN -> attribute("the media type");
+      case MEDIA_TYPE_REWRITTEN, MEDIA_TYPE_COVERED -> attribute("the media type");
       case RESPONSE_STATUS_REGROUPED -> "Replaced " + target + " with " + code(after);
       case RESPONSE_HEADER_ADDED -> added("header");
       case RESPONSE_HEADER_REMOVED -> removed("header");
 
       case REQUEST_PROPERTY_ADDED -> addedProperty("optional ");
       case REQUEST_REQUIRED_PROPERTY_ADDED -> addedProperty("required ");
-      case RESPONSE_PROPERTY_ADDED -> addedProperty("");
+      case RESPONSE_PROPERTY_ADDED, RESPONSE_FORBIDDEN_PROPERTY_ADDED -> addedProperty("");
       case RESPONSE_PROPERTY_REMOVED -> after.isEmpty() ? "Removed " + subject.phrase("from") : excludedByAllOf();
       case REQUEST_ENUM_VALUE_ADDED, RESPONSE_ENUM_VALUE_ADDED -> added("enum value");
       case REQUEST_ENUM_VALUE_REMOVED, RESPONSE_ENUM_VALUE_REMOVED -> removed("enum value");
@@ -122,6 +123,7 @@ final class ChangeSentence {
       case RESPONSE_WRITE_ONLY -> made("write-only");
       case DEFAULT_ADDED -> "Set the default of " + target + " to " + code(after);
       case DEFAULT_CHANGED -> "Changed the default of " + target + " from " + code(before) + " to " + code(after);
+      case DEFAULT_UNUSED -> attribute("the default");
       case DEFAULT_REMOVED -> removed("the default");
 
       case REQUEST_VARIANT_ADDED, RESPONSE_VARIANT_ADDED -> added("variant");
@@ -144,6 +146,8 @@ final class ChangeSentence {
       case PROTOBUF_NAME_CHANGED -> change.place().startsWith("x-protobuf-") ? value(target, before, after) : attribute("the Protobuf enum name");
       case RESERVED_NUMBER_FREED -> removed("reserved Protobuf field number");
 
+      case KEYWORD_WITHOUT_EFFECT -> limit();
+      case NOT_COMPARED -> "Could not compare " + target;
       case DESCRIPTION_CHANGED -> description();
       case VERSION_TOO_LOW -> before.equals(after) ? "The API changed, but `info.version` is still " + code(after)
           : "Changed `info.version` from " + code(before) + " to " + code(after) + ", which is too low for these changes";

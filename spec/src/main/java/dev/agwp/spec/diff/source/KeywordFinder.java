@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.agwp.spec.Trees;
 import dev.agwp.spec.diff.Change;
+import dev.agwp.spec.diff.Rule;
 import dev.agwp.spec.diff.source.PlaceFinder.Found;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -112,7 +113,7 @@ final class KeywordFinder {
   }
 
   private static List<String> keywords(Change change) {
-    if (change.rule().id().contains("-limit-")) {
+    if (change.rule().id().contains("-limit-") || change.rule() == Rule.KEYWORD_WITHOUT_EFFECT) {
       return Stream.of(change.before(), change.after()).map(LIMIT::matcher).filter(limit -> limit.matches()).map(limit -> limit.group(1))
           .flatMap(limit -> Stream.of(limit, "exclusive" + limit.substring(0, 1).toUpperCase(Locale.ROOT) + limit.substring(1))).toList();
     }
