@@ -74,9 +74,12 @@ final class TypeDiff {
         && List.of(narrow.split("\\|")).stream().allMatch(type -> all.contains(type) || type.equals("integer") && all.contains("number"));
   }
 
-  /** Whether exactly one of the schemas allows a type. The type's keywords then restrict no value that both versions know. */
+  /**
+   * Whether exactly one of the schemas allows a type. The type's keywords then restrict no value that both versions know. False if a schema has no
+   * type, because its keywords then imply one.
+   */
   static boolean isOnOneSide(String type, ObjectNode old, ObjectNode now) {
-    return allows(old, type) != allows(now, type);
+    return old.has("type") && now.has("type") && allows(old, type) != allows(now, type);
   }
 
   private static boolean allows(ObjectNode schema, String type) {

@@ -439,6 +439,7 @@ number limit beside a newly allowed string:
   rules: [request-type-widened, request-limit-tightened]
 items of a newly allowed array: {request: "type: «string¦[string, array], items: {type: string}, minItems: 1»", rules: [request-type-widened]}
 properties of a newly allowed object: {request: "type: «string¦[string, object], required: [a]»", rules: [request-type-widened]}
+implied object becomes a string: {response: "«properties: {a: {}}¦type: string»", rules: [response-type-narrowed, response-property-removed]}
 limits of a type that a response loses: {response: "type: «[integer, string], maxLength: 3¦integer»", rules: [response-type-narrowed]}
 
 # Server templates
