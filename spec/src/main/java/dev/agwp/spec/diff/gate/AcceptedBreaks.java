@@ -10,7 +10,9 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Breaking changes that were accepted on purpose, each with what changed, the versions it comes with and a justification. */
@@ -64,6 +66,9 @@ public final class AcceptedBreaks {
       return "entry " + number + " (" + rule.id() + " " + place + ")";
     }
   }
+
+  /** The changes of one document, and its new version. */
+  record Compared(List<Change> changes, String version) {}
 
   public static AcceptedBreaks none() {
     return new AcceptedBreaks(List.of());
@@ -147,7 +152,19 @@ public final class AcceptedBreaks {
   }
 
   private String justification(Change change, String version, LocalDate today) {
-    return entries.stream().filter(entry -> entry.names(change) && entry.holds(version, today)).map(Entry::justification).findFirst().orElse(null);
+    return accepting(change, version, today).map(Entry::justification).orElse(null);
+  }
+
+  private Optional<Entry> accepting(Change change, String version, LocalDate today) {
+    return entries.stream().filter(entry -> entry.names(change) && entry.holds(version, today)).findFirst();
+  }
+
+  /** The entries that remain for other documents. */
+  AcceptedBreaks withoutUsedBy(Compared document) {
+    LocalDate today = LocalDate.now(ZoneOffset.UTC);
+    List<Entry> unused = new ArrayList<>(entries);
+    document.changes().forEach(change -> accepting(change, document.version(), today).ifPresent(unused::remove));
+    return new AcceptedBreaks(unused);
   }
 
   /** What to do about entries that accept nothing, nothing any more, or more than one change. One line each. */
@@ -156,12 +173,30 @@ public final class AcceptedBreaks {
   }
 
   List<String> warnings(List<Change> changes, String version, LocalDate today) {
+    return warnings(List.of(new Compared(changes, version)), today);
+  }
+
+  /** The warnings for all documents of a run, in the order of their comparison. */
+  List<String> warnings(List<Compared> documents) {
+    LocalDate today = LocalDate.now(ZoneOffset.UTC);
+    Set<String> warnings = new LinkedHashSet<>(warnings(documents, today));
+    AcceptedBreaks unused = this;
+    for (Compared document : documents) {
+      unused.notAccepted(document.changes(), document.version(), today).forEach(change -> accepting(change, document.version(), today)
+          .ifPresent(entry -> warnings.add(entry + " matches several documents but accepts the change in only one: repeat it for each")));
+      unused = unused.withoutUsedBy(document);
+    }
+    return List.copyOf(warnings);
+  }
+
+  private List<String> warnings(List<Compared> documents, LocalDate today) {
     List<String> warnings = new ArrayList<>();
     for (Entry entry : entries) {
-      if (changes.stream().noneMatch(entry::names)) {
+      List<String> versions = documents.stream().filter(each -> each.changes().stream().anyMatch(entry::names)).map(Compared::version).toList();
+      if (versions.isEmpty()) {
         warnings.add(entry + " matches no change: remove it, or correct its place, before and after");
-      } else if (!entry.versions().holds(version)) {
-        warnings.add(entry + " is for version " + entry.versions() + ", but the document has version " + version);
+      } else if (versions.stream().noneMatch(entry.versions()::holds)) {
+        warnings.add(entry + " is for version " + entry.versions() + ", but the document has version " + versions.get(0));
       } else if (entry.isOver(today)) {
         warnings.add(entry + " expired on " + entry.expires());
       } else if (entry.before() == null) {

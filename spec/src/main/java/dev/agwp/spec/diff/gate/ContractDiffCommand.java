@@ -1,19 +1,18 @@
 package dev.agwp.spec.diff.gate;
 
-import dev.agwp.spec.Contract;
 import dev.agwp.spec.diff.Breaks;
-import dev.agwp.spec.diff.Change;
 import dev.agwp.spec.diff.Rule;
-import dev.agwp.spec.diff.consumers.Consumers;
 import dev.agwp.spec.diff.consumers.Traffic;
 import dev.agwp.spec.diff.consumers.Traffic.Use;
+import dev.agwp.spec.diff.gate.DocumentFinder.Selected;
 import dev.agwp.spec.diff.lint.LintRule;
-import dev.agwp.spec.diff.report.Explanation;
+import dev.agwp.spec.diff.report.Comparison;
+import dev.agwp.spec.diff.report.DocumentResult;
 import dev.agwp.spec.diff.report.Finding;
 import dev.agwp.spec.diff.report.Format;
+import dev.agwp.spec.diff.report.Report;
 import dev.agwp.spec.diff.report.Severity;
 import dev.agwp.spec.diff.source.Background;
-import dev.agwp.spec.diff.source.ChangeLines.Lines;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -23,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -32,14 +32,15 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
@@ -58,14 +59,21 @@ import picocli.CommandLine.TypeConversionException;
         "", "Exit status: 0 if the check passes, 1 if a change fails it, 2 for invalid usage or input."})
 public final class ContractDiffCommand implements Callable<Integer> {
   private static final int BREAKS = 1;
-  private static final int UNKNOWN_CALLS_MAX = 10;
 
-  @Parameters(index = "0", paramLabel = "BEFORE",
+  @Parameters(index = "0", arity = "0..1", paramLabel = "BEFORE",
       description = "The old document: a file, a file in a git revision such as origin/main:api/openapi.yaml, or - for standard input.")
   private String before;
 
-  @Parameters(index = "1", paramLabel = "AFTER", description = "The new document, in any of the same forms.")
+  @Parameters(index = "1", arity = "0..1", paramLabel = "AFTER", description = "The new document, in any of the same forms.")
   private String after;
+
+  @Option(names = "--base", paramLabel = "REVISION", description = "The git revision to compare --documents with, such as origin/main.")
+  private String base;
+
+  @Option(names = "--documents", paramLabel = "PATTERN", arity = "1..*", split = ",",
+      description = "Instead of BEFORE and AFTER: paths or quoted globs (*, **) of documents to compare with their versions in --base. "
+          + "A new document passes, and a deleted one is a break.")
+  private List<String> documents = List.of();
 
   @Option(names = "--format", paramLabel = "FORMAT", defaultValue = "table",
       description = "table (terminal), oneline (editors), markdown (pull requests), changelog, html (standalone page), json (scripts), "
@@ -212,6 +220,60 @@ public final class ContractDiffCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    if (breaks.isEmpty()) {
+      throw new IllegalArgumentException("--breaks is empty: specify at least one kind, such as old-clients");
+    }
+    return selectsDocuments() ? compareDocuments() : comparePair();
+  }
+
+  /** Either form on the command line overrides the other form in the configuration. */
+  private boolean selectsDocuments() {
+    ParseResult given = command.commandLine().getParseResult();
+    boolean givenPair = !given.matchedPositionals().isEmpty();
+    boolean givenDocuments = given.hasMatchedOption("--documents") || given.hasMatchedOption("--base");
+    boolean pair = givenPair || (!givenDocuments && (before != null || after != null));
+    boolean several = givenDocuments || (!givenPair && !documents.isEmpty());
+    if (pair && several) {
+      throw new ParameterException(command.commandLine(), "Specify either BEFORE and AFTER, or --base and --documents.");
+    }
+    return several;
+  }
+
+  private int compareDocuments() throws IOException {
+    if (base == null || base.isBlank() || documents.isEmpty()) {
+      throw new ParameterException(command.commandLine(), "Missing " + (documents.isEmpty() ? "--documents for --base" : "--base for --documents"));
+    }
+    List<Selected> selected = DocumentFinder.find(folder, base, documents);
+    checkOutput(selected.stream().map(document -> new Origin(folder, document.path())).toList());
+    Check check = newCheck();
+    List<DocumentResult> results = new ArrayList<>();
+    for (Selected document : selected) {
+      try {
+        results.add(new DocumentResult(document.path(), document.basePath(), document.status(), compare(document, check)));
+      } catch (IllegalArgumentException invalid) {
+        String message = String.valueOf(invalid.getMessage());
+        command.commandLine().getErr().println(message.contains(document.path()) ? message : document.path() + ": " + message);
+      }
+    }
+    // A report that omits a document could be read as a pass.
+    return results.size() < selected.size() ? CommandLine.ExitCode.USAGE : report(new Report(results), check);
+  }
+
+  private Comparison compare(Selected document, Check check) {
+    Origin older = new Origin(folder, DocumentFinder.inRevision(base, document.basePath()));
+    Origin newer = new Origin(folder, document.path());
+    return switch (document.status()) {
+      case added -> check.added(read(newer));
+      case deleted -> check.deleted(read(older));
+      case existing, moved -> compare(older, newer, check);
+    };
+  }
+
+  private int comparePair() throws IOException {
+    if (before == null || after == null) {
+      throw new ParameterException(command.commandLine(), before == null && after == null ? "Missing required parameters: 'BEFORE', 'AFTER'"
+          : "Missing required parameter: " + (before == null ? "'BEFORE'" : "'AFTER'"));
+    }
     Origin older = new Origin(folder, before);
     Origin newer = new Origin(folder, after);
     if (older.isStandardInput() && newer.isStandardInput()) {
@@ -223,21 +285,33 @@ public final class ContractDiffCommand implements Callable<Integer> {
     if (older.isStaged()) {
       command.commandLine().getErr().println(before + " names no revision, so the staged file is used instead of a commit; is a variable empty?");
     }
-    if (output != null) {
-      checkOutput(older, newer);
-    }
-    if (breaks.isEmpty()) {
-      throw new IllegalArgumentException("--breaks is empty: specify at least one kind, such as old-clients");
-    }
-    AcceptedBreaks accepts =
-        accepted == null ? AcceptedBreaks.none() : new Origin(folder, accepted.toString()).parse(standardInput, AcceptedBreaks::parse);
-    Supplier<Input> second = Background.start(() -> new Input(newer, standardInput, scope.leftOut()));
-    return compare(new Input(older, standardInput, scope.leftOut()), second.get(), accepts);
+    checkOutput(List.of(older, newer));
+    Check check = newCheck();
+    return report(new Report(List.of(DocumentResult.ofPair(compare(older, newer, check)))), check);
   }
 
-  private void checkOutput(Origin older, Origin newer) {
+  private Comparison compare(Origin older, Origin newer, Check check) {
+    Supplier<Input> second = Background.start(() -> read(newer));
+    return check.compare(read(older), second.get());
+  }
+
+  private Input read(Origin document) {
+    return new Input(document, standardInput, scope.leftOut());
+  }
+
+  private Check newCheck() {
+    AcceptedBreaks accepts =
+        accepted == null ? AcceptedBreaks.none() : new Origin(folder, accepted.toString()).parse(standardInput, AcceptedBreaks::parse);
+    List<Use> uses = consumers.stream().flatMap(file -> new Origin(folder, file).parse(standardInput, Traffic::parse).stream()).toList();
+    return new Check(new Gate(breaks, severities(), accepts, versionRule), scope.policy(), uses);
+  }
+
+  private void checkOutput(List<Origin> inputs) {
+    if (output == null) {
+      return;
+    }
     Origin written = new Origin(folder, Path.of(".").resolve(output).toString());
-    if (written.isSameFile(older) || written.isSameFile(newer)) {
+    if (inputs.stream().anyMatch(written::isSameFile)) {
       throw new IllegalArgumentException("--output " + output + " is one of the documents");
     }
     if (accepted != null && written.isSameFile(new Origin(folder, accepted.toString()))) {
@@ -248,29 +322,12 @@ public final class ContractDiffCommand implements Callable<Integer> {
     }
   }
 
-  private int compare(Input older, Input newer, AcceptedBreaks accepts) throws IOException {
-    Contract old = older.contract();
-    Contract now = newer.contract();
-    List<Use> uses = consumers.stream().flatMap(file -> new Origin(folder, file).parse(standardInput, Traffic::parse).stream()).toList();
-    Consumers known = uses.isEmpty() ? null : new Consumers(uses, old, now);
-    Function<Change, Lines> lines = older.linesOfChangesTo(newer);
-    Supplier<Function<Change, Explanation>> explanations = Background.start(() -> Explanation.between(old, now));
-    List<Change> changes = older.changesTo(newer, scope.policy());
-    List<Finding> findings = new Gate(breaks, severities(), accepts, versionRule)
-        .judge(changes, old.version(), now.version(), lines, known == null ? change -> null : known::touchedBy,
-            change -> explanations.get().apply(change));
-    print(format.write(older.comparedTo(newer, findings), this::width));
-    scope.policy().extensions().keySet().stream().filter(name -> old.document().findValue(name) == null && now.document().findValue(name) == null)
-        .forEach(name -> command.commandLine().getErr().println("--extensions: neither document has " + name + "; check its spelling"));
-    older.sharedWith(newer).forEach(file -> command.commandLine().getErr()
-        .println(file + " is shared by both documents, so its changes are not detected; specify BEFORE as REVISION:FILE, or bundle it"));
-    if (known != null && !known.unknown().isEmpty()) {
-      command.commandLine().getErr().println("--consumers: calls in neither document: " + known.unknown().size() + ", such as "
-          + known.unknown().stream().limit(UNKNOWN_CALLS_MAX).collect(Collectors.joining(", ")));
-    }
-    accepts.warnings(changes, now.version()).forEach(warning -> command.commandLine().getErr().println(accepted + ": " + warning));
-    boolean fails = findings.stream().anyMatch(Finding::fails);
-    List<Finding> breaking = findings.stream().filter(finding -> finding.change().rule().isBreaking()).toList();
+  private int report(Report report, Check check) throws IOException {
+    print(format.write(report, this::width));
+    check.warnings().forEach(command.commandLine().getErr()::println);
+    check.acceptedBreaksWarnings().forEach(warning -> command.commandLine().getErr().println(accepted + ": " + warning));
+    boolean fails = report.fails();
+    List<Finding> breaking = report.findings().stream().filter(finding -> finding.change().rule().isBreaking()).toList();
     if (!fails && accepted != null && !breaking.isEmpty() && breaking.stream().allMatch(finding -> finding.accepted() != null)) {
       command.commandLine().getErr().println("All breaking changes are accepted by " + accepted + ".");
     }

@@ -1,5 +1,7 @@
 package dev.agwp.spec.diff.gate;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.spec.Contract;
 import dev.agwp.spec.diff.Change;
 import dev.agwp.spec.diff.ContractDiff;
@@ -13,7 +15,9 @@ import dev.agwp.spec.diff.source.GitBatch;
 import dev.agwp.spec.diff.source.Location;
 import dev.agwp.spec.diff.source.SourceFiles;
 import dev.agwp.spec.diff.swagger.SwaggerConversion;
+import java.io.ByteArrayInputStream;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -58,6 +62,19 @@ final class Input {
     return converted;
   }
 
+  /** A document with the same title and version, and no content. */
+  Input emptied() {
+    ObjectNode empty = JsonNodeFactory.instance.objectNode().put("openapi", "3.1.0");
+    empty.putObject("info").put("title", title()).put("version", contract.version());
+    empty.putObject("paths");
+    InputStream text = new ByteArrayInputStream(empty.toString().getBytes(StandardCharsets.UTF_8));
+    return new Input(new Origin(origin.folder(), "-"), text, LeftOut.of(Set.of()));
+  }
+
+  private String title() {
+    return contract.document().at("/info/title").asText("The contract");
+  }
+
   Contract contract() {
     return contract;
   }
@@ -80,7 +97,7 @@ final class Input {
 
   Comparison comparedTo(Input newer, List<Finding> findings) {
     Map<String, List<String>> lines = new HashMap<>();
-    return new Comparison(newer.contract.document().at("/info/title").asText("The contract"), contract.version(), newer.contract.version(), findings,
+    return new Comparison(newer.title(), contract.version(), newer.contract.version(), findings,
         file -> lines.computeIfAbsent(file, name -> texts.getOrDefault(name, newer.texts.get(name)).lines().toList()));
   }
 

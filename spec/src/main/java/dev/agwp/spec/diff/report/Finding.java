@@ -77,9 +77,14 @@ public record Finding(Change change, Severity severity, String accepted, Lines l
   }
 
   Diagnostic diagnostic() {
+    return diagnostic(UnaryOperator.identity());
+  }
+
+  /** @param qualify distinguishes the identity from that of an equal change in another document */
+  Diagnostic diagnostic(UnaryOperator<String> qualify) {
     String description = sentences(change.rule().reason(), isBreaking() ? "This " + verdict() + "." : "");
     return new Diagnostic(change.rule().id(), description, severity, change.place(), message(), location(), lines.before(),
-        change.place() + "\n" + change.before() + "\n" + change.after());
+        qualify.apply(change.place() + "\n" + change.before() + "\n" + change.after()));
   }
 
   /** A name may hold what would look like a line of its own, move a terminal's cursor, or be refused in XML. */

@@ -9,18 +9,18 @@ public enum Format {
   accepted;
 
   /** @param width the columns available to {@link #table}; a supplier, because detecting them starts a process */
-  public String write(Comparison comparison, IntSupplier width) {
+  public String write(Report report, IntSupplier width) {
     return switch (this) {
-      case table -> TextReport.table(comparison, width.getAsInt());
-      case oneline -> TextReport.lines(comparison);
-      case markdown -> MarkdownReport.of(comparison);
-      case changelog -> MarkdownReport.changelog(comparison);
-      case html -> HtmlReport.of(comparison);
-      case json -> JsonReport.of(comparison);
-      case sarif -> SarifReport.of(comparison);
-      case github -> TextReport.annotations(comparison);
-      case junit -> JunitReport.of(comparison);
-      case accepted -> JsonReport.entries(comparison);
+      case table -> TextReport.table(report, width.getAsInt());
+      case oneline -> TextReport.lines(report);
+      case markdown -> MarkdownReport.of(report);
+      case changelog -> MarkdownReport.changelog(report);
+      case html -> HtmlReport.of(report);
+      case json -> JsonReport.of(report);
+      case sarif -> SarifReport.of(report);
+      case github -> TextReport.annotations(report);
+      case junit -> JunitReport.of(report);
+      case accepted -> JsonReport.entries(report);
     };
   }
 }

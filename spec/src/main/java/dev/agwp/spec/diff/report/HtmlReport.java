@@ -26,16 +26,25 @@ final class HtmlReport {
 
   private HtmlReport() {}
 
-  static String of(Comparison comparison) {
-    String heading = escaped(comparison.title() + " " + comparison.before() + " → " + comparison.after());
-    StringBuilder page = new StringBuilder("<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n<title>").append(heading)
-        .append("</title>\n<style>").append(STYLE).append("</style>\n<h1>")
-        .append(heading).append("</h1>\n<p>").append(escaped(comparison.summary())).append("</p>\n");
+  static String of(Report report) {
+    StringBuilder page = new StringBuilder("<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n<title>")
+        .append(report.isPair() ? heading(report.documents().get(0).comparison()) : "API changes")
+        .append("</title>\n<style>").append(STYLE).append("</style>\n");
+    report.failuresFirst().forEach(document -> document(page, document));
+    return page.append("</html>\n").toString();
+  }
+
+  private static String heading(Comparison comparison) {
+    return escaped(comparison.title() + " " + comparison.before() + " → " + comparison.after());
+  }
+
+  private static void document(StringBuilder page, DocumentResult document) {
+    Comparison comparison = document.comparison();
+    page.append("<h1>").append(heading(comparison)).append("</h1>\n<p>").append(escaped(document.summary())).append("</p>\n");
     section(page, "Breaking changes", comparison, rule -> rule.isBreaking() || rule == Rule.VERSION_TOO_LOW);
     section(page, "Compatible changes", comparison,
         rule -> !rule.isBreaking() && rule != Rule.DESCRIPTION_CHANGED && rule != Rule.VERSION_TOO_LOW);
     section(page, "Documentation changes", comparison, rule -> rule == Rule.DESCRIPTION_CHANGED);
-    return page.append("</html>\n").toString();
   }
 
   private static void section(StringBuilder page, String heading, Comparison comparison, Predicate<Rule> rules) {

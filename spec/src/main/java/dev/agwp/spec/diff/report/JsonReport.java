@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import dev.agwp.spec.diff.Change;
 import dev.agwp.spec.diff.source.Location;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** A report for programs, which tells all. */
 final class JsonReport {
@@ -17,9 +18,26 @@ final class JsonReport {
 
   private JsonReport() {}
 
-  static String of(Comparison comparison) {
-    ObjectNode report = JSON.createObjectNode()
-        .put("before", comparison.before())
+  static String of(Report report) {
+    ObjectNode root = JSON.createObjectNode();
+    if (report.isPair()) {
+      comparison(root, report.documents().get(0).comparison());
+    } else {
+      root.put("passed", !report.fails()).put("breaking", report.findings().stream().filter(Finding::isBreaking).count());
+      ArrayNode documents = root.putArray("documents");
+      for (DocumentResult document : report.documents()) {
+        ObjectNode node = documents.addObject().put("path", document.path()).put("status", document.status().name());
+        if (document.status() == DocumentResult.Status.moved) {
+          node.put("moved_from", document.basePath());
+        }
+        comparison(node, document.comparison());
+      }
+    }
+    return escaped(root.toPrettyString()) + "\n";
+  }
+
+  private static void comparison(ObjectNode report, Comparison comparison) {
+    report.put("before", comparison.before())
         .put("after", comparison.after())
         .put("breaking", comparison.breaking());
     ArrayNode list = report.putArray("changes");
@@ -46,11 +64,14 @@ final class JsonReport {
       location(node.putObject("before_at"), finding.lines().before());
       location(node.putObject("after_at"), finding.lines().after());
     }
-    return escaped(report.toPrettyString()) + "\n";
   }
 
   /** YAML, in which texts may stand as JSON writes them. Who lets a break pass says why, so that this is left to write. */
-  static String entries(Comparison comparison) {
+  static String entries(Report report) {
+    return report.documents().stream().map(document -> entries(document.comparison())).collect(Collectors.joining());
+  }
+
+  private static String entries(Comparison comparison) {
     StringBuilder entries = new StringBuilder();
     comparison.findings().stream().filter(finding -> finding.fails() && finding.isBreaking()).forEach(finding -> {
       Change change = finding.change();

@@ -2,6 +2,7 @@ package dev.agwp.spec.diff.report;
 
 import java.io.StringWriter;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
@@ -11,32 +12,40 @@ import javax.xml.stream.XMLStreamWriter;
 final class JunitReport {
   private JunitReport() {}
 
-  static String of(Comparison comparison) {
+  static String of(Report report) {
+    List<Finding> findings = report.findings();
+    int tests = report.documents().stream().mapToInt(document -> Math.max(1, document.comparison().findings().size())).sum();
     StringWriter text = new StringWriter();
     try {
       XMLStreamWriter xml = XMLOutputFactory.newInstance().createXMLStreamWriter(text);
       xml.writeStartDocument("UTF-8", "1.0");
       xml.writeStartElement("testsuite");
       xml.writeAttribute("name", "contract-diff");
-      xml.writeAttribute("tests", String.valueOf(Math.max(1, comparison.findings().size())));
-      xml.writeAttribute("failures", String.valueOf(comparison.findings().stream().filter(Finding::fails).count()));
-      xml.writeAttribute("skipped", String.valueOf(comparison.findings().stream().filter(JunitReport::isLetPass).count()));
-      if (comparison.findings().isEmpty()) {
-        test(xml, "contract", "No differences.", null);
-      }
-      // GitLab identifies a test by its class and name, and shows only one of several that share both.
-      Map<String, Integer> occurrences = new HashMap<>();
-      for (Finding finding : comparison.findings()) {
-        String rule = finding.change().rule().id();
-        String name = Finding.line(finding.explanation().sentence());
-        int occurrence = occurrences.merge(rule + " " + name, 1, Integer::sum);
-        test(xml, rule, occurrence == 1 ? name : name + " (" + occurrence + ")", finding);
+      xml.writeAttribute("tests", String.valueOf(tests));
+      xml.writeAttribute("failures", String.valueOf(findings.stream().filter(Finding::fails).count()));
+      xml.writeAttribute("skipped", String.valueOf(findings.stream().filter(JunitReport::isLetPass).count()));
+      for (DocumentResult document : report.documents()) {
+        tests(xml, document);
       }
       xml.writeEndElement();
       xml.writeEndDocument();
       return text.append("\n").toString();
     } catch (XMLStreamException impossible) {
       throw new IllegalStateException(impossible);
+    }
+  }
+
+  private static void tests(XMLStreamWriter xml, DocumentResult document) throws XMLStreamException {
+    if (document.comparison().findings().isEmpty()) {
+      test(xml, document.labelled("contract"), document.status() == DocumentResult.Status.added ? document.note() : "No differences.", null);
+    }
+    // GitLab identifies a test by its class and name, and shows only one of several that share both.
+    Map<String, Integer> occurrences = new HashMap<>();
+    for (Finding finding : document.comparison().findings()) {
+      String rule = finding.change().rule().id();
+      String name = Finding.line(finding.explanation().sentence());
+      int occurrence = occurrences.merge(rule + " " + name, 1, Integer::sum);
+      test(xml, document.labelled(rule), occurrence == 1 ? name : name + " (" + occurrence + ")", finding);
     }
   }
 
@@ -47,7 +56,7 @@ final class JunitReport {
   private static void test(XMLStreamWriter xml, String group, String name, Finding finding) throws XMLStreamException {
     xml.writeCharacters("\n");
     xml.writeStartElement("testcase");
-    xml.writeAttribute("classname", group);
+    xml.writeAttribute("classname", Finding.line(group));
     xml.writeAttribute("name", name);
     if (finding != null) {
       xml.writeAttribute("file", Finding.line(finding.location().path()));
@@ -55,7 +64,7 @@ final class JunitReport {
     }
     if (finding != null && (finding.fails() || isLetPass(finding))) {
       xml.writeStartElement(finding.fails() ? "failure" : "skipped");
-      String message = finding.message() + " [" + group + "]";
+      String message = finding.message() + " [" + finding.change().rule().id() + "]";
       xml.writeAttribute("message", message);
       // GitLab shows the text alone.
       xml.writeCharacters(Finding.line(finding.location().toString()) + ": " + finding.verdict() + ": " + message);

@@ -10,12 +10,14 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** A comment for a pull request: what fails is seen, the rest is folded. */
 public final class MarkdownReport {
   /** GitHub rejects comments of more than 65536 characters. These budgets leave room for the headings. */
   private static final int OPEN_SECTION_CHARS_MAX = 36_000;
   private static final int FOLDED_SECTION_CHARS_MAX = 12_000;
+  private static final int COMMENT_CHARS_MAX = 64_000;
   /** Keeps one huge value from using up the budget of a section. */
   private static final int VALUE_CHARS_MAX = 2_000;
   /** For the title and each version, which are outside the sections. Escaping can turn one character into 12. */
@@ -27,22 +29,50 @@ public final class MarkdownReport {
 
   private MarkdownReport() {}
 
-  static String of(Comparison comparison) {
-    long failing = comparison.findings().stream().filter(Finding::fails).count();
-    Comparison heading = new Comparison(truncated(comparison.title(), HEADING_CHARS_MAX), truncated(comparison.before(), HEADING_CHARS_MAX),
-        truncated(comparison.after(), HEADING_CHARS_MAX), comparison.findings(), comparison.sources());
-    StringBuilder comment = new StringBuilder("### ").append(text(heading.title())).append(": ")
-        .append(failing == 0 ? "check passed" : failing == 1 ? "1 change fails the check" : failing + " changes fail the check")
-        .append("\n\n").append(text(heading.summary())).append("\n");
-    section(comment, "", comparison, Finding::fails);
-    section(comment, "breaking but allowed", comparison, finding -> finding.isBreaking() && !finding.fails());
-    section(comment, "compatible", comparison, finding -> !finding.isBreaking() && !finding.fails());
+  static String of(Report report) {
+    long changed = Math.max(1, report.documents().stream().filter(document -> !document.comparison().findings().isEmpty()).count());
+    return joined(report.failuresFirst().stream().map(document -> document(document, (int) changed)).toList());
+  }
+
+  /** Joins the parts of as many documents as fit a comment. */
+  static String joined(List<String> documents) {
+    StringBuilder comment = new StringBuilder(documents.get(0));
+    for (int shown = 1; shown < documents.size(); shown++) {
+      if (comment.length() + documents.get(shown).length() > COMMENT_CHARS_MAX) {
+        return comment + "\n" + (documents.size() - shown) + " more documents not shown. Use `--format html` for the full report.\n";
+      }
+      comment.append("\n").append(documents.get(shown));
+    }
     return comment.toString();
   }
 
+  /** @param sharing the number of documents that share the budgets */
+  private static String document(DocumentResult document, int sharing) {
+    Comparison comparison = document.comparison();
+    StringBuilder comment = new StringBuilder(heading(document));
+    section(comment, "", comparison, Finding::fails, sharing);
+    section(comment, "breaking but allowed", comparison, finding -> finding.isBreaking() && !finding.fails(), sharing);
+    section(comment, "compatible", comparison, finding -> !finding.isBreaking() && !finding.fails(), sharing);
+    return comment.toString();
+  }
+
+  static String heading(DocumentResult document) {
+    Comparison comparison = document.comparison();
+    long failing = comparison.findings().stream().filter(Finding::fails).count();
+    Comparison heading = new Comparison(truncated(comparison.title(), HEADING_CHARS_MAX), truncated(comparison.before(), HEADING_CHARS_MAX),
+        truncated(comparison.after(), HEADING_CHARS_MAX), comparison.findings(), comparison.sources());
+    return "### " + text(heading.title()) + ": "
+        + (failing == 0 ? "check passed" : failing == 1 ? "1 change fails the check" : failing + " changes fail the check")
+        + "\n\n" + text(new DocumentResult(document.path(), document.basePath(), document.status(), heading).summary()) + "\n";
+  }
+
   /** A section of a changelog, in the form of Keep a Changelog. Words are left out, and schemas that come with what uses them. */
-  static String changelog(Comparison comparison) {
-    return changelog(comparison.after(), comparison.findings());
+  static String changelog(Report report) {
+    return report.documents().stream().map(document -> {
+      String title = document.labelled(document.comparison().after());
+      return document.status() == DocumentResult.Status.added ? "## " + text(title) + "\n\n" + document.note() + "\n"
+          : changelog(title, document.comparison().findings());
+    }).collect(Collectors.joining("\n"));
   }
 
   /** The section of a changelog for changes that no gate has judged. */
@@ -83,7 +113,7 @@ public final class MarkdownReport {
   }
 
   /** @param folded under these words; open where there are none */
-  private static void section(StringBuilder comment, String folded, Comparison comparison, Predicate<Finding> which) {
+  private static void section(StringBuilder comment, String folded, Comparison comparison, Predicate<Finding> which, int sharing) {
     List<Finding> told = comparison.findings().stream().filter(which).toList();
     if (told.isEmpty()) {
       return;
@@ -91,7 +121,7 @@ public final class MarkdownReport {
     if (!folded.isEmpty()) {
       comment.append("\n<details><summary>").append(told.size()).append(" ").append(folded).append("</summary>\n");
     }
-    int limit = comment.append("\n").length() + (folded.isEmpty() ? OPEN_SECTION_CHARS_MAX : FOLDED_SECTION_CHARS_MAX);
+    int limit = comment.append("\n").length() + (folded.isEmpty() ? OPEN_SECTION_CHARS_MAX : FOLDED_SECTION_CHARS_MAX) / sharing;
     for (int shown = 0; shown < told.size(); shown++) {
       String entry = entry(told.get(shown));
       if (comment.length() + entry.length() > limit) {

@@ -15,8 +15,9 @@ public final class SarifReport {
 
   private SarifReport() {}
 
-  static String of(Comparison comparison) {
-    return log("contract-diff", comparison.toLookAt().stream().map(Finding::diagnostic).toList());
+  static String of(Report report) {
+    return log("contract-diff", report.documents().stream()
+        .flatMap(document -> document.comparison().toLookAt().stream().map(finding -> finding.diagnostic(document::labelled))).toList());
   }
 
   /** @param tool by which code scanning keeps the results of several runs apart */

@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,6 +21,7 @@ public final class Git {
   private static final String NAME_AND_COMMIT = "--format=%(refname) %(if)%(*objectname)%(then)%(*objectname)%(else)%(objectname)%(end)";
   private static final Pattern OF_REMOTE = Pattern.compile("(?:refs/remotes/)?([^/]+)/([\\w./-]+)");
   private static final String GIT_DIR = "GIT_DIR";
+  private static final String REGULAR_FILE_MODE = "100";
 
   private Git() {}
 
@@ -52,6 +54,38 @@ public final class Git {
       return "; fetch it: git fetch %1$s %2$s:refs/remotes/%1$s/%2$s".formatted(remote.group(1), remote.group(2));
     }
     return isShallow(folder) ? "; this clone has only a part of the history: git fetch that revision" : "";
+  }
+
+  /** All files of the repository in a revision. */
+  public static GitFiles revisionFiles(Path folder, String revision) throws IOException {
+    String name = revision.split("[:~^]", 2)[0];
+    String root = root(folder);
+    refuseAmbiguous(folder, name);
+    if (!has(folder, revision + "^{tree}")) {
+      throw new IOException("git has no such revision" + advice(folder, name, revision));
+    }
+    GitFiles files = new GitFiles(new HashSet<>(), new HashSet<>());
+    for (String entry : entries(folder, "ls-tree", "-r", "-z", revision, "--", root)) {
+      String path = entry.substring(entry.indexOf('\t') + 1);
+      files.paths().add(path);
+      if (!entry.startsWith(REGULAR_FILE_MODE)) {
+        files.links().add(path);
+      }
+    }
+    return files;
+  }
+
+  /** All files of the repository that are tracked or not ignored, relative to the directory. A tracked file may have been deleted. */
+  public static List<String> workingFiles(Path folder) throws IOException {
+    return entries(folder, "ls-files", "-z", "--cached", "--others", "--exclude-standard", "--", root(folder));
+  }
+
+  private static String root(Path folder) throws IOException {
+    return lines(folder, "rev-parse", "--show-cdup").stream().findFirst().orElse(".");
+  }
+
+  private static List<String> entries(Path folder, String... arguments) throws IOException {
+    return Stream.of(new String(run(folder, "", arguments), StandardCharsets.UTF_8).split("\0")).filter(entry -> !entry.isEmpty()).toList();
   }
 
   public static boolean isShallow(Path folder) throws IOException {

@@ -1,0 +1,100 @@
+package dev.agwp.spec.diff.gate;
+
+import dev.agwp.spec.Contract;
+import dev.agwp.spec.diff.Change;
+import dev.agwp.spec.diff.Policy;
+import dev.agwp.spec.diff.consumers.Consumers;
+import dev.agwp.spec.diff.consumers.Traffic.Use;
+import dev.agwp.spec.diff.gate.AcceptedBreaks.Compared;
+import dev.agwp.spec.diff.report.Comparison;
+import dev.agwp.spec.diff.report.Explanation;
+import dev.agwp.spec.diff.report.Finding;
+import dev.agwp.spec.diff.source.Background;
+import dev.agwp.spec.diff.source.ChangeLines.Lines;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Compares the documents of one run, and collects the warnings that depend on all of them. Not thread-safe. */
+final class Check {
+  private static final int UNKNOWN_CALLS_MAX = 10;
+
+  private final Gate gate;
+  private final Policy policy;
+  private final List<Use> uses;
+  private final List<Compared> compared = new ArrayList<>();
+  private final Set<String> unusedExtensions;
+  private final Set<String> unknownCalls = new LinkedHashSet<>();
+  private final List<String> sharedFiles = new ArrayList<>();
+  private AcceptedBreaks unusedEntries;
+
+  Check(Gate gate, Policy policy, List<Use> uses) {
+    this.gate = gate;
+    this.policy = policy;
+    this.uses = uses;
+    unusedExtensions = new LinkedHashSet<>(policy.extensions().keySet());
+    unusedEntries = gate.accepted();
+  }
+
+  Comparison compare(Input older, Input newer) {
+    older.sharedWith(newer).forEach(file -> sharedFiles.add(file.name()));
+    return compare(older, newer, older.linesOfChangesTo(newer), gate.versionRule());
+  }
+
+  /** A new document has no changes. Comparing it with itself validates it. */
+  Comparison added(Input document) {
+    return compare(document, document, document.linesOfChangesTo(document), false);
+  }
+
+  /** A deleted document loses all its content, and has no new version or new lines. */
+  Comparison deleted(Input document) {
+    Input empty = document.emptied();
+    return compare(document, empty, document.linesOfChangesTo(empty).andThen(lines -> new Lines(lines.before(), lines.before())), false);
+  }
+
+  private Comparison compare(Input older, Input newer, Function<Change, Lines> lines, boolean versionRule) {
+    Contract old = older.contract();
+    Contract now = newer.contract();
+    Consumers known = uses.isEmpty() ? null : new Consumers(uses, old, now);
+    Supplier<Function<Change, Explanation>> explanations = Background.start(() -> Explanation.between(old, now));
+    List<Change> changes = older.changesTo(newer, policy);
+    Gate documentGate = new Gate(gate.counts(), gate.severities(), unusedEntries, versionRule);
+    List<Finding> findings = documentGate.judge(changes, old.version(), now.version(), lines, known == null ? change -> null : known::touchedBy,
+        change -> explanations.get().apply(change));
+
+    unusedExtensions.removeIf(name -> old.document().findValue(name) != null || now.document().findValue(name) != null);
+    if (known != null) {
+      if (compared.isEmpty()) {
+        unknownCalls.addAll(known.unknown());
+      }
+      unknownCalls.retainAll(Set.copyOf(known.unknown()));
+    }
+    Compared document = new Compared(changes, now.version());
+    compared.add(document);
+    // An entry does not name its document, so it must not also accept an equal break in the next one.
+    unusedEntries = unusedEntries.withoutUsedBy(document);
+    return older.comparedTo(newer, findings);
+  }
+
+  List<String> warnings() {
+    boolean several = compared.size() > 1;
+    List<String> warnings = new ArrayList<>();
+    unusedExtensions
+        .forEach(name -> warnings.add("--extensions: " + (several ? "no" : "neither") + " document has " + name + "; check its spelling"));
+    sharedFiles.forEach(
+        file -> warnings.add(file + " is shared by both documents, so its changes are not detected; specify BEFORE as REVISION:FILE, or bundle it"));
+    if (!unknownCalls.isEmpty()) {
+      warnings.add("--consumers: calls in " + (several ? "no" : "neither") + " document: " + unknownCalls.size() + ", such as "
+          + unknownCalls.stream().limit(UNKNOWN_CALLS_MAX).collect(Collectors.joining(", ")));
+    }
+    return warnings;
+  }
+
+  List<String> acceptedBreaksWarnings() {
+    return gate.accepted().warnings(compared);
+  }
+}
