@@ -1,17 +1,21 @@
 package dev.agwp.spec.diff.gate;
 
 import dev.agwp.spec.Contract;
+import dev.agwp.spec.diff.Breaks;
 import dev.agwp.spec.diff.Change;
 import dev.agwp.spec.diff.Policy;
 import dev.agwp.spec.diff.consumers.Consumers;
 import dev.agwp.spec.diff.consumers.Traffic.Use;
 import dev.agwp.spec.diff.gate.AcceptedBreaks.Compared;
 import dev.agwp.spec.diff.report.Comparison;
+import dev.agwp.spec.diff.report.DocumentResult;
 import dev.agwp.spec.diff.report.Explanation;
 import dev.agwp.spec.diff.report.Finding;
+import dev.agwp.spec.diff.report.Report;
 import dev.agwp.spec.diff.source.Background;
 import dev.agwp.spec.diff.source.ChangeLines.Lines;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -30,7 +34,9 @@ final class Check {
   private final Set<String> unusedExtensions;
   private final Set<String> unknownCalls = new LinkedHashSet<>();
   private final List<String> sharedFiles = new ArrayList<>();
+  private final Set<Breaks> kindsWithoutSource;
   private AcceptedBreaks unusedEntries;
+  private boolean passesWithoutSource = true;
 
   Check(Gate gate, Policy policy, List<Use> uses) {
     this.gate = gate;
@@ -38,6 +44,8 @@ final class Check {
     this.uses = uses;
     unusedExtensions = new LinkedHashSet<>(policy.extensions().keySet());
     unusedEntries = gate.accepted();
+    kindsWithoutSource = EnumSet.copyOf(gate.counts());
+    kindsWithoutSource.remove(Breaks.GENERATED_SOURCE);
   }
 
   Comparison compare(Input older, Input newer) {
@@ -66,6 +74,7 @@ final class Check {
     List<Finding> findings = documentGate.judge(changes, old.version(), now.version(), lines, known == null ? change -> null : known::touchedBy,
         change -> explanations.get().apply(change));
 
+    passesWithoutSource &= documentGate.passesWith(kindsWithoutSource, changes, old.version(), now.version());
     unusedExtensions.removeIf(name -> old.document().findValue(name) != null || now.document().findValue(name) != null);
     if (known != null) {
       if (compared.isEmpty()) {
@@ -78,6 +87,15 @@ final class Check {
     // An entry does not name its document, so it must not also accept an equal break in the next one.
     unusedEntries = unusedEntries.withoutUsedBy(document);
     return older.comparedTo(newer, findings);
+  }
+
+  Report report(List<DocumentResult> documents) {
+    Report plain = new Report(documents, "");
+    if (!plain.fails() || !passesWithoutSource || kindsWithoutSource.isEmpty()) {
+      return plain;
+    }
+    return new Report(documents,
+        kindsWithoutSource.stream().map(kind -> kind.toString().replace(' ', '-')).collect(Collectors.joining(",", "--breaks=", "")));
   }
 
   List<String> warnings() {

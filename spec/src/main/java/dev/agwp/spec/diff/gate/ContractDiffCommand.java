@@ -81,6 +81,10 @@ public final class ContractDiffCommand implements Callable<Integer> {
           + "Default: ${DEFAULT-VALUE}.")
   private Format format;
 
+  @Option(names = "--all",
+      description = "List each change separately in the table and markdown formats. Default: group equal changes and abridge long lists.")
+  private boolean listAll;
+
   @Option(names = "--accepted", paramLabel = "FILE",
       description = "Breaking changes to allow: a YAML list of entries with rule, place, before and after (as --format accepted prints them), "
           + "version (info.version of AFTER, or a range such as \">=2.0.0 <3.0.0\"), justification and optionally expires (a date). "
@@ -256,7 +260,7 @@ public final class ContractDiffCommand implements Callable<Integer> {
       }
     }
     // A report that omits a document could be read as a pass.
-    return results.size() < selected.size() ? CommandLine.ExitCode.USAGE : report(new Report(results), check);
+    return results.size() < selected.size() ? CommandLine.ExitCode.USAGE : report(results, check);
   }
 
   private Comparison compare(Selected document, Check check) {
@@ -287,7 +291,7 @@ public final class ContractDiffCommand implements Callable<Integer> {
     }
     checkOutput(List.of(older, newer));
     Check check = newCheck();
-    return report(new Report(List.of(DocumentResult.ofPair(compare(older, newer, check)))), check);
+    return report(List.of(DocumentResult.ofPair(compare(older, newer, check))), check);
   }
 
   private Comparison compare(Origin older, Origin newer, Check check) {
@@ -322,8 +326,9 @@ public final class ContractDiffCommand implements Callable<Integer> {
     }
   }
 
-  private int report(Report report, Check check) throws IOException {
-    print(format.write(report, this::width));
+  private int report(List<DocumentResult> results, Check check) throws IOException {
+    Report report = check.report(results);
+    print(format.write(report, listAll, this::width));
     check.warnings().forEach(command.commandLine().getErr()::println);
     check.acceptedBreaksWarnings().forEach(warning -> command.commandLine().getErr().println(accepted + ": " + warning));
     boolean fails = report.fails();

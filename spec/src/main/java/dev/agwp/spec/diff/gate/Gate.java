@@ -53,6 +53,12 @@ record Gate(Set<Breaks> counts, Map<Rule, Severity> severities, AcceptedBreaks a
     return findings;
   }
 
+  /** Whether the changes would pass if only these kinds of break counted. */
+  boolean passesWith(Set<Breaks> kinds, List<Change> changes, String before, String after) {
+    return new Gate(kinds, severities, accepted, versionRule).judge(changes, before, after, change -> null, change -> null, change -> null).stream()
+        .noneMatch(Finding::fails);
+  }
+
   private Severity severity(Rule rule) {
     Severity usual = !rule.isBreaking() ? Severity.info : rule.breaks().stream().anyMatch(counts::contains) ? Severity.error : Severity.warning;
     return severities.getOrDefault(rule, rule == Rule.NOT_COMPARED ? Severity.warning : usual);

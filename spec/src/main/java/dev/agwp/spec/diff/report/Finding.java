@@ -47,8 +47,12 @@ public record Finding(Change change, Severity severity, String accepted, Lines l
 
   /** The message without its first sentence. */
   String consequences() {
-    return sentences(change.detail(), change.rule().reason(), explanation.usage(), consumers(),
-        accepted == null ? "" : "Accepted: " + accepted.replace('\n', ' '));
+    return sentences(change.detail(), change.rule().reason(), explanation.usage(), remarks());
+  }
+
+  /** The affected consumers and the justification, where known. */
+  String remarks() {
+    return sentences(consumers(), accepted == null ? "" : "Accepted: " + accepted.replace('\n', ' '));
   }
 
   /** A changelog states the reason once for each rule, and who is affected only for a break. */
@@ -60,7 +64,7 @@ public record Finding(Change change, Severity severity, String accepted, Lines l
     return impact == null || !isBreaking() ? "" : "Affects " + impact + ".";
   }
 
-  private static String sentences(String... parts) {
+  static String sentences(String... parts) {
     return Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining(" "));
   }
 

@@ -8,12 +8,17 @@ public enum Format {
   /** Entries for the file of accepted breaks, which lack a justification. */
   accepted;
 
-  /** @param width the columns available to {@link #table}; a supplier, because detecting them starts a process */
-  public String write(Report report, IntSupplier width) {
+  /**
+   * Returns the report in this format.
+   *
+   * @param all whether {@link #table} and {@link #markdown} list each change separately, as the other formats do
+   * @param width the columns available to {@link #table}; a supplier, because detecting them starts a process
+   */
+  public String write(Report report, boolean all, IntSupplier width) {
     return switch (this) {
-      case table -> TextReport.table(report, width.getAsInt());
+      case table -> all ? TextReport.table(report, width.getAsInt()) : BriefTable.of(report, width.getAsInt());
       case oneline -> TextReport.lines(report);
-      case markdown -> MarkdownReport.of(report);
+      case markdown -> all ? MarkdownReport.of(report) : BriefMarkdown.of(report);
       case changelog -> MarkdownReport.changelog(report);
       case html -> HtmlReport.of(report);
       case json -> JsonReport.of(report);

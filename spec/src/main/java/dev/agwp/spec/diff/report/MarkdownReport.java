@@ -1,5 +1,7 @@
 package dev.agwp.spec.diff.report;
 
+import static dev.agwp.spec.diff.report.Prose.truncated;
+
 import dev.agwp.spec.diff.Change;
 import dev.agwp.spec.diff.Rule;
 import java.util.ArrayList;
@@ -15,8 +17,8 @@ import java.util.stream.Collectors;
 /** A comment for a pull request: what fails is seen, the rest is folded. */
 public final class MarkdownReport {
   /** GitHub rejects comments of more than 65536 characters. These budgets leave room for the headings. */
-  private static final int OPEN_SECTION_CHARS_MAX = 36_000;
-  private static final int FOLDED_SECTION_CHARS_MAX = 12_000;
+  static final int OPEN_SECTION_CHARS_MAX = 36_000;
+  static final int FOLDED_SECTION_CHARS_MAX = 12_000;
   private static final int COMMENT_CHARS_MAX = 64_000;
   /** Keeps one huge value from using up the budget of a section. */
   private static final int VALUE_CHARS_MAX = 2_000;
@@ -30,8 +32,7 @@ public final class MarkdownReport {
   private MarkdownReport() {}
 
   static String of(Report report) {
-    long changed = Math.max(1, report.documents().stream().filter(document -> !document.comparison().findings().isEmpty()).count());
-    return joined(report.failuresFirst().stream().map(document -> document(document, (int) changed)).toList());
+    return joined(report.failuresFirst().stream().map(document -> document(document, report.changedDocuments())).toList());
   }
 
   /** Joins the parts of as many documents as fit a comment. */
@@ -59,11 +60,16 @@ public final class MarkdownReport {
   static String heading(DocumentResult document) {
     Comparison comparison = document.comparison();
     long failing = comparison.findings().stream().filter(Finding::fails).count();
-    Comparison heading = new Comparison(truncated(comparison.title(), HEADING_CHARS_MAX), truncated(comparison.before(), HEADING_CHARS_MAX),
-        truncated(comparison.after(), HEADING_CHARS_MAX), comparison.findings(), comparison.sources());
-    return "### " + text(heading.title()) + ": "
+    return "### " + text(truncated(comparison.title(), HEADING_CHARS_MAX)) + ": "
         + (failing == 0 ? "check passed" : failing == 1 ? "1 change fails the check" : failing + " changes fail the check")
-        + "\n\n" + text(new DocumentResult(document.path(), document.basePath(), document.status(), heading).summary()) + "\n";
+        + "\n\n" + summary(document) + "\n";
+  }
+
+  static String summary(DocumentResult document) {
+    Comparison full = document.comparison();
+    Comparison shortened = new Comparison(full.title(), truncated(full.before(), HEADING_CHARS_MAX), truncated(full.after(), HEADING_CHARS_MAX),
+        full.findings(), full.sources());
+    return text(new DocumentResult(document.path(), document.basePath(), document.status(), shortened).summary());
   }
 
   /** A section of a changelog, in the form of Keep a Changelog. Words are left out, and schemas that come with what uses them. */
@@ -139,15 +145,11 @@ public final class MarkdownReport {
         + finding.locations(MarkdownReport::code) + "\n";
   }
 
-  private static String truncated(String text, int charsMax) {
-    return text.length() <= charsMax ? text : text.substring(0, charsMax) + "…";
-  }
-
-  private static String prose(String message) {
+  static String prose(String message) {
     return Prose.render(message, MarkdownReport::text, MarkdownReport::code);
   }
 
-  private static String code(String text) {
+  static String code(String text) {
     return "`" + Finding.line(text).replace('`', '\'') + "`";
   }
 

@@ -1,5 +1,6 @@
 package dev.agwp.spec.diff.report;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -41,6 +42,34 @@ final class Prose {
   static String list(List<String> items) {
     int last = items.size() - 1;
     return last < 1 ? String.join("", items) : String.join(", ", items.subList(0, last)) + " and " + items.get(last);
+  }
+
+  /** As {@link #list(List)}, but counts the items after the first {@code max}. */
+  static String list(List<String> items, int max) {
+    return items.size() <= max ? list(items) : String.join(", ", items.subList(0, max)) + " and " + (items.size() - max) + " more";
+  }
+
+  /** For example "1 change" or "2 changes". */
+  static String count(long count, String noun) {
+    return count + " " + noun + (count == 1 ? "" : "s");
+  }
+
+  static String truncated(String text, int charsMax) {
+    return text.length() <= charsMax ? text : text.substring(0, charsMax) + "…";
+  }
+
+  /** Splits a message into plain text at the even indexes and code spans, with their delimiters, at the odd ones. */
+  static List<String> split(String message) {
+    List<String> parts = new ArrayList<>();
+    Matcher span = CODE_SPAN.matcher(message);
+    int end = 0;
+    while (span.find()) {
+      parts.add(message.substring(end, span.start()));
+      parts.add(span.group());
+      end = span.end();
+    }
+    parts.add(message.substring(end));
+    return parts;
   }
 
   /** Breaks text at spaces and indents continuation lines. Words and short code spans stay whole, so that they can be copied. */

@@ -33,12 +33,12 @@ final class ContractDiffCommandTest {
 
   @Test
   void what_breaks_nobody_ends_with_0_and_what_does_with_1() {
-    Finished forth = run(OLD, NEW);
+    Finished forth = run(OLD, NEW, "--all");
     assertThat(forth.status()).isZero();
     assertThat(forth.output()).startsWith("1.0.0 → 1.2.0: ").contains("none breaking",
         "info [request-property-added] compatible\n  Added optional request property `HeartbeatJobRequest.fencing_token` (integer int64).");
 
-    Finished back = run(NEW, OLD);
+    Finished back = run(NEW, OLD, "--all");
     assertThat(back.status()).isEqualTo(1);
     assertThat(back.output()).contains("error [request-property-removed] breaks old clients and generated source\n"
         + "  Removed request property `HeartbeatJobRequest.fencing_token`. The server will ignore or reject the value that clients send.");
@@ -63,7 +63,7 @@ final class ContractDiffCommandTest {
     Path changed = Files.writeString(folder.resolve("words.yaml"),
         Files.readString(Path.of(NEW)).replace(words, words.replace("renews it", "renews the lease")));
 
-    assertThat(run(NEW, changed.toString()).output()).containsPattern("renews it.*` to `.*renews the lease");
+    assertThat(run(NEW, changed.toString(), "--all").output()).containsPattern("renews it.*` to `.*renews the lease");
   }
 
   @Test

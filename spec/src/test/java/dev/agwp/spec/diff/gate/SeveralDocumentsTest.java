@@ -204,6 +204,30 @@ final class SeveralDocumentsTest {
     assertThat(Trees.parseYaml(run("api/**", "--format=accepted").output())).hasSize(2);
   }
 
+  @Test
+  void brief_report_has_one_verdict_and_advice_only_if_all_documents_would_pass() throws IOException {
+    write("api/v1/users.yaml", API.formatted("Users", 100).replace("operationId: list", "operationId: find"));
+    assertThat(run("api/**").output()).startsWith("api/v1/users.yaml: 1 change").containsSubsequence("api/orders.yaml: No differences.",
+        "Failed: 1 failing, 0 compatible in 2 documents.", "--breaks=");
+
+    write("api/orders.yaml", API.formatted("Orders", 50));
+    assertThat(run("api/**").output()).containsOnlyOnce("Failed: 2 failing").doesNotContain("--breaks");
+  }
+
+  @Test
+  void markdown_for_many_failing_documents_fits_a_comment() throws IOException {
+    for (int limit : List.of(100, 50)) {
+      for (int i = 0; i < 100; i++) {
+        write("many/" + "n".repeat(200) + i + ".yaml", API.formatted("a#".repeat(50), limit));
+      }
+      if (limit == 100) {
+        commit();
+      }
+    }
+
+    assertThat(run("many/*", "--format=markdown").output()).hasSizeLessThan(65_536).contains("more documents not shown", "Failed: 100 failing");
+  }
+
   private static String published() {
     return new Origin(Path.of(""), "contract-diff/report.schema.json").read(System.in);
   }

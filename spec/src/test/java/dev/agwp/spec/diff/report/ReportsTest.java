@@ -227,6 +227,9 @@ final class ReportsTest {
         .mapToObj(i -> "      - {name: \"<b>*|@everyone https://agwp.example " + i + "\", in: query, required: true, schema: {type: string}}\n")
         .collect(Collectors.joining());
     write("new.yaml", SHOP.replace("      responses:", parameters + "      responses:"));
+    assertThat(report("markdown")).contains("(3000 changes)").hasSizeLessThan(2_000);
+    assertThat(report("markdown").replaceAll("`[^`]*`", "")).doesNotContain("<b>", "@everyone", "https:");
+    write("contract-diff.yaml", "all: true");
     String comment = report("markdown");
     long shown = comment.lines().filter(line -> line.startsWith("- Added required query parameter `<b>*|@everyone")).count();
     assertThat(shown).isGreaterThanOrEqualTo(60);
