@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.JarURLConnection;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,9 +75,13 @@ final class ChildProgram implements AutoCloseable {
         (isServer ? builder.redirectError(log.toFile()) : builder.redirectErrorStream(true).redirectOutput(log.toFile())).start());
   }
 
+  /** Does not use the class's code source: after a class-data archive has moved, Java 25 reports the jar's earlier location, or none. */
   private static Path libraryDirectory() throws IOException {
+    if (!(requireNonNull(ChildProgram.class.getResource("ChildProgram.class")).openConnection() instanceof JarURLConnection entry)) {
+      throw new IOException("agwp is not running from a jar; install the whole release archive");
+    }
     try {
-      return requireNonNull(Path.of(ChildProgram.class.getProtectionDomain().getCodeSource().getLocation().toURI()).getParent());
+      return requireNonNull(Path.of(entry.getJarFileURL().toURI()).getParent());
     } catch (URISyntaxException impossible) {
       throw new IOException(impossible);
     }
