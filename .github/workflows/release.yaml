@@ -1,4 +1,4 @@
-# Pushing the tag vX.Y.Z builds the archive and the packages and attaches them, with SHA256SUMS, to a draft release.
+# Pushing the tag vX.Y.Z builds the archives and the packages and attaches them, with SHA256SUMS, to a draft release.
 # It runs no tests and uploads to no package registry. CONTRIBUTING.md describes the steps before and after it.
 name: release
 on:
@@ -22,6 +22,10 @@ jobs:
             echo "::error::The tag is $GITHUB_REF_NAME, but pom.xml has version $version. Tag the commit of the release."
             exit 1
           fi
+      # The runtime of the Linux archive. The JDK that is set up last runs the build.
+      - uses: actions/setup-java@v5
+        id: runtime
+        with: {distribution: temurin, java-version: 25.0.3}
       - uses: actions/setup-java@v5
         with: {distribution: temurin, java-version: 17.0.15}
       - uses: actions/setup-python@v6
@@ -37,6 +41,8 @@ jobs:
       - name: Build
         run: mvn --batch-mode --no-transfer-progress -DskipTests -Pdist -pl server/dist,sdk-generated -am verify
       - name: Collect the assets
+        env:
+          AGWP_RUNTIME_JDK: ${{ steps.runtime.outputs.path }}
         run: .github/release-assets "$RUNNER_TEMP/assets"
       - name: Attach the assets to the release
         env:

@@ -84,6 +84,7 @@
                 <command name="contract-diff" module="spec"/>
                 <fixcrlf srcdir="${dist.directory}/bin" includes="*.cmd" eol="crlf"/>
                 <chmod dir="${dist.directory}/bin" includes="*" perm="755"/>
+                <copy file="${project.basedir}/src/lib/train.sh" todir="${dist.directory}/lib"/>
                 <copy file="${project.basedir}/README.md" todir="${dist.directory}"/>
                 <copy file="${project.basedir}/../../LICENSE" todir="${dist.directory}"/>
                 <java sourcefile="${project.basedir}/src/build/WriteCompletions.java" fork="true" failonerror="true">

@@ -108,6 +108,19 @@ final class BinaryArchiveTest {
   }
 
   @Test
+  void training_script_writes_class_data_archives_that_the_launchers_use() throws IOException {
+    // Java 17 does not archive the classes of a jar whose path contains a space.
+    Path bin = BinaryArchive.unpack(directory.resolve("copy")).resolve("bin");
+
+    run(Map.of(), "/bin/sh", bin.resolveSibling("lib/train.sh").toString()).orThrow();
+
+    for (String name : List.of("agwp", "contract-diff")) {
+      assertThat(run(Map.of("JAVA_OPTS", "-Xlog:class+load"), bin.resolve(name).toString(), "--version").orThrow())
+          .contains(" picocli.CommandLine source: shared objects file");
+    }
+  }
+
+  @Test
   void server_logs_its_database_and_dashboard_and_stops_on_sigterm() throws IOException, InterruptedException {
     Path log = directory.resolve("server.log");
     Process server = command(Map.of(), "agwp-server", "serve", "--port", "0").redirectError(log.toFile()).start();
