@@ -17,6 +17,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -42,6 +43,7 @@ public final class SplitDocument {
 
   private final ObjectNode document;
   private final ReferenceResolver resolver;
+  private final BiFunction<String, JsonNode, String> locations;
   private final Deque<Runnable> pending = new ArrayDeque<>();
   private final Map<ReferencePosition, Set<JsonNode>> queued = new EnumMap<>(ReferencePosition.class);
   private final Set<JsonNode> beingInlined = identitySet();
@@ -50,9 +52,10 @@ public final class SplitDocument {
   private final List<Runnable> redirects = new ArrayList<>();
   private int inlinedNodes;
 
-  private SplitDocument(ObjectNode document, ReferenceResolver resolver) {
+  private SplitDocument(ObjectNode document, ReferenceResolver resolver, BiFunction<String, JsonNode, String> locations) {
     this.document = document;
     this.resolver = resolver;
+    this.locations = locations;
   }
 
   /**
@@ -62,7 +65,17 @@ public final class SplitDocument {
    * @param read returns a file by its path from the directory of the document
    */
   public static void join(ObjectNode document, String name, Function<String, ? extends JsonNode> read, UnaryOperator<String> readText) {
-    new SplitDocument(document, new ReferenceResolver(document, name, read, readText)).join();
+    join(document, name, read, readText, (file, referring) -> file.isEmpty() ? "the root file" : file);
+  }
+
+  /**
+   * Changes the document in place, and locates the references that cannot be followed.
+   *
+   * @param locations returns the location for error messages, given the path of a file and an object of that file that has a {@code $ref}
+   */
+  public static void join(ObjectNode document, String name, Function<String, ? extends JsonNode> read, UnaryOperator<String> readText,
+      BiFunction<String, JsonNode, String> locations) {
+    new SplitDocument(document, new ReferenceResolver(document, name, read, readText), locations).join();
   }
 
   /** What is elsewhere on the network may be another tomorrow, and is never read. */
@@ -129,10 +142,13 @@ public final class SplitDocument {
       if (position == ReferencePosition.EXAMPLE) {
         return;
       }
-      throw file.isEmpty() ? unreadable : new IllegalArgumentException(unreadable.getMessage() + " (referenced from " + file + ")", unreadable);
+      throw new ReferenceException(locations.apply(file, node), node.get(REF).asText(), "cannot be resolved: " + unreadable.getMessage());
     }
     if (position == ReferencePosition.OTHER && target.node().isMissingNode() && !target.file().isEmpty()) {
-      throw new IllegalArgumentException("the reference " + target.file() + "#" + target.pointer() + " leads nowhere");
+      throw new ReferenceException(locations.apply(file, node), node.get(REF).asText(), "leads nowhere");
+    }
+    if (target.node().isMissingNode()) {
+      DanglingReference.mark(node, locations.apply(file, node));
     }
     if (position == ReferencePosition.COMPONENT || position.inlinesObjects()) {
       requireStructure(target, position);
@@ -144,7 +160,7 @@ public final class SplitDocument {
     enqueue(target, position.inlinesObjects() ? ReferencePosition.COMPONENT : position);
     redirects.add(() -> {
       if (node.has(REF)) {
-        node.put(REF, redirected(written, target));
+        DanglingReference.redirect(node, redirected(written, target));
       }
     });
   }

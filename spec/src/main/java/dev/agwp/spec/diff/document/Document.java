@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.spec.Contract;
+import dev.agwp.spec.DanglingReference;
 import dev.agwp.spec.SplitDocument;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -85,7 +86,7 @@ public final class Document {
       throw new IllegalArgumentException("a document has no paths, no webhooks and no components: there is nothing to compare");
     }
     SplitDocument.CALLS.stream().filter(calls -> root().path(calls).has("$ref")).findFirst().ifPresent(calls -> {
-      throw new IllegalArgumentException(calls + " is a reference that cannot be resolved; correct it, or bundle the document first");
+      throw unresolved(root().path(calls), calls + " is a reference that cannot be resolved; correct it, or bundle the document first");
     });
   }
 
@@ -284,14 +285,18 @@ public final class Document {
     for (int i = 0; found.path("$ref").isTextual(); i++) {
       String reference = found.get("$ref").asText();
       if (!reference.startsWith("#/") || i == REFERENCES_MAX) {
-        throw new IllegalArgumentException("the reference " + readable(reference) + " leads out of the document or in a circle; bundle it first");
+        throw unresolved(found, "the reference " + readable(reference) + " leads out of the document or in a circle; bundle it first");
+      }
+      if (target(reference).isMissingNode()) {
+        throw unresolved(found, "the reference " + readable(reference) + " leads nowhere");
       }
       found = target(reference);
-      if (found.isMissingNode()) {
-        throw new IllegalArgumentException("the reference " + readable(reference) + " leads nowhere");
-      }
     }
     return found;
+  }
+
+  private IllegalArgumentException unresolved(JsonNode referring, String messageWithoutLocation) {
+    return DanglingReference.error(referring, root()).orElseGet(() -> new IllegalArgumentException(messageWithoutLocation));
   }
 
   /** A reference to another file in the form {@code file#/pointer}. */

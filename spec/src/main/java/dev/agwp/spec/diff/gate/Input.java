@@ -49,7 +49,7 @@ final class Input {
 
   private Contract openApi3(String text, LeftOut without) {
     texts.put(origin.name(), text);
-    Contract read = files.join(origin.fileName());
+    Contract read = files.join(origin.fileName(), origin::named);
     boolean isSwagger = !read.document().has("openapi") && read.document().path("swagger").asText().equals("2.0");
     if (!isSwagger && !read.document().path("openapi").asText().matches("3\\.[012](\\..*)?")) {
       throw new IllegalArgumentException("not an OpenAPI document: expected openapi: 3.0.x, 3.1.x or 3.2.x, or swagger: 2.0");

@@ -1,5 +1,6 @@
 package dev.agwp.spec.diff.gate;
 
+import dev.agwp.spec.ReferenceException;
 import dev.agwp.spec.diff.source.Git;
 import dev.agwp.spec.diff.source.GitBatch;
 import dev.agwp.spec.diff.source.Location;
@@ -54,6 +55,8 @@ record Origin(Path folder, String name) {
     String text = read(standardInput);
     try {
       return parser.apply(text);
+    } catch (ReferenceException located) {
+      throw located;
     } catch (IllegalArgumentException malformed) {
       throw new IllegalArgumentException(name + ": " + malformed.getMessage(), malformed);
     }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.spec.Contract;
 import dev.agwp.spec.SplitDocument;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
@@ -34,8 +35,17 @@ public final class SourceFiles {
    * @param name the file name by which other files refer back to the document
    */
   public Contract join(String name) {
+    return join(name, at -> at.file().isEmpty() ? new Location(name, at.line()) : at);
+  }
+
+  /** As {@link #join(String)}, with a function that converts a location to the form that error messages show. */
+  public Contract join(String name, UnaryOperator<Location> named) {
     ObjectNode document = tree("");
-    SplitDocument.join(document, name, this::value, read);
+    Map<String, IdentityHashMap<JsonNode, Integer>> lines = new HashMap<>();
+    SplitDocument.join(document, name, this::value, read, (path, referring) -> {
+      int line = lines.computeIfAbsent(path, key -> files.get(key).referenceLines()).getOrDefault(referring, 1);
+      return named.apply(new Location(path, line)).toString();
+    });
     isJoined = true;
     this.name = name;
     return Contract.of(document);

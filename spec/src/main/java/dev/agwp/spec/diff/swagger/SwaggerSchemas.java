@@ -2,6 +2,7 @@ package dev.agwp.spec.diff.swagger;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agwp.spec.DanglingReference;
 import dev.agwp.spec.diff.document.Document;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -65,10 +66,10 @@ final class SwaggerSchemas {
     if (node instanceof ObjectNode object && node.path("$ref").isTextual()) {
       String reference = node.get("$ref").asText();
       if (reference.startsWith(DEFINITIONS)) {
-        object.put("$ref", "#/components/schemas/" + reference.substring(DEFINITIONS.length()));
+        DanglingReference.redirect(object, "#/components/schemas/" + reference.substring(DEFINITIONS.length()));
       } else if (SECTIONS.stream().anyMatch(section -> reference.startsWith("#/" + section + "/"))) {
         refersToOriginal = true;
-        object.put("$ref", "#/" + ORIGINAL + reference.substring(1));
+        DanglingReference.redirect(object, "#/" + ORIGINAL + reference.substring(1));
       }
     }
     node.forEach(this::redirectWithin);

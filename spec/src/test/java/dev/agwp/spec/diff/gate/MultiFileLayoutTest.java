@@ -141,7 +141,7 @@ final class MultiFileLayoutTest {
   @CsvSource(delimiter = '|', textBlock = """
       {$ref: 'part.yaml#/Missing'}    | Book: {}                     | part.yaml#/Missing leads nowhere
       {enum: {$ref: 'part.yaml#/No'}} | Book: {}                     | part.yaml#/No leads nowhere
-      {$ref: part.yaml}               | items: {$ref: missing.yaml}  | missing.yaml: there is no such file (referenced from part.yaml)
+      {$ref: part.yaml}               | items: {$ref: missing.yaml}  | part.yaml:1: the reference missing.yaml cannot be resolved: old/missing.yaml
       {allOf: {$ref: part.yaml}}      | - allOf: {$ref: part.yaml}   | part.yaml is circular
       {properties: {$ref: part.yaml}} | ''                           | part.yaml, which is not a YAML object
       """)
