@@ -15,6 +15,18 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 final class InitTest {
   private static final String NEXT_STEP = "agwp gate --local --dirty";
+  private static final String GATE = "agwp gate --local";
+  private static final String ADD_API = """
+      cat > api.yaml <<'EOF'
+      openapi: 3.0.3
+      info: {title: Shop, version: 1.0.0}
+      paths:
+        /orders: {get: {operationId: listOrders}}
+        /offers: {get: {operationId: listOffers}}
+      EOF
+      git add api.yaml && agwp init && git add . && git commit -qm 'Add the API'
+      """;
+  private static final String BREAK_API = "sed -i /offers/d api.yaml";
 
   private final GateSite site;
 
@@ -32,6 +44,41 @@ final class InitTest {
     site.expect(0, NEXT_STEP);
     site.shell("echo 'exit 1' > test/run");
     assertThat(site.expect(1, NEXT_STEP)).contains("Failed: test.");
+  }
+
+  @Test
+  void on_the_default_branch_a_commit_is_compared_with_its_parent() {
+    assertThat(site.shell(ADD_API)).contains("Wrote checks.yaml for OpenAPI");
+    site.expect(0, GATE);
+
+    site.shell("sed -i s/listOrders/findOrders/ api.yaml && git commit -qam 'Break only generated source'");
+    site.expect(0, GATE);
+
+    site.shell(BREAK_API);
+    assertThat(site.expect(1, NEXT_STEP)).contains("operation-removed");
+    site.shell("git commit -qam 'Remove offers'");
+    assertThat(site.expect(1, GATE)).contains("operation-removed", "Failed: api-compatibility.");
+  }
+
+  @Test
+  void a_branch_is_compared_with_its_merge_base() {
+    site.shell("git commit -q --allow-empty -m Start && " + ADD_API);
+    site.expect(0, GATE);
+
+    site.shell("git branch change && echo '  /carts: {get: {}}' >> api.yaml && git commit -qam 'Add carts'");
+    site.shell("git checkout -q change && git commit -q --allow-empty -m 'Stay behind main'");
+    site.expect(0, GATE);
+
+    site.shell(BREAK_API + " && git commit -qam 'Remove offers' && git commit -q --allow-empty -m 'Follow the break'");
+    assertThat(site.expect(1, GATE)).contains("operation-removed");
+  }
+
+  @Test
+  void the_compatibility_check_explains_a_missing_program_or_branch() {
+    site.shell(ADD_API + "git commit -q --allow-empty -m Change && git branch -m renamed");
+    assertThat(site.expect(1, GATE)).contains("This check needs the branch main");
+
+    assertThat(site.expect(1, "rm ../agwp/bin/contract-diff && " + GATE)).contains("contract-diff is not on the PATH");
   }
 
   @Test

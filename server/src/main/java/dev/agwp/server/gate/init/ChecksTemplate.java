@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The first checks file of a project.
@@ -30,14 +31,20 @@ record ChecksTemplate(List<SuggestedCheck> checks, List<String> types, List<Stri
     }
     List<String> empty = byType.keySet().stream().filter(type -> List.of().equals(byType.get(type))).toList();
     empty.forEach(byType::remove);
-    if (byType.isEmpty()) {
+    Optional<SuggestedCheck> compatibility = CompatibilityCheck.of(project);
+    if (byType.isEmpty() && compatibility.isEmpty()) {
       throw new InvalidInputException(problem(empty) + " Write checks.yaml yourself, for example: checks: {test: {run: ./run-tests}}");
     }
     List<String> parts = project.checkoutParts();
     List<SuggestedCheck> checks = new ArrayList<>();
     byType.forEach((type, suggested) -> suggested
         .forEach(check -> checks.add(check.withCheckout(parts).withPrefix(byType.size() > 1 ? type.toLowerCase(Locale.ROOT) + "-" : ""))));
-    return new ChecksTemplate(checks, List.copyOf(byType.keySet()), empty);
+    List<String> types = new ArrayList<>(byType.keySet());
+    compatibility.ifPresent(check -> {
+      checks.add(check);
+      types.add("OpenAPI");
+    });
+    return new ChecksTemplate(checks, types, empty);
   }
 
   private static String problem(List<String> recognized) {

@@ -18,7 +18,8 @@ import picocli.CommandLine.Spec;
 /** {@code agwp init}. */
 @Command(name = "init", mixinStandardHelpOptions = true, usageHelpAutoWidth = true,
     description = {"Writes checks.yaml for this repository. Needs no server.",
-        "Recognizes Maven, Gradle, npm, pnpm, Yarn, Python, Go, Cargo and Make projects in the root of the repository, and never overwrites a file."},
+        "Recognizes Maven, Gradle, npm, pnpm, Yarn, Python, Go, Cargo and Make projects in the root of the repository, and never overwrites a file.",
+        "Adds a compatibility check if git tracks OpenAPI documents."},
     footer = {"", "Exit status: 0 written, 1 not written, 2 usage error."})
 @SuppressWarnings("NullAway.Init") // picocli sets the fields.
 public final class InitCommand implements Callable<Integer> {

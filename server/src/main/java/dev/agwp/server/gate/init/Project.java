@@ -9,9 +9,11 @@ import dev.agwp.server.cli.InvalidInputException;
 import dev.agwp.server.gate.Git;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -43,6 +45,27 @@ final class Project {
   /** Returns the paths that match a regular expression, sorted. */
   List<String> find(String regex) {
     return files.stream().filter(Pattern.compile(regex).asMatchPredicate()).toList();
+  }
+
+  /** As {@link #find}, but only regular files that git tracks, up to a size. */
+  List<String> findTracked(String regex, long maxBytes) {
+    Set<String> tracked = Set.copyOf(list("--cached"));
+    return find(regex).stream().filter(tracked::contains).filter(path -> {
+      Path file = root.resolve(path);
+      return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) && file.toFile().length() <= maxBytes;
+    }).toList();
+  }
+
+  /** Returns the branch that changes are merged into: the default branch of origin, or else main, master or the current branch. */
+  String defaultBranch() {
+    return git("symbolic-ref", "--quiet", "refs/remotes/origin/HEAD")
+        .or(() -> Stream.of("refs/heads/main", "refs/heads/master", "refs/remotes/origin/main", "refs/remotes/origin/master")
+            .filter(ref -> git("show-ref", "--verify", ref).isPresent()).findFirst())
+        .or(() -> git("symbolic-ref", "--quiet", "HEAD")).orElse("main").replaceFirst("^refs/(heads|remotes/origin)/", "");
+  }
+
+  private Optional<String> git(String... arguments) {
+    return Git.run(Stream.concat(Stream.of("-C", root.toString()), Stream.of(arguments)).toArray(String[]::new)).value();
   }
 
   /** Returns whether the content of any of the files has a match of a regular expression. */

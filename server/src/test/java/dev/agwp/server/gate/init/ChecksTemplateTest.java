@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The checks that {@code agwp init} writes, as the gate reads them. */
 final class ChecksTemplateTest {
   private static final String VENV = "python3 -m venv .venv\nsource .venv/bin/activate\n";
+
+  private static final String OPENAPI = "openapi: 3.1.0\npaths:\n  /orders: {}\n";
 
   private final Path root;
 
@@ -198,6 +201,49 @@ final class ChecksTemplateTest {
 
     write("pyproject.toml", "[project]\nname = = 1\n");
     assertThatThrownBy(this::checks).hasMessageStartingWith("Cannot parse pyproject.toml, line 2: ");
+  }
+
+  @Test
+  void only_tracked_root_documents_are_compared() throws IOException {
+    write("spec/openapi.yaml", OPENAPI, "Bob's api.json", "{\n\t\"paths\": {\"/a\": {}}, \"swagger\": \"2.0\"}", "latest/hooks.yml",
+        "webhooks:\n  paid: {}\nopenapi: '3.1.0'");
+    write("spec/shared.yaml", "openapi: 3.0.3\npaths: {}\ncomponents: {}", "spec/paths.yaml", "paths:\n  /openapi: {}", "package.json",
+        "{\"dependencies\": {\"swagger\": \"2.0\"}}", "comments.json", "{// openapi\n}");
+    for (String directory : List.of("src/test/resources", "pkg/testdata", "vendor/a", "third_party", "a/__fixtures__", "src/integrationTest")) {
+      write(directory + "/openapi.yaml", OPENAPI);
+    }
+    Files.createSymbolicLink(root.resolve("link.yaml"), Path.of("spec/openapi.yaml"));
+    git("add", ".");
+    write("untracked.yaml", OPENAPI);
+
+    assertThat(checks()).containsOnlyKeys("api-compatibility");
+    assertThat(script("api-compatibility")).endsWith(" --documents 'Bob'\\''s api.json' \\\n  latest/hooks.yml \\\n  spec/openapi.yaml");
+  }
+
+  @Test
+  void the_compatibility_check_leaves_other_checks_and_configured_breaks_alone() throws IOException {
+    write("openapi.yaml", OPENAPI, "Makefile", "test:\n\t./run\n");
+    git("add", ".");
+    assertThat(checks()).containsOnlyKeys("test", "api-compatibility");
+    assertThat(script("api-compatibility")).contains("--breaks old-clients,old-servers,wire-only");
+
+    write("contract-diff.yaml", "breaks: [old-clients]");
+    assertThat(script("api-compatibility")).doesNotContain("--breaks");
+  }
+
+  @Test
+  void the_compatibility_check_prefers_the_default_branch_of_origin() throws IOException {
+    write("openapi.yaml", OPENAPI);
+    git("add", ".");
+    git("checkout", "-q", "-b", "trunk");
+    assertThat(script("api-compatibility")).contains("\nbranch=trunk\n");
+
+    git("-c", "user.name=a", "-c", "user.email=a@agwp.example", "commit", "-q", "-m", "Add the API");
+    git("branch", "master");
+    assertThat(script("api-compatibility")).contains("\nbranch=master\n");
+
+    git("symbolic-ref", "refs/remotes/origin/HEAD", "refs/remotes/origin/release/2");
+    assertThat(script("api-compatibility")).contains("\nbranch=release/2\n");
   }
 
   private ChecksTemplate template() {
