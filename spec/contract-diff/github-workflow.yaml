@@ -4,6 +4,11 @@ name: contract
 on: pull_request
 permissions:
   contents: read
+  pull-requests: write # only for the comment
+# An earlier run must not overwrite the comment of a later one.
+concurrency:
+  group: contract-${{ github.ref }}
+  cancel-in-progress: true
 jobs:
   contract-diff:
     runs-on: ubuntu-latest
@@ -13,4 +18,9 @@ jobs:
         with: {distribution: temurin, java-version: 17}
       - uses: OWNER/REPO/spec/contract-diff@REF
         with:
-          document: api/openapi.yaml
+          # One path or glob per line.
+          documents: |
+            api/openapi.yaml
+          # Remove this line if you publish generated SDKs, so that breaks of their source also fail.
+          breaks: old-clients,old-servers,wire-only
+          comment: true

@@ -4,7 +4,8 @@
 # contract-diff.yaml and the accepted breaks count as they are in the folder, staged or not.
 document=api/openapi.yaml
 if [ "$(echo "HEAD:$document" | git cat-file --batch-check --follow-symlinks)" != "HEAD:$document missing" ]; then
-  java -jar tools/contract-diff.jar "HEAD:$document" ":$document" && exit
+  # Remove --breaks if you publish generated SDKs, so that breaks of their source also fail.
+  java -jar tools/contract-diff.jar "HEAD:$document" ":$document" --breaks old-clients,old-servers,wire-only && exit
   status=$?
   echo "contract-diff: git commit --no-verify goes past this check, as for a merge, or to take back what nobody has yet" >&2
   exit $status

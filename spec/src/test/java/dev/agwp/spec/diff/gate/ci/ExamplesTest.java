@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
@@ -126,10 +127,77 @@ final class ExamplesTest {
   void the_action_compares_a_document_that_was_moved_with_what_it_was() throws IOException {
     run(clone, "git mv api/openapi.yaml shop.yaml").orThrow();
     Files.writeString(clone.resolve("shop.yaml"), SHOP.replace("get:", "put:"));
-    String moved = actionAsTheWorkflowCallsIt().replace(" DOCUMENT='api/openapi.yaml'", " DOCUMENT=shop.yaml")
-        .replace("BASE_DOCUMENT=''", "BASE_DOCUMENT=api/openapi.yaml");
+    String moved = action(Map.of("document", "shop.yaml", "base-document", "api/openapi.yaml"));
 
     assertThat(run(clone, moved).output()).contains("::error file=shop.yaml,line=5,title=operation-removed");
+  }
+
+  @Test
+  void action_compares_every_listed_or_configured_document() throws IOException {
+    Files.writeString(clone.resolve("new shop.yaml"), SHOP.replace("Shop", "Other").replace("rders", "ffers"));
+    String listed = action(Map.of("documents", "new shop.yaml\r\n\n  api/*.yaml \n"));
+    run(clone, listed).orThrow();
+    assertThat(clone.resolve("summary.md")).content().contains("new shop.yaml");
+
+    Files.writeString(clone.resolve("api/openapi.yaml"), SHOP.replace("get:", "put:"));
+    Files.writeString(clone.resolve("contract-diff.yaml"), "base: missing\ndocuments: ['**/openapi.yaml']");
+    for (String script : List.of(listed, action(Map.of()), action(Map.of("document", "api/openapi.yaml")))) {
+      Command.Finished result = run(clone, script);
+      assertThat(result.output()).contains("::error file=api/openapi.yaml,line=5,title=operation-removed");
+      assertThat(result.status()).isOne();
+    }
+  }
+
+  @Test
+  void action_passes_a_new_document_but_not_a_misspelled_path() throws IOException {
+    Files.writeString(clone.resolve("new.yaml"), SHOP);
+
+    run(clone, action(Map.of("document", "new.yaml"))).orThrow();
+    assertThat(run(clone, action(Map.of("document", "new.yml"))).status()).isEqualTo(2);
+    assertThat(run(clone, action(Map.of("document", "new.yaml", "base-document", "old.yaml"))).status()).isEqualTo(2);
+  }
+
+  @Test
+  void action_does_not_take_a_document_in_a_submodule_for_a_new_one() throws IOException {
+    Path origin = folder.resolve("origin");
+    run(origin, "git checkout -q main && git -c protocol.file.allow=always submodule add -q ./ shared && " + COMMIT).orThrow();
+    run(clone, "git pull -q origin main && git -c protocol.file.allow=always submodule -q update --init").orThrow();
+    Files.writeString(clone.resolve("shared/api/openapi.yaml"), SHOP.replace("get:", "put:"));
+
+    assertThat(run(clone, action(Map.of("document", "shared/api/openapi.yaml"))).status()).isEqualTo(2);
+  }
+
+  @Test
+  void action_rejects_invalid_inputs() throws IOException {
+    for (Map<String, String> inputs : List.of(Map.of("document", "a", "documents", "b"), Map.of("base-document", "a"), Map.of("comment", "yes"))) {
+      Command.Finished result = run(clone, action(inputs));
+      assertThat(result.output()).startsWith("::error::");
+      assertThat(result.status()).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void examples_allow_a_break_of_generated_source() throws IOException {
+    Files.writeString(clone.resolve("api/openapi.yaml"), SHOP.replace("listOrders", "findOrders"));
+
+    assertThat(run(clone, action(Map.of("documents", "api/openapi.yaml"))).status()).isOne();
+    run(clone, actionAsTheWorkflowCallsIt()).orThrow();
+    run(clone, "CI_MERGE_REQUEST_DIFF_BASE_SHA=$(git rev-parse HEAD)\n" + gitlabJob()).orThrow();
+    run(clone, "git add api && " + EXAMPLES.resolve("pre-commit.sh")).orThrow();
+  }
+
+  @Test
+  void action_passes_the_report_to_the_comment_step() throws IOException {
+    String script = "rm -f outputs summary.md\n" + actionAsTheWorkflowCallsIt();
+    run(clone, script).orThrow();
+    assertThat(clone.resolve("outputs")).content().contains("unchanged=true");
+
+    for (String changed : List.of(SHOP.replace("get:", "put:"), SHOP + "    put: {operationId: putOrder}\n")) {
+      Files.writeString(clone.resolve("api/openapi.yaml"), changed);
+      run(clone, script);
+      assertThat(clone.resolve("outputs")).content().doesNotContain("unchanged");
+      assertThat(run(clone, ". ./outputs && cat $report").orThrow()).contains("/orders").isEqualTo(Files.readString(clone.resolve("summary.md")));
+    }
   }
 
   @Test
@@ -224,12 +292,19 @@ final class ExamplesTest {
     assertThat(Run.in(clone, "HEAD:api/openapi.yaml", "api/openapi.yaml", "--output", "report.txt").errors()).contains("report.txt");
   }
 
-  /** What a runner makes of the step: inputs come from the workflow or their defaults, and go into the environment. */
   private static String actionAsTheWorkflowCallsIt() throws IOException {
-    JsonNode given = example("github-workflow.yaml").at("/jobs/contract-diff/steps/2/with");
+    return action(example("github-workflow.yaml").at("/jobs/contract-diff/steps/2/with"));
+  }
+
+  private static String action(Map<String, String> inputs) throws IOException {
+    return action(new YAMLMapper().<JsonNode>valueToTree(inputs));
+  }
+
+  /** What a runner makes of the step: inputs come from the workflow or their defaults, and go into the environment. */
+  private static String action(JsonNode given) throws IOException {
     JsonNode action = example("action.yml");
     JsonNode compare = action.at("/runs/steps").valueStream().filter(step -> step.path("name").asText().equals("Compare")).findFirst().orElseThrow();
-    StringBuilder script = new StringBuilder("GITHUB_STEP_SUMMARY=summary.md GITHUB_BASE_REF=main\n");
+    StringBuilder script = new StringBuilder("GITHUB_STEP_SUMMARY=summary.md GITHUB_OUTPUT=outputs RUNNER_TEMP=.. GITHUB_BASE_REF=main\n");
     compare.get("env").forEachEntry((variable, expression) -> {
       String input = expression.asText().replaceFirst("\\$\\{\\{ inputs\\.([\\w-]+) }}", "$1");
       String value = given.path(input).asText(action.get("inputs").path(input).path("default").asText());
@@ -264,6 +339,7 @@ final class ExamplesTest {
   void the_scripts_of_the_examples_pass_shellcheck() throws IOException {
     String shellcheck = Command.installed("shellcheck", "shellcheck");
     Files.writeString(folder.resolve("action.bash"), actionAsTheWorkflowCallsIt());
+    Files.writeString(folder.resolve("comment.bash"), ActionCommentTest.step().get("run").asText());
     Files.writeString(folder.resolve("gitlab.bash"), gitlabJob());
 
     assertThat(run(folder, shellcheck + " *.bash " + EXAMPLES + "/*.sh").orThrow()).isEmpty();
