@@ -10,13 +10,12 @@ final class CompatibilityCheck {
   private static final List<String> SETTINGS = List.of("contract-diff.yaml", "contract-diff.yml");
   /** The parent is read from the commit object, because git treats the oldest commit of a shallow clone as a first commit. */
   private static final String SCRIPT = """
-      fail() { echo "$1" >&2; exit 2; }
-      command -v contract-diff > /dev/null || fail "contract-diff is not on the PATH of this check. Add the bin directory of AGWP to PATH."
+      command -v contract-diff > /dev/null || { echo "contract-diff is not on the PATH of this check. Add AGWP's bin directory."; exit 127; }
       # Compare with the merge base, or with the parent if the commit is already on this branch.
       branch=%s
       parent=$(git cat-file commit HEAD | sed -n '2s/^parent //p')
       [ -n "$parent" ] || { echo "This is the first commit, so there is nothing to compare."; exit 0; }
-      base=$(git merge-base "refs/remotes/origin/$branch" HEAD) || fail "This check needs the branch $branch and its history."
+      base=$(git merge-base "refs/remotes/origin/$branch" HEAD) || { echo "This check needs the branch $branch and its full history."; exit 2; }
       [ "$base" != "$(git rev-parse HEAD)" ] || base=$parent
       contract-diff --base "$base"%s --documents %s
       """;
