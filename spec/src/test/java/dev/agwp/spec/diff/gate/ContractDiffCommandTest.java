@@ -52,7 +52,8 @@ final class ContractDiffCommandTest {
 
     String split = Files.writeString(folder.resolve("split.yaml"), "{openapi: 3.1.0, paths: {/x: {$ref: part.json}}}").toString();
     Files.writeString(folder.resolve("part.json"), "{\"get\": {");
-    assertThat(run(split, split).errors()).contains("split.yaml:1: the reference part.json cannot be resolved: part.json: not JSON: line 1").doesNotContain("Source");
+    assertThat(run(split, split).errors())
+        .contains("split.yaml:1: the reference part.json cannot be resolved: part.json: not JSON: line 1").doesNotContain("Source");
     Files.writeString(folder.resolve("part.json"), "{\"get\": {}}");
     assertThat(run(split, split).status()).isZero();
   }
