@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.joining;
 import java.util.List;
 import java.util.Optional;
 
-/** The check that runs contract-diff on a project's OpenAPI documents. A job has a commit but no base, so the script finds the base in the history. */
+/** The check that runs contract-diff on OpenAPI documents. A job has a commit but no base, so the script finds the base in the history. */
 final class CompatibilityCheck {
   private static final List<String> SETTINGS = List.of("contract-diff.yaml", "contract-diff.yml");
   /** The parent is read from the commit object, because git treats the oldest commit of a shallow clone as a first commit. */
