@@ -92,7 +92,9 @@ runs:
         depth=()
         if [ "$(git rev-parse --is-shallow-repository)" = true ]; then depth=(--depth 1); fi
         git fetch --quiet "${depth[@]}" -- origin "$BASE"
-        is_new() { [ "$(echo "FETCH_HEAD:$1" | git cat-file --batch-check --follow-symlinks)" = "FETCH_HEAD:$1 missing" ]; }
+        is_missing() { [ "$(echo "$1" | git cat-file --batch-check --follow-symlinks)" = "$1 missing" ]; }
+        # A document that the job generates is in neither commit, and must not pass as new.
+        is_new() { is_missing "FETCH_HEAD:$1" && ! is_missing "HEAD:$1"; }
         if [ -n "$BASE_DOCUMENT" ] || { [ -n "$DOCUMENT" ] && ! is_new "$DOCUMENT"; }; then
           # Jars from before the option --documents also accept this form.
           arguments=("FETCH_HEAD:${BASE_DOCUMENT:-$DOCUMENT}" "$DOCUMENT")

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Gathers changes; one that is met on several ways is told once. */
 final class Changes {
@@ -51,7 +53,10 @@ final class Changes {
   /** Breaking ones first, else in the order of the contract. */
   List<Change> list() {
     List<Change> ordered = new ArrayList<>(found.stream().filter(change -> change.rule().isBreaking()).toList());
-    found.stream().filter(change -> !change.rule().isBreaking()).forEach(ordered::add);
+    // A shared schema can change harmlessly for one use and break another.
+    Set<Change> contradicted = ordered.stream().flatMap(change -> Stream.of(Rule.DEFAULT_UNUSED, Rule.KEYWORD_WITHOUT_EFFECT)
+        .map(rule -> new Change(rule, change.place(), change.before(), change.after()))).collect(Collectors.toSet());
+    found.stream().filter(change -> !change.rule().isBreaking() && !contradicted.contains(change)).forEach(ordered::add);
     return ordered;
   }
 }

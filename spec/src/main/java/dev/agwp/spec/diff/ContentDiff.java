@@ -58,7 +58,7 @@ final class ContentDiff {
   /** A request may widen to a range, and a response may narrow from one. */
   private void removed(String place, String type, JsonNode body, Map<String, JsonNode> is, Direction direction) {
     boolean request = direction == Direction.REQUEST;
-    Optional<String> other = request ? range(type, is) : is.keySet().stream().filter(each -> HttpNames.covers(type, each)).findFirst();
+    Optional<String> other = request ? range(type, is) : is.keySet().stream().filter(each -> narrows(type, body, each)).findFirst();
     if (other.isEmpty()) {
       changes.removed(request ? Rule.REQUEST_MEDIA_TYPE_REMOVED : Rule.RESPONSE_MEDIA_TYPE_REMOVED, place, type);
       return;
@@ -68,6 +68,13 @@ final class ContentDiff {
     if (request) {
       bodies(place + " " + other.get(), body, is.get(other.get()), direction);
     }
+  }
+
+  /** Generators write a range for a structured body that they send as JSON, so only JSON can replace that range. */
+  private boolean narrows(String range, JsonNode body, String type) {
+    ObjectNode schema = before.schema(body.path(SCHEMA));
+    boolean structured = schema.has("properties") || schema.path("type").asText().matches("object|array");
+    return HttpNames.covers(range, type) && (!structured || HttpNames.isJson(type));
   }
 
   /** The most specific range that includes a media type. */

@@ -32,6 +32,10 @@ final class HttpNames {
     return Stream.concat(Stream.of(parts.get(0)), parameters).collect(Collectors.joining(";"));
   }
 
+  static boolean isJson(String type) {
+    return mediaType(type).matches("application/([^;]+\\+)?json(;.*)?");
+  }
+
   /** Whether a range such as {@code image/*} or {@code application/*+json} includes another media type. */
   static boolean covers(String range, String type) {
     String wide = mediaType(range).split(";", -1)[0];

@@ -85,6 +85,8 @@ final class MessageDiff {
           listed(place + " " + status, status, old.get(range), now.get(status));
         } else if (!old.has(range) && old.has("default") && status.matches("[45]..")) {
           listed(place + " " + status, status, old.get("default"), now.get(status));
+        } else if (!hadSuccess && status.startsWith("2") && now.has("default") && before.follow(old.path("default")).has("content")) {
+          response(place + " " + status, old.get("default"), now.get(status));
         }
       }
     });

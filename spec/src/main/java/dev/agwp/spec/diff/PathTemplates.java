@@ -2,12 +2,14 @@ package dev.agwp.spec.diff;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Distinguishes path parameters that change places from ones that are only renamed. */
 final class PathTemplates {
   private static final Pattern PARAMETER = Pattern.compile("\\{([^}]*)}");
+  private static final Set<String> GENERIC = Set.of("id", "uuid", "name", "key", "slug", "code", "number");
 
   private PathTemplates() {}
 
@@ -18,10 +20,13 @@ final class PathTemplates {
   static boolean areReordered(String oldPath, String newPath) {
     List<String> was = names(oldPath);
     List<String> is = names(newPath);
+    if (Set.copyOf(was).equals(Set.copyOf(is))) {
+      return !was.equals(is);
+    }
     return was.size() == is.size() && IntStream.range(0, was.size()).anyMatch(from -> {
       String name = was.get(from);
       int to = is.indexOf(name);
-      return to >= 0 && !is.get(from).contains(name) && !was.get(to).contains(name);
+      return to >= 0 && !GENERIC.contains(name) && !is.get(from).contains(name) && !was.get(to).contains(name);
     });
   }
 

@@ -66,6 +66,6 @@ final class Serialisation {
   boolean isSameAs(JsonNode styled, String mediaType) {
     String type = HttpNames.mediaType(mediaType);
     return !effective(styled, "style").matches("label|matrix")
-        && (type.equals("text/plain") ? SCALARS.containsAll(types) : type.matches("application/(.+\\+)?json") && UNQUOTED.containsAll(types));
+        && (type.equals("text/plain") ? SCALARS.containsAll(types) : HttpNames.isJson(type) && UNQUOTED.containsAll(types));
   }
 }

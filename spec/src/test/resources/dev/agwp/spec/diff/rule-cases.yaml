@@ -295,6 +295,12 @@ path parameters swapped and one renamed:
 generic name moves by renaming:
   document: "paths: {'/«{id}/{pet_id}¦{ownerId}/{id}»': {get: {parameters: [{in: path, name: «id¦ownerId»}, {in: path, name: «pet_id¦id»}]}}}"
   rules: [path-parameter-renamed]
+generic name moves beside plain names:
+  document: "paths: {'/«{name}/{pet}¦{owner}/{name}»': {get: {parameters: [{in: path, name: «name¦owner»}, {in: path, name: «pet¦name»}]}}}"
+  rules: [path-parameter-renamed]
+generic names swapped:
+  document: "paths: {'/«{id}/{name}¦{name}/{id}»': {get: {parameters: [{in: path, name: id}, {in: path, name: name}]}}}"
+  rules: [path-parameter-moved]
 path parameter declared late:
   document: "paths: {'/{owner}/{pet}': {get: {parameters: [«¦{in: path, name: owner, required: true}, »{in: path, name: pet}]}}}"
   rules: [keyword-without-effect]
@@ -384,7 +390,7 @@ shared default of a required property:
 shared default of a required and an optional property:
   request: "required: [a], properties: {a: @Size, b: @Size}"
   components: "schemas: {Size: {default: «1¦2»}}"
-  rules: [default-unused, default-changed]
+  rules: [default-changed]
 default of a required parameter: {parameters: "{in: query, name: q, required: true, schema: {«default: ''¦»}}", rules: [default-unused]}
 
 # Statuses
@@ -396,6 +402,9 @@ listed error has another body:
   operation: "responses: {default: {content: {text/csv: {}}}«¦, 409: {content: {text/html: {}}}»}"
   rules: [response-status-added, response-media-type-added, response-media-type-removed]
 first success status: {operation: "responses: {404: {}«¦, 201: {}»}", rules: [response-status-added]}
+first success status contradicts the default:
+  operation: "responses: {default: {content: {application/json: {schema: {type: object}}}}«¦, 204: {}»}"
+  rules: [response-status-added, response-media-type-removed]
 success status beside a redirect: {operation: "responses: {302: {}«¦, 200: {}»}", rules: [response-success-status-added]}
 default response becomes the success status:
   operation: "responses: {«default¦200»: {content: {application/json: {schema: {type: «string¦integer»}}}}}"
@@ -406,7 +415,7 @@ query parameter loses null: {parameters: "{in: query, name: q, schema: {type: [b
 shared schema loses null in a parameter and a body:
   operation: "parameters: [{in: query, name: q, schema: @Flag}], requestBody: {content: {application/json: {schema: @Flag}}}"
   components: "schemas: {Flag: {type: [boolean«, 'null'¦»]}}"
-  rules: [keyword-without-effect, request-null-refused]
+  rules: [request-null-refused]
 JSON parameter loses null:
   parameters: "{in: query, name: q, content: {application/json: {schema: {type: [boolean«, 'null'¦»]}}}}"
   rules: [request-null-refused]
@@ -462,6 +471,12 @@ response narrows from a range: {content: "'«*/*¦image/png»': {}", rules: [med
 response narrows from a range and changes:
   content: "'«application/*¦application/json»': {schema: {type: «string¦integer»}}"
   rules: [media-type-covered, response-media-type-added, response-type-changed]
+object response narrows to XML:
+  content: "'«*/*¦application/xml»': {schema: {type: object}}"
+  rules: [response-media-type-removed, response-media-type-added]
+object response narrows to JSON:
+  content: "'«*/*¦application/json»': {schema: {type: object}}"
+  rules: [media-type-covered, response-media-type-added]
 response leaves its range: {content: "'«text/*¦image/png»': {}", rules: [response-media-type-removed, response-media-type-added]}
 response widens to a range: {content: "'«image/png¦*/*»': {}", rules: [response-media-type-removed, response-media-type-added]}
 request widens to a range and changes:

@@ -70,6 +70,10 @@ final class DocumentFinder {
 
   private List<String> matches(DocumentPattern pattern) throws IOException {
     if (!pattern.isGlob()) {
+      if (exists(pattern.path()) && !existed(pattern.path()) && !files.contains(pattern.path())) {
+        throw new IllegalArgumentException(
+            pattern.path() + " is ignored by git, so it has no earlier version. Commit it, or generate both versions and pass them as BEFORE AFTER.");
+      }
       return exists(pattern.path()) || existed(pattern.path()) ? List.of(pattern.path()) : List.of();
     }
     List<String> matches = new ArrayList<>();
@@ -82,13 +86,11 @@ final class DocumentFinder {
   }
 
   private List<Selected> paired(Set<String> paths) throws IOException {
-    Map<String, String> moves = paths.stream().allMatch(path -> exists(path) && existed(path)) ? Map.of() : moves(paths);
+    Map<String, String> moves = paths.stream().allMatch(path -> exists(path) && existed(path)) ? new HashMap<>() : moves(paths);
+    // A document that moves out of the patterns would never be checked again, so it counts as deleted.
+    moves.values().retainAll(paths);
     List<Selected> selected = new ArrayList<>();
-    moves.forEach((from, to) -> {
-      if (paths.contains(from) || paths.contains(to)) {
-        selected.add(new Selected(to, from, Status.moved));
-      }
-    });
+    moves.forEach((from, to) -> selected.add(new Selected(to, from, Status.moved)));
     paths.stream().filter(path -> !moves.containsKey(path) && !moves.containsValue(path))
         .forEach(path -> selected.add(new Selected(path, path, !exists(path) ? Status.deleted : existed(path) ? Status.existing : Status.added)));
     selected.sort(Comparator.comparing(Selected::path));

@@ -2,6 +2,7 @@ package dev.agwp.spec.diff.report;
 
 import dev.agwp.spec.diff.Breaks;
 import dev.agwp.spec.diff.Change;
+import dev.agwp.spec.diff.Rule;
 import dev.agwp.spec.diff.source.ChangeLines.Lines;
 import dev.agwp.spec.diff.source.Location;
 import java.util.function.UnaryOperator;
@@ -31,7 +32,7 @@ public record Finding(Change change, Severity severity, String accepted, Lines l
   /** For example "breaks old clients and generated source", or "compatible". */
   String verdict() {
     if (!isBreaking()) {
-      return fails() ? "not allowed" : "compatible";
+      return change.rule() == Rule.NOT_COMPARED ? "needs review" : fails() ? "not allowed" : "compatible";
     }
     return "breaks " + Prose.list(change.rule().breaks().stream().map(Finding::audience).toList());
   }

@@ -24,7 +24,7 @@ public final class MarkdownReport {
   private static final int VALUE_CHARS_MAX = 2_000;
   /** For the title and each version, which are outside the sections. Escaping can turn one character into 12. */
   private static final int HEADING_CHARS_MAX = 100;
-  private static final Set<Rule> UNTOLD = Set.of(Rule.DESCRIPTION_CHANGED, Rule.SCHEMA_ADDED);
+  private static final Set<Rule> UNTOLD = Set.of(Rule.DESCRIPTION_CHANGED, Rule.SCHEMA_ADDED, Rule.NOT_COMPARED);
   private static final Pattern MARKUP = Pattern.compile("[^\\p{L}\\p{N} .,;'(){}:→…+/-]|:(?=[^ \\d])|(?i)(?<=www)\\.");
   /** GitHub finds names and issues in the rendered text, so that only something between the sign and the rest keeps it from that. */
   private static final Pattern CALLS = Pattern.compile("&#(?:35|64);");

@@ -22,7 +22,8 @@ final class PlaceParser {
   /** A dot can belong to the media type (vnd.shop.v1+json) or start a property (json.id). Only a suffix makes the former certain. */
   private static final Pattern MEDIA_TYPE = Pattern.compile(" ([\\w*-]+/(?:[\\w.*-]+\\+\\w+|(?:vnd\\.)?[\\w*-]+)(?:; [^ .\\[]+(?:\\.\\d+)*)*)");
   private static final String KEYWORDS = "enum|oneOf|anyOf|allOf|not|if|then|else|contains|propertyNames|unevaluated\\w+|content[A-Z]\\w+|"
-      + "patternProperties|dependen\\w+|prefixItems|discriminator|defaultMapping|\\$dynamicRef|\\$recursiveRef|additionalItems|xml|itemSchema|x-[\\w-]+";
+      + "patternProperties|dependen\\w+|prefixItems|discriminator|defaultMapping|\\$dynamicRef|\\$recursiveRef|additionalItems|xml|itemSchema|"
+      + "x-[\\w-]+";
   /** A schema keyword, and the name or index of one of its members. */
   private static final Pattern KEYWORD = Pattern.compile(" (" + KEYWORDS + ")(?=[ .\\[]|$)(?: (?!(?:" + KEYWORDS + ")\\b)(\\^\\S+|[^.\\[]+))?");
   private static final Pattern SCHEMA_RULE = Pattern.compile("^(?:request|response)-(?!header)|^(?:unused-)?schema-|^variants-|^protobuf-|^keyword-");

@@ -69,6 +69,16 @@ final class SeveralDocumentsTest {
   }
 
   @Test
+  void ignored_document_is_rejected_instead_of_passing_as_new() throws IOException {
+    write("build/openapi.yaml", API.formatted("Generated", 100));
+
+    Run run = run("build/openapi.yaml");
+
+    assertThat(run.status()).isEqualTo(2);
+    assertThat(run.errors()).contains("build/openapi.yaml is ignored by git");
+  }
+
+  @Test
   void patterns_are_relative_to_the_working_directory() throws IOException {
     write("api/orders.yaml", API.formatted("Orders", 50));
 
@@ -101,15 +111,14 @@ final class SeveralDocumentsTest {
   }
 
   @Test
-  void moved_document_is_compared_even_if_only_one_path_matches() throws IOException {
+  void moved_document_is_compared_if_its_new_path_matches() throws IOException {
     Files.move(directory.resolve("api/orders.yaml"), directory.resolve("orders.yaml"));
     assertThat(statuses("**")).containsExactly("api/v1/users.yaml existing", "orders.yaml moved");
     assertThat(run("**").status()).isZero();
 
     write("orders.yaml", API.formatted("Orders", 50).replace("1.0.0", "1.1.0"));
-    for (String path : List.of("orders.yaml", "api/orders.yaml")) {
-      assertThat(run(path).output()).contains("orders.yaml: Moved from api/orders.yaml.", "request-limit-tightened");
-    }
+    assertThat(run("orders.yaml").output()).contains("orders.yaml: Moved from api/orders.yaml.", "request-limit-tightened");
+    assertThat(statuses("api/*.yaml")).containsExactly("api/orders.yaml deleted");
     write("orders.yaml", API.formatted("Invoices", 100));
     assertThat(statuses("**/orders.yaml")).containsExactly("api/orders.yaml deleted", "orders.yaml added");
   }

@@ -149,8 +149,10 @@ final class ExamplesTest {
   }
 
   @Test
-  void action_passes_a_new_document_but_not_a_misspelled_path() throws IOException {
+  void action_passes_a_new_document_but_not_a_misspelled_or_uncommitted_path() throws IOException {
     Files.writeString(clone.resolve("new.yaml"), SHOP);
+    assertThat(run(clone, action(Map.of("document", "new.yaml"))).status()).isEqualTo(2);
+    run(clone, "git add new.yaml && " + COMMIT).orThrow();
 
     run(clone, action(Map.of("document", "new.yaml"))).orThrow();
     assertThat(run(clone, action(Map.of("document", "new.yml"))).status()).isEqualTo(2);
