@@ -104,6 +104,8 @@ tags:
     description: Exclusive leases on the files and directories of a repository.
   - name: Integrations
     description: Changes recorded under valid file leases.
+  - name: Access
+    description: What the caller's credential allows.
 security:
   - {}
   - bearer: []
@@ -355,6 +357,35 @@ paths:
             maxLength: 64
             pattern: '^[A-Za-z0-9_-]+$'
           example: 019aeb3c-5a40-7c3e-9f0b-2f6b8f1d3c55
+        - name: name_contains
+          in: query
+          description: |
+            Only jobs whose `name` contains this string in any letter case, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+          x-since: 1.10.0
+          schema:
+            type: string
+            minLength: 1
+            maxLength: 128
+            pattern: '^[A-Za-z0-9._:-]+$'
+          example: unit
+        - name: rerun_of
+          in: query
+          description: |
+            Only the copies that rerunJob made of this job: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+          x-since: 1.10.0
+          schema:
+            type: string
+            minLength: 1
+            maxLength: 64
+            pattern: '^[A-Za-z0-9_-]+$'
+          example: 019aeb3c-5a40-7c3e-9f0b-2f6b8f1d3c55
+        - name: is_rerun
+          in: query
+          description: If true, only copies that rerunJob made. If false, only other jobs.
+          x-since: 1.10.0
+          schema:
+            type: boolean
+          example: true
       responses:
         '200':
           description: A page of jobs.
@@ -1575,9 +1606,8 @@ paths:
       x-since: 1.10.0
       summary: List gates
       description: |
-        Returns one page of gates without their `checks`, newest first. A credential restricted to specific queues sees only the gates whose
-        checks are all in those queues. A page can be short or empty even if more gates follow, so continue until `next_page_token` is
-        absent.
+        Returns one page of gates, newest first. A credential restricted to specific queues sees only the gates whose checks are all in those
+        queues. A page can be short or empty even if more gates follow, so continue until `next_page_token` is absent.
       x-error-codes:
         unauthenticated: The credential is invalid, or a required credential is missing.
         permission_denied: The credential lacks the `read` scope.
@@ -1640,6 +1670,13 @@ paths:
             minLength: 1
             maxLength: 256
           example: Z2F0ZXM6MTowMA
+        - name: include_checks
+          in: query
+          description: Whether each gate has its `checks`. Defaults to false.
+          x-server-default: false
+          schema:
+            type: boolean
+          example: true
       responses:
         '200':
           description: A page of gates.
@@ -2077,6 +2114,35 @@ paths:
             maxLength: 64
             pattern: '^[A-Za-z0-9_-]+$'
           example: 019aeb3c-5a40-7c3e-9f0b-2f6b8f1d3c55
+        - name: name_contains
+          in: query
+          description: |
+            Only jobs whose `name` contains this string in any letter case, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+          x-since: 1.10.0
+          schema:
+            type: string
+            minLength: 1
+            maxLength: 128
+            pattern: '^[A-Za-z0-9._:-]+$'
+          example: unit
+        - name: rerun_of
+          in: query
+          description: |
+            Only the copies that rerunJob made of this job: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+          x-since: 1.10.0
+          schema:
+            type: string
+            minLength: 1
+            maxLength: 64
+            pattern: '^[A-Za-z0-9_-]+$'
+          example: 019aeb3c-5a40-7c3e-9f0b-2f6b8f1d3c55
+        - name: is_rerun
+          in: query
+          description: If true, only copies that rerunJob made. If false, only other jobs.
+          x-since: 1.10.0
+          schema:
+            type: boolean
+          example: true
       responses:
         '200':
           description: A page of counts.
@@ -2654,6 +2720,35 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/AuditHead'
+        default:
+          $ref: '#/components/responses/Problem'
+
+  /v1/permissions:
+    get:
+      operationId: getPermissions
+      tags: [Access]
+      x-scopes: [read]
+      x-since: 1.10.0
+      summary: Get the caller's permissions
+      description: |
+        Returns the principal, scopes and queues of the credential in the request, so that a client can offer only the actions that are
+        allowed. Without authentication, the caller is `local` and has every permission.
+      x-error-codes:
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `read` scope.
+      responses:
+        '200':
+          description: The caller's permissions.
+          headers:
+            X-Request-Id:
+              $ref: '#/components/headers/X-Request-Id'
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Permissions'
+            application/x-protobuf:
+              schema:
+                $ref: '#/components/schemas/Permissions'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -5482,7 +5577,7 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/GateCheck'
-          description: The checks in dependency order. Absent in the response to listGates.
+          description: The checks in dependency order. In the response to listGates, present only with `include_checks`.
           x-protobuf-index: 16
           x-since: 1.10.0
       example:
@@ -7673,6 +7768,36 @@ components:
             preimage: AQEABmHVjQ==
             leaf_hash: sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
             chain_hash: sha256:60303ae22b998861bce3b28f33eec1be758a213c86c93c076dbe9f558c11c752
+
+    Permissions:
+      type: object
+      additionalProperties: true
+      description: What a credential allows.
+      required: [principal, scopes, queues]
+      properties:
+        principal:
+          type: string
+          description: The name under which the audit log records the caller.
+          x-protobuf-index: 1
+          x-since: 1.10.0
+        scopes:
+          type: array
+          items:
+            type: string
+          description: The scopes, from `enqueue`, `work`, `read` and `operate`. Later releases may add scopes.
+          x-protobuf-index: 2
+          x-since: 1.10.0
+        queues:
+          type: array
+          items:
+            type: string
+          description: Patterns of the accessible queues, in which `*` matches any characters. An unrestricted credential has the pattern `*`.
+          x-protobuf-index: 3
+          x-since: 1.10.0
+      example:
+        principal: release-bot
+        scopes: [enqueue, read]
+        queues: ['ci-*']
 
     AuditHead:
       type: object

@@ -36,7 +36,7 @@ type Gate struct {
 	FailedCount int32 `json:"failed_count"`
 	// How many of the passed checks have the result of another commit.
 	ReusedCount int32 `json:"reused_count"`
-	// The checks in dependency order. Absent in the response to listGates.
+	// The checks in dependency order. In the response to listGates, present only with `include_checks`.
 	Checks []GateCheck `json:"checks,omitempty"`
 }
 

@@ -10,6 +10,25 @@ import (
 )
 
 /*
+GetPermissions: Get the caller's permissions.
+
+Returns the principal, scopes and queues of the credential in the request, so that a client can offer only the actions that are
+allowed. Without authentication, the caller is `local` and has every permission.
+
+Requires server 1.10.0 or later.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `read` scope.
+*/
+func (c *Client) GetPermissions(ctx context.Context) (*Permissions, error) {
+	return call[Permissions](ctx, c.transport, operation{
+		method: http.MethodGet,
+		path:   pathOf("/v1/permissions"),
+	})
+}
+
+/*
 AppendJobArtifact: Upload part of an artifact.
 
 Stores bytes of a file that the caller's attempt has produced. The call is fenced like a heartbeat, so a stale worker cannot add to
@@ -368,14 +387,15 @@ type ListGatesQuery struct {
 	PageSize *int32 `json:"page_size,omitempty"`
 	// The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
 	PageToken *string `json:"page_token,omitempty"`
+	// Whether each gate has its `checks`. Defaults to false.
+	IncludeChecks *bool `json:"include_checks,omitempty"`
 }
 
 /*
 ListGates: List gates.
 
-Returns one page of gates without their `checks`, newest first. A credential restricted to specific queues sees only the gates whose
-checks are all in those queues. A page can be short or empty even if more gates follow, so continue until `next_page_token` is
-absent.
+Returns one page of gates, newest first. A credential restricted to specific queues sees only the gates whose checks are all in those
+queues. A page can be short or empty even if more gates follow, so continue until `next_page_token` is absent.
 
 Requires server 1.10.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
@@ -755,6 +775,12 @@ type CountJobsQuery struct {
 	IdSuffix *string `json:"id_suffix,omitempty"`
 	// Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.  Ignored by servers before 1.10.0.
 	ParentId *string `json:"parent_id,omitempty"`
+	// Only jobs whose `name` contains this string in any letter case, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.  Ignored by servers before 1.10.0.
+	NameContains *string `json:"name_contains,omitempty"`
+	// Only the copies that rerunJob made of this job: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.  Ignored by servers before 1.10.0.
+	RerunOf *string `json:"rerun_of,omitempty"`
+	// If true, only copies that rerunJob made. If false, only other jobs. Ignored by servers before 1.10.0.
+	IsRerun *bool `json:"is_rerun,omitempty"`
 }
 
 /*
@@ -1145,6 +1171,12 @@ type ListJobsQuery struct {
 	IdSuffix *string `json:"id_suffix,omitempty"`
 	// Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.  Ignored by servers before 1.10.0.
 	ParentId *string `json:"parent_id,omitempty"`
+	// Only jobs whose `name` contains this string in any letter case, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.  Ignored by servers before 1.10.0.
+	NameContains *string `json:"name_contains,omitempty"`
+	// Only the copies that rerunJob made of this job: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.  Ignored by servers before 1.10.0.
+	RerunOf *string `json:"rerun_of,omitempty"`
+	// If true, only copies that rerunJob made. If false, only other jobs. Ignored by servers before 1.10.0.
+	IsRerun *bool `json:"is_rerun,omitempty"`
 }
 
 /*

@@ -6,6 +6,10 @@ use crate::{Order, Told, bytes, json};
 
 pub(crate) async fn call(client: &Client, order: &Order) -> Told {
     match order.operation.as_str() {
+        "getPermissions" => {
+            let call = client.get_permissions();
+            json(&call.await?)
+        }
         "appendJobArtifact" => {
             let call = client.append_job_artifact(order.in_path(1), order.request()?);
             json(&call.await?)
@@ -65,6 +69,7 @@ pub(crate) async fn call(client: &Client, order: &Order) -> Told {
             let call = order.with::<_, String>(call, "text", |call, value| call.text(value))?;
             let call = order.with::<_, i32>(call, "page_size", |call, value| call.page_size(value))?;
             let call = order.with::<_, String>(call, "page_token", |call, value| call.page_token(value))?;
+            let call = order.with::<_, bool>(call, "include_checks", |call, value| call.include_checks(value))?;
             json(&call.await?)
         }
         "getIntegration" => {
@@ -128,6 +133,9 @@ pub(crate) async fn call(client: &Client, order: &Order) -> Told {
             let call = order.with::<_, String>(call, "sequence_key", |call, value| call.sequence_key(value))?;
             let call = order.with::<_, String>(call, "id_suffix", |call, value| call.id_suffix(value))?;
             let call = order.with::<_, String>(call, "parent_id", |call, value| call.parent_id(value))?;
+            let call = order.with::<_, String>(call, "name_contains", |call, value| call.name_contains(value))?;
+            let call = order.with::<_, String>(call, "rerun_of", |call, value| call.rerun_of(value))?;
+            let call = order.with::<_, bool>(call, "is_rerun", |call, value| call.is_rerun(value))?;
             json(&call.await?)
         }
         "enqueueJob" => {
@@ -194,6 +202,9 @@ pub(crate) async fn call(client: &Client, order: &Order) -> Told {
             let call = order.with::<_, String>(call, "sequence_key", |call, value| call.sequence_key(value))?;
             let call = order.with::<_, String>(call, "id_suffix", |call, value| call.id_suffix(value))?;
             let call = order.with::<_, String>(call, "parent_id", |call, value| call.parent_id(value))?;
+            let call = order.with::<_, String>(call, "name_contains", |call, value| call.name_contains(value))?;
+            let call = order.with::<_, String>(call, "rerun_of", |call, value| call.rerun_of(value))?;
+            let call = order.with::<_, bool>(call, "is_rerun", |call, value| call.is_rerun(value))?;
             json(&call.await?)
         }
         "releaseJob" => {

@@ -14,6 +14,25 @@ use crate::models::*;
 use crate::{Answer, Client, Error, Paged, Timestamp};
 
 impl Client {
+    /// Get the caller's permissions.
+    ///
+    #[doc = r##"Returns the principal, scopes and queues of the credential in the request, so that a client can offer only the actions that are
+allowed. Without authentication, the caller is `local` and has every permission.
+"##]
+    ///
+    /// Requires server 1.10.0 or later.
+    ///
+    /// # Errors
+    ///
+    /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
+    /// or one of these:
+    ///
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `read` scope."##]
+    pub fn get_permissions(&self) -> GetPermissions {
+        GetPermissions(Call::new(self, Method::GET, "/v1/permissions", &[]))
+    }
+
     /// Upload part of an artifact.
     ///
     #[doc = r##"Stores bytes of a file that the caller's attempt has produced. The call is fenced like a heartbeat, so a stale worker cannot add to
@@ -283,9 +302,8 @@ but no gate was created, as with a command before 1.10.0, the oldest job of each
 
     /// List gates.
     ///
-    #[doc = r##"Returns one page of gates without their `checks`, newest first. A credential restricted to specific queues sees only the gates whose
-checks are all in those queues. A page can be short or empty even if more gates follow, so continue until `next_page_token` is
-absent.
+    #[doc = r##"Returns one page of gates, newest first. A credential restricted to specific queues sees only the gates whose checks are all in those
+queues. A page can be short or empty even if more gates follow, so continue until `next_page_token` is absent.
 "##]
     ///
     /// Requires server 1.10.0 or later.
@@ -1541,6 +1559,32 @@ Idle workers are included. A credential restricted to specific queues sees only 
     }
 }
 
+/// The call that [`Client::get_permissions`] returns. It resolves to [`Permissions`].
+#[derive(Clone, Debug)]
+#[must_use = "a call is sent only when it is awaited"]
+pub struct GetPermissions(Call);
+
+impl GetPermissions {
+    /// Overrides [`ClientBuilder::timeout`](crate::ClientBuilder::timeout) for this call.
+    pub fn timeout(self, timeout: Duration) -> Self {
+        Self(self.0.timeout(timeout))
+    }
+
+    /// Overrides [`ClientBuilder::tries_max`](crate::ClientBuilder::tries_max) for this call.
+    pub fn tries_max(self, tries: u32) -> Self {
+        Self(self.0.tries_max(tries))
+    }
+}
+
+impl IntoFuture for GetPermissions {
+    type Output = Result<Permissions, Error>;
+    type IntoFuture = Answer<Permissions>;
+
+    fn into_future(self) -> Self::IntoFuture {
+        self.0.json()
+    }
+}
+
 /// The call that [`Client::append_job_artifact`] returns. It resolves to [`AppendJobArtifactResponse`].
 #[derive(Clone, Debug)]
 #[must_use = "a call is sent only when it is awaited"]
@@ -1910,6 +1954,11 @@ impl ListGates {
     /// The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
     pub fn page_token(self, page_token: impl Into<String>) -> Self {
         Self(self.0.parameter("page_token", [page_token.into()]))
+    }
+
+    /// Whether each gate has its `checks`. Defaults to false.
+    pub fn include_checks(self, include_checks: bool) -> Self {
+        Self(self.0.parameter("include_checks", [include_checks.to_string()]))
     }
 
     /// Streams all items, fetching pages on demand.
@@ -2311,6 +2360,21 @@ impl CountJobs {
     /// Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.  Ignored by servers before 1.10.0.
     pub fn parent_id(self, parent_id: impl Into<String>) -> Self {
         Self(self.0.parameter("parent_id", [parent_id.into()]))
+    }
+
+    /// Only jobs whose `name` contains this string in any letter case, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.  Ignored by servers before 1.10.0.
+    pub fn name_contains(self, name_contains: impl Into<String>) -> Self {
+        Self(self.0.parameter("name_contains", [name_contains.into()]))
+    }
+
+    /// Only the copies that rerunJob made of this job: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.  Ignored by servers before 1.10.0.
+    pub fn rerun_of(self, rerun_of: impl Into<String>) -> Self {
+        Self(self.0.parameter("rerun_of", [rerun_of.into()]))
+    }
+
+    /// If true, only copies that rerunJob made. If false, only other jobs. Ignored by servers before 1.10.0.
+    pub fn is_rerun(self, is_rerun: bool) -> Self {
+        Self(self.0.parameter("is_rerun", [is_rerun.to_string()]))
     }
 
     /// Streams all items, fetching pages on demand.
@@ -2737,6 +2801,21 @@ impl ListJobs {
     /// Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.  Ignored by servers before 1.10.0.
     pub fn parent_id(self, parent_id: impl Into<String>) -> Self {
         Self(self.0.parameter("parent_id", [parent_id.into()]))
+    }
+
+    /// Only jobs whose `name` contains this string in any letter case, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.  Ignored by servers before 1.10.0.
+    pub fn name_contains(self, name_contains: impl Into<String>) -> Self {
+        Self(self.0.parameter("name_contains", [name_contains.into()]))
+    }
+
+    /// Only the copies that rerunJob made of this job: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.  Ignored by servers before 1.10.0.
+    pub fn rerun_of(self, rerun_of: impl Into<String>) -> Self {
+        Self(self.0.parameter("rerun_of", [rerun_of.into()]))
+    }
+
+    /// If true, only copies that rerunJob made. If false, only other jobs. Ignored by servers before 1.10.0.
+    pub fn is_rerun(self, is_rerun: bool) -> Self {
+        Self(self.0.parameter("is_rerun", [is_rerun.to_string()]))
     }
 
     /// Streams all items, fetching pages on demand.

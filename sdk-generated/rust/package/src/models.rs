@@ -1675,7 +1675,7 @@ pub struct Gate {
     /// How many of the passed checks have the result of another commit.
     #[serde(rename = "reused_count")]
     pub reused_count: i32,
-    /// The checks in dependency order. Absent in the response to listGates.
+    /// The checks in dependency order. In the response to listGates, present only with `include_checks`.
     #[serde(rename = "checks", default, skip_serializing_if = "Option::is_none")]
     pub checks: Option<Vec<GateCheck>>,
     /// Fields from a newer server that this SDK does not know.
@@ -2802,6 +2802,28 @@ pub struct ListWorkersResponse {
 }
 
 impl Message for ListWorkersResponse {
+    fn name_calls(&mut self) {}
+}
+
+/// What a credential allows.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Permissions {
+    /// The name under which the audit log records the caller.
+    #[serde(rename = "principal")]
+    pub principal: String,
+    /// The scopes, from `enqueue`, `work`, `read` and `operate`. Later releases may add scopes.
+    #[serde(rename = "scopes")]
+    pub scopes: Vec<String>,
+    /// Patterns of the accessible queues, in which `*` matches any characters. An unrestricted credential has the pattern `*`.
+    #[serde(rename = "queues")]
+    pub queues: Vec<String>,
+    /// Fields from a newer server that this SDK does not know.
+    #[serde(flatten)]
+    pub unknown_fields: serde_json::Map<String, serde_json::Value>,
+}
+
+impl Message for Permissions {
     fn name_calls(&mut self) {}
 }
 

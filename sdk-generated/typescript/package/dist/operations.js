@@ -10,6 +10,30 @@ export class Operations {
         this.#caller = caller;
     }
     /**
+     * Get the caller\'s permissions.
+     *
+     * Returns the principal, scopes and queues of the credential in the request, so that a client can offer only the actions that are
+     * allowed. Without authentication, the caller is `local` and has every permission.
+     *
+     *
+     * Requires server 1.10.0 or later.
+     *
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `read` scope.
+     */
+    getPermissions(options = {}) {
+        return this.#caller.json({
+            name: 'getPermissions',
+            response: 'Permissions',
+            request: (parameters) => new apis.AccessApi().getPermissionsRequestOpts(),
+            path: {},
+            parameters: {},
+            options,
+        }, messages.PermissionsFromJSON);
+    }
+    /**
      * Upload part of an artifact.
      *
      * Stores bytes of a file that the caller's attempt has produced. The call is fenced like a heartbeat, so a stale worker cannot add to
@@ -333,9 +357,8 @@ export class Operations {
     /**
      * List gates.
      *
-     * Returns one page of gates without their `checks`, newest first. A credential restricted to specific queues sees only the gates whose
-     * checks are all in those queues. A page can be short or empty even if more gates follow, so continue until `next_page_token` is
-     * absent.
+     * Returns one page of gates, newest first. A credential restricted to specific queues sees only the gates whose checks are all in those
+     * queues. A page can be short or empty even if more gates follow, so continue until `next_page_token` is absent.
      *
      *
      * `await` returns one page; `for await` yields the items of all pages.
@@ -355,7 +378,7 @@ export class Operations {
             response: 'ListGatesResponse',
             request: (parameters) => new apis.GatesApi().listGatesRequestOpts(parameters),
             path: {},
-            parameters: { commit: {}, repository: {}, branch: {}, author: {}, text: {}, pageSize: {}, pageToken: {}, },
+            parameters: { commit: {}, repository: {}, branch: {}, author: {}, text: {}, pageSize: {}, pageToken: {}, includeChecks: {}, },
             query,
             options,
         }, messages.ListGatesResponseFromJSON, page);
@@ -719,7 +742,7 @@ export class Operations {
             response: 'CountJobsResponse',
             request: (parameters) => new apis.JobsApi().countJobsRequestOpts(parameters),
             path: {},
-            parameters: { groupBy: {}, queue: {}, state: {}, pageToken: {}, labels: {}, worker: {}, outcome: {}, errorReason: {}, text: {}, createdAfter: {}, createdBefore: {}, name: {}, uniqueKey: {}, concurrencyKey: {}, sequenceKey: {}, idSuffix: {}, parentId: {}, },
+            parameters: { groupBy: {}, queue: {}, state: {}, pageToken: {}, labels: {}, worker: {}, outcome: {}, errorReason: {}, text: {}, createdAfter: {}, createdBefore: {}, name: {}, uniqueKey: {}, concurrencyKey: {}, sequenceKey: {}, idSuffix: {}, parentId: {}, nameContains: {}, rerunOf: {}, isRerun: {}, },
             query,
             options,
         }, messages.CountJobsResponseFromJSON, page);
@@ -1063,7 +1086,7 @@ export class Operations {
             response: 'ListJobsResponse',
             request: (parameters) => new apis.JobsApi().listJobsRequestOpts(parameters),
             path: {},
-            parameters: { queue: {}, state: {}, pageSize: {}, pageToken: {}, labels: {}, worker: {}, outcome: {}, errorReason: {}, text: {}, createdAfter: {}, createdBefore: {}, name: {}, uniqueKey: {}, concurrencyKey: {}, sequenceKey: {}, idSuffix: {}, parentId: {}, },
+            parameters: { queue: {}, state: {}, pageSize: {}, pageToken: {}, labels: {}, worker: {}, outcome: {}, errorReason: {}, text: {}, createdAfter: {}, createdBefore: {}, name: {}, uniqueKey: {}, concurrencyKey: {}, sequenceKey: {}, idSuffix: {}, parentId: {}, nameContains: {}, rerunOf: {}, isRerun: {}, },
             query,
             options,
         }, messages.ListJobsResponseFromJSON, page);

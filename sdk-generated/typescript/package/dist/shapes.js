@@ -486,6 +486,11 @@ export const SHAPES = {
         errors: { of: 'FieldError', list: true, },
         reason: {},
     },
+    Permissions: {
+        principal: { required: true, },
+        scopes: { required: true, list: true, },
+        queues: { required: true, list: true, },
+    },
     Problem: {
         type: { required: true, },
         title: { required: true, },

@@ -488,6 +488,11 @@ export const SHAPES: Record<string, Shape> = {
     errors: { of: 'FieldError', list: true, },
     reason: { },
   },
+  Permissions: {
+    principal: { required: true, },
+    scopes: { required: true, list: true, },
+    queues: { required: true, list: true, },
+  },
   Problem: {
     type: { required: true, },
     title: { required: true, },

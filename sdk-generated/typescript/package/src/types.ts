@@ -71,6 +71,7 @@ export type { ListWebhooksResponse } from './messages.js';
 export type { ListWorkersResponse } from './messages.js';
 export { MissedRuns } from './messages.js';
 export type { ModelError } from './messages.js';
+export type { Permissions } from './messages.js';
 export type { Problem } from './messages.js';
 export type { Queue } from './messages.js';
 export type { QueueDepth } from './messages.js';
@@ -193,6 +194,10 @@ export interface ListGatesQuery {
      * The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
      */
     pageToken?: string;
+    /**
+     * Whether each gate has its `checks`. Defaults to false.
+     */
+    includeChecks?: boolean;
 }
 
 /** The parameters of listIntegrations. */
@@ -300,6 +305,23 @@ export interface CountJobsQuery {
      * Ignored by servers before 1.10.0.
      */
     parentId?: string;
+    /**
+     * Only jobs whose `name` contains this string in any letter case, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+     *
+     * Ignored by servers before 1.10.0.
+     */
+    nameContains?: string;
+    /**
+     * Only the copies that rerunJob made of this job: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     *
+     * Ignored by servers before 1.10.0.
+     */
+    rerunOf?: string;
+    /**
+     * If true, only copies that rerunJob made. If false, only other jobs.
+     * Ignored by servers before 1.10.0.
+     */
+    isRerun?: boolean;
 }
 
 /** The parameters of getJob. */
@@ -435,6 +457,23 @@ export interface ListJobsQuery {
      * Ignored by servers before 1.10.0.
      */
     parentId?: string;
+    /**
+     * Only jobs whose `name` contains this string in any letter case, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+     *
+     * Ignored by servers before 1.10.0.
+     */
+    nameContains?: string;
+    /**
+     * Only the copies that rerunJob made of this job: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     *
+     * Ignored by servers before 1.10.0.
+     */
+    rerunOf?: string;
+    /**
+     * If true, only copies that rerunJob made. If false, only other jobs.
+     * Ignored by servers before 1.10.0.
+     */
+    isRerun?: boolean;
 }
 
 /** The parameters of listLeases. */

@@ -22,6 +22,32 @@ class AsyncOperations:
     def _run(self, work: Callable[[Operations], A], breaker: Optional[Breaker] = None) -> Awaitable[A]:
         raise NotImplementedError
 
+    async def get_permissions(
+        self,
+        *,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+    ) -> agwp.Permissions:
+        r"""Get the caller's permissions.
+
+        Returns the principal, scopes and queues of the credential in the request, so that a client can offer only the actions that are
+        allowed. Without authentication, the caller is `local` and has every permission.
+
+
+        Requires server 1.10.0 or later.
+
+        Args:
+            timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
+            tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
+
+        Raises:
+            NoAnswer: no response arrived; the request may have taken effect.
+            AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `read` scope.
+        """
+        return await self._run(lambda of: of.get_permissions(timeout=timeout, tries_max=tries_max))
+
     @overload
     async def append_job_artifact(
         self,
@@ -537,14 +563,14 @@ class AsyncOperations:
         text: Optional[str] = None,
         page_size: Optional[int] = None,
         page_token: Optional[str] = None,
+        include_checks: Optional[bool] = None,
         timeout: Optional[float] = None,
         tries_max: Optional[int] = None,
     ) -> AsyncPages[agwp.ListGatesResponse, agwp.Gate]:
         r"""List gates.
 
-        Returns one page of gates without their `checks`, newest first. A credential restricted to specific queues sees only the gates whose
-        checks are all in those queues. A page can be short or empty even if more gates follow, so continue until `next_page_token` is
-        absent.
+        Returns one page of gates, newest first. A credential restricted to specific queues sees only the gates whose checks are all in those
+        queues. A page can be short or empty even if more gates follow, so continue until `next_page_token` is absent.
 
 
         Iterating over the response yields the items of all pages; ``gates`` holds only this page.
@@ -559,6 +585,7 @@ class AsyncOperations:
             text: Only gates whose subject line contains this string in any letter case, 1 to 1024 characters.
             page_size: The maximum number of gates per page, 1 to 100. Defaults to 20.
             page_token: The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
+            include_checks: Whether each gate has its `checks`. Defaults to false.
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
 
@@ -569,7 +596,7 @@ class AsyncOperations:
                 permission_denied: The credential lacks the `read` scope.
                 invalid_argument: A parameter is malformed or out of range, or the page token was not issued by this operation.
         """
-        return AsyncPages(self._run, lambda of: of.list_gates(commit=commit, repository=repository, branch=branch, author=author, text=text, page_size=page_size, page_token=page_token, timeout=timeout, tries_max=tries_max))
+        return AsyncPages(self._run, lambda of: of.list_gates(commit=commit, repository=repository, branch=branch, author=author, text=text, page_size=page_size, page_token=page_token, include_checks=include_checks, timeout=timeout, tries_max=tries_max))
 
     async def get_integration(
         self,
@@ -1145,6 +1172,9 @@ class AsyncOperations:
         sequence_key: Optional[str] = None,
         id_suffix: Optional[str] = None,
         parent_id: Optional[str] = None,
+        name_contains: Optional[str] = None,
+        rerun_of: Optional[str] = None,
+        is_rerun: Optional[bool] = None,
         timeout: Optional[float] = None,
         tries_max: Optional[int] = None,
     ) -> AsyncPages[agwp.CountJobsResponse, agwp.JobGroup]:
@@ -1190,6 +1220,11 @@ class AsyncOperations:
 
             parent_id: Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
+            name_contains: Only jobs whose `name` contains this string in any letter case, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+
+            rerun_of: Only the copies that rerunJob made of this job: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+
+            is_rerun: If true, only copies that rerunJob made. If false, only other jobs.
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
 
@@ -1200,7 +1235,7 @@ class AsyncOperations:
                 permission_denied: The credential lacks the `read` scope or access to a queue in the request.
                 invalid_argument: A parameter is malformed or out of range, or the page token was not issued by this operation.
         """
-        return AsyncPages(self._run, lambda of: of.count_jobs(group_by=group_by, queue=queue, state=state, page_token=page_token, labels=labels, worker=worker, outcome=outcome, error_reason=error_reason, text=text, created_after=created_after, created_before=created_before, name=name, unique_key=unique_key, concurrency_key=concurrency_key, sequence_key=sequence_key, id_suffix=id_suffix, parent_id=parent_id, timeout=timeout, tries_max=tries_max))
+        return AsyncPages(self._run, lambda of: of.count_jobs(group_by=group_by, queue=queue, state=state, page_token=page_token, labels=labels, worker=worker, outcome=outcome, error_reason=error_reason, text=text, created_after=created_after, created_before=created_before, name=name, unique_key=unique_key, concurrency_key=concurrency_key, sequence_key=sequence_key, id_suffix=id_suffix, parent_id=parent_id, name_contains=name_contains, rerun_of=rerun_of, is_rerun=is_rerun, timeout=timeout, tries_max=tries_max))
 
     @overload
     async def enqueue_job(
@@ -1834,6 +1869,9 @@ class AsyncOperations:
         sequence_key: Optional[str] = None,
         id_suffix: Optional[str] = None,
         parent_id: Optional[str] = None,
+        name_contains: Optional[str] = None,
+        rerun_of: Optional[str] = None,
+        is_rerun: Optional[bool] = None,
         timeout: Optional[float] = None,
         tries_max: Optional[int] = None,
     ) -> AsyncPages[agwp.ListJobsResponse, agwp.Job]:
@@ -1881,6 +1919,11 @@ class AsyncOperations:
 
             parent_id: Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
+            name_contains: Only jobs whose `name` contains this string in any letter case, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+
+            rerun_of: Only the copies that rerunJob made of this job: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+
+            is_rerun: If true, only copies that rerunJob made. If false, only other jobs.
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
 
@@ -1891,7 +1934,7 @@ class AsyncOperations:
                 permission_denied: The credential lacks the `read` scope or access to a queue in the request (since 1.4.0).
                 invalid_argument: A parameter is malformed or out of range, or the page token was not issued by this operation.
         """
-        return AsyncPages(self._run, lambda of: of.list_jobs(queue=queue, state=state, page_size=page_size, page_token=page_token, labels=labels, worker=worker, outcome=outcome, error_reason=error_reason, text=text, created_after=created_after, created_before=created_before, name=name, unique_key=unique_key, concurrency_key=concurrency_key, sequence_key=sequence_key, id_suffix=id_suffix, parent_id=parent_id, timeout=timeout, tries_max=tries_max))
+        return AsyncPages(self._run, lambda of: of.list_jobs(queue=queue, state=state, page_size=page_size, page_token=page_token, labels=labels, worker=worker, outcome=outcome, error_reason=error_reason, text=text, created_after=created_after, created_before=created_before, name=name, unique_key=unique_key, concurrency_key=concurrency_key, sequence_key=sequence_key, id_suffix=id_suffix, parent_id=parent_id, name_contains=name_contains, rerun_of=rerun_of, is_rerun=is_rerun, timeout=timeout, tries_max=tries_max))
 
     @overload
     async def release_job(

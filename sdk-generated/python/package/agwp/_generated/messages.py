@@ -73,6 +73,7 @@ if TYPE_CHECKING:
     from agwp._generated.models.list_webhooks_response import ListWebhooksResponse
     from agwp._generated.models.list_workers_response import ListWorkersResponse
     from agwp._generated.models.missed_runs import MissedRuns
+    from agwp._generated.models.permissions import Permissions
     from agwp._generated.models.queue import Queue
     from agwp._generated.models.queue_depth import QueueDepth
     from agwp._generated.models.queue_history import QueueHistory
@@ -166,6 +167,7 @@ __all__ = [
     "ListWebhooksResponse",
     "ListWorkersResponse",
     "MissedRuns",
+    "Permissions",
     "Queue",
     "QueueDepth",
     "QueueHistory",
@@ -260,6 +262,7 @@ _HOMES = {
     "ListWebhooksResponse": "list_webhooks_response",
     "ListWorkersResponse": "list_workers_response",
     "MissedRuns": "missed_runs",
+    "Permissions": "permissions",
     "Queue": "queue",
     "QueueDepth": "queue_depth",
     "QueueHistory": "queue_history",

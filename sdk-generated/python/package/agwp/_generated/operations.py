@@ -20,6 +20,38 @@ class Operations:
     def _call(self, call: Call[A]) -> A:
         raise NotImplementedError
 
+    def get_permissions(
+        self,
+        *,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+    ) -> agwp.Permissions:
+        r"""Get the caller's permissions.
+
+        Returns the principal, scopes and queues of the credential in the request, so that a client can offer only the actions that are
+        allowed. Without authentication, the caller is `local` and has every permission.
+
+
+        Requires server 1.10.0 or later.
+
+        Args:
+            timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
+            tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
+
+        Raises:
+            NoAnswer: no response arrived; the request may have taken effect.
+            AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `read` scope.
+        """
+        return self._call(Call(
+            agwp.Permissions,
+            "GET",
+            "/v1/permissions",
+            timeout=timeout,
+            tries_max=tries_max,
+        ))
+
     @overload
     def append_job_artifact(
         self,
@@ -631,14 +663,14 @@ class Operations:
         text: Optional[str] = None,
         page_size: Optional[int] = None,
         page_token: Optional[str] = None,
+        include_checks: Optional[bool] = None,
         timeout: Optional[float] = None,
         tries_max: Optional[int] = None,
     ) -> agwp.ListGatesResponse:
         r"""List gates.
 
-        Returns one page of gates without their `checks`, newest first. A credential restricted to specific queues sees only the gates whose
-        checks are all in those queues. A page can be short or empty even if more gates follow, so continue until `next_page_token` is
-        absent.
+        Returns one page of gates, newest first. A credential restricted to specific queues sees only the gates whose checks are all in those
+        queues. A page can be short or empty even if more gates follow, so continue until `next_page_token` is absent.
 
 
         Iterating over the response yields the items of all pages; ``gates`` holds only this page.
@@ -653,6 +685,7 @@ class Operations:
             text: Only gates whose subject line contains this string in any letter case, 1 to 1024 characters.
             page_size: The maximum number of gates per page, 1 to 100. Defaults to 20.
             page_token: The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
+            include_checks: Whether each gate has its `checks`. Defaults to false.
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
 
@@ -669,7 +702,7 @@ class Operations:
             agwp.ListGatesResponse,
             "GET",
             "/v1/gates",
-            parameters=parameters.list_gates()(commit=commit, repository=repository, branch=branch, author=author, text=text, page_size=page_size, page_token=page_token),
+            parameters=parameters.list_gates()(commit=commit, repository=repository, branch=branch, author=author, text=text, page_size=page_size, page_token=page_token, include_checks=include_checks),
             timeout=timeout,
             tries_max=tries_max,
         ))
@@ -1340,6 +1373,9 @@ class Operations:
         sequence_key: Optional[str] = None,
         id_suffix: Optional[str] = None,
         parent_id: Optional[str] = None,
+        name_contains: Optional[str] = None,
+        rerun_of: Optional[str] = None,
+        is_rerun: Optional[bool] = None,
         timeout: Optional[float] = None,
         tries_max: Optional[int] = None,
     ) -> agwp.CountJobsResponse:
@@ -1385,6 +1421,11 @@ class Operations:
 
             parent_id: Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
+            name_contains: Only jobs whose `name` contains this string in any letter case, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+
+            rerun_of: Only the copies that rerunJob made of this job: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+
+            is_rerun: If true, only copies that rerunJob made. If false, only other jobs.
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
 
@@ -1401,7 +1442,7 @@ class Operations:
             agwp.CountJobsResponse,
             "GET",
             "/v1/job-counts",
-            parameters=parameters.count_jobs()(group_by=group_by, queue=queue, state=state, page_token=page_token, labels=labels, worker=worker, outcome=outcome, error_reason=error_reason, text=text, created_after=created_after, created_before=created_before, name=name, unique_key=unique_key, concurrency_key=concurrency_key, sequence_key=sequence_key, id_suffix=id_suffix, parent_id=parent_id),
+            parameters=parameters.count_jobs()(group_by=group_by, queue=queue, state=state, page_token=page_token, labels=labels, worker=worker, outcome=outcome, error_reason=error_reason, text=text, created_after=created_after, created_before=created_before, name=name, unique_key=unique_key, concurrency_key=concurrency_key, sequence_key=sequence_key, id_suffix=id_suffix, parent_id=parent_id, name_contains=name_contains, rerun_of=rerun_of, is_rerun=is_rerun),
             timeout=timeout,
             tries_max=tries_max,
         ))
@@ -2131,6 +2172,9 @@ class Operations:
         sequence_key: Optional[str] = None,
         id_suffix: Optional[str] = None,
         parent_id: Optional[str] = None,
+        name_contains: Optional[str] = None,
+        rerun_of: Optional[str] = None,
+        is_rerun: Optional[bool] = None,
         timeout: Optional[float] = None,
         tries_max: Optional[int] = None,
     ) -> agwp.ListJobsResponse:
@@ -2178,6 +2222,11 @@ class Operations:
 
             parent_id: Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
+            name_contains: Only jobs whose `name` contains this string in any letter case, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+
+            rerun_of: Only the copies that rerunJob made of this job: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+
+            is_rerun: If true, only copies that rerunJob made. If false, only other jobs.
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
 
@@ -2194,7 +2243,7 @@ class Operations:
             agwp.ListJobsResponse,
             "GET",
             "/v1/jobs",
-            parameters=parameters.list_jobs()(queue=queue, state=state, page_size=page_size, page_token=page_token, labels=labels, worker=worker, outcome=outcome, error_reason=error_reason, text=text, created_after=created_after, created_before=created_before, name=name, unique_key=unique_key, concurrency_key=concurrency_key, sequence_key=sequence_key, id_suffix=id_suffix, parent_id=parent_id),
+            parameters=parameters.list_jobs()(queue=queue, state=state, page_size=page_size, page_token=page_token, labels=labels, worker=worker, outcome=outcome, error_reason=error_reason, text=text, created_after=created_after, created_before=created_before, name=name, unique_key=unique_key, concurrency_key=concurrency_key, sequence_key=sequence_key, id_suffix=id_suffix, parent_id=parent_id, name_contains=name_contains, rerun_of=rerun_of, is_rerun=is_rerun),
             timeout=timeout,
             tries_max=tries_max,
         ))

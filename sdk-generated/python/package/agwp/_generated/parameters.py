@@ -91,6 +91,7 @@ def list_gates() -> Callable[..., Message]:
         text: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=1024)]] = None
         page_size: Optional[Annotated[int, Field(strict=True, ge=1, le=100)]] = None
         page_token: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=256)]] = None
+        include_checks: Optional[StrictBool] = None
 
     return _ListGates
 
@@ -165,6 +166,9 @@ def count_jobs() -> Callable[..., Message]:
         sequence_key: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=256)]] = None
         id_suffix: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=64, pattern=r"^[A-Za-z0-9_-]+$")]] = None
         parent_id: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=64, pattern=r"^[A-Za-z0-9_-]+$")]] = None
+        name_contains: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]] = None
+        rerun_of: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=64, pattern=r"^[A-Za-z0-9_-]+$")]] = None
+        is_rerun: Optional[StrictBool] = None
 
     return _CountJobs
 
@@ -242,6 +246,9 @@ def list_jobs() -> Callable[..., Message]:
         sequence_key: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=256)]] = None
         id_suffix: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=64, pattern=r"^[A-Za-z0-9_-]+$")]] = None
         parent_id: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=64, pattern=r"^[A-Za-z0-9_-]+$")]] = None
+        name_contains: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]] = None
+        rerun_of: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=64, pattern=r"^[A-Za-z0-9_-]+$")]] = None
+        is_rerun: Optional[StrictBool] = None
 
     return _ListJobs
 

@@ -122,6 +122,9 @@ export class GatesApi extends runtime.BaseAPI {
         if (requestParameters['pageToken'] != null) {
             queryParameters['page_token'] = requestParameters['pageToken'];
         }
+        if (requestParameters['includeChecks'] != null) {
+            queryParameters['include_checks'] = requestParameters['includeChecks'];
+        }
         const headerParameters = {};
         if (this.configuration && this.configuration.accessToken) {
             const token = this.configuration.accessToken;
@@ -139,7 +142,7 @@ export class GatesApi extends runtime.BaseAPI {
         };
     }
     /**
-     * Returns one page of gates without their `checks`, newest first. A credential restricted to specific queues sees only the gates whose checks are all in those queues. A page can be short or empty even if more gates follow, so continue until `next_page_token` is absent.
+     * Returns one page of gates, newest first. A credential restricted to specific queues sees only the gates whose checks are all in those queues. A page can be short or empty even if more gates follow, so continue until `next_page_token` is absent.
      * List gates
      */
     async listGatesRaw(requestParameters, initOverrides) {
@@ -148,7 +151,7 @@ export class GatesApi extends runtime.BaseAPI {
         return new runtime.JSONApiResponse(response, (jsonValue) => ListGatesResponseFromJSON(jsonValue));
     }
     /**
-     * Returns one page of gates without their `checks`, newest first. A credential restricted to specific queues sees only the gates whose checks are all in those queues. A page can be short or empty even if more gates follow, so continue until `next_page_token` is absent.
+     * Returns one page of gates, newest first. A credential restricted to specific queues sees only the gates whose checks are all in those queues. A page can be short or empty even if more gates follow, so continue until `next_page_token` is absent.
      * List gates
      */
     async listGates(requestParameters = {}, initOverrides) {

@@ -254,6 +254,15 @@ export class JobsApi extends runtime.BaseAPI {
         if (requestParameters['parentId'] != null) {
             queryParameters['parent_id'] = requestParameters['parentId'];
         }
+        if (requestParameters['nameContains'] != null) {
+            queryParameters['name_contains'] = requestParameters['nameContains'];
+        }
+        if (requestParameters['rerunOf'] != null) {
+            queryParameters['rerun_of'] = requestParameters['rerunOf'];
+        }
+        if (requestParameters['isRerun'] != null) {
+            queryParameters['is_rerun'] = requestParameters['isRerun'];
+        }
         const headerParameters = {};
         if (this.configuration && this.configuration.accessToken) {
             const token = this.configuration.accessToken;
@@ -791,6 +800,15 @@ export class JobsApi extends runtime.BaseAPI {
         }
         if (requestParameters['parentId'] != null) {
             queryParameters['parent_id'] = requestParameters['parentId'];
+        }
+        if (requestParameters['nameContains'] != null) {
+            queryParameters['name_contains'] = requestParameters['nameContains'];
+        }
+        if (requestParameters['rerunOf'] != null) {
+            queryParameters['rerun_of'] = requestParameters['rerunOf'];
+        }
+        if (requestParameters['isRerun'] != null) {
+            queryParameters['is_rerun'] = requestParameters['isRerun'];
         }
         const headerParameters = {};
         if (this.configuration && this.configuration.accessToken) {

@@ -2,6 +2,7 @@
 
 /* tslint:disable */
 /* eslint-disable */
+export * from './AccessApi.js';
 export * from './ArtifactsApi.js';
 export * from './AuditApi.js';
 export * from './EventsApi.js';

@@ -7,6 +7,21 @@ import type * as types from './types.js';
 export declare class Operations {
     #private;
     /**
+     * Get the caller\'s permissions.
+     *
+     * Returns the principal, scopes and queues of the credential in the request, so that a client can offer only the actions that are
+     * allowed. Without authentication, the caller is `local` and has every permission.
+     *
+     *
+     * Requires server 1.10.0 or later.
+     *
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `read` scope.
+     */
+    getPermissions(options?: CallOptions): Promise<messages.Permissions>;
+    /**
      * Upload part of an artifact.
      *
      * Stores bytes of a file that the caller's attempt has produced. The call is fenced like a heartbeat, so a stale worker cannot add to
@@ -224,9 +239,8 @@ export declare class Operations {
     /**
      * List gates.
      *
-     * Returns one page of gates without their `checks`, newest first. A credential restricted to specific queues sees only the gates whose
-     * checks are all in those queues. A page can be short or empty even if more gates follow, so continue until `next_page_token` is
-     * absent.
+     * Returns one page of gates, newest first. A credential restricted to specific queues sees only the gates whose checks are all in those
+     * queues. A page can be short or empty even if more gates follow, so continue until `next_page_token` is absent.
      *
      *
      * `await` returns one page; `for await` yields the items of all pages.

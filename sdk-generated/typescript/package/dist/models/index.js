@@ -73,6 +73,7 @@ export * from './ListWebhooksResponse.js';
 export * from './ListWorkersResponse.js';
 export * from './MissedRuns.js';
 export * from './ModelError.js';
+export * from './Permissions.js';
 export * from './Problem.js';
 export * from './Queue.js';
 export * from './QueueDepth.js';

@@ -73,6 +73,10 @@ export interface ListGatesRequest {
      * The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
      */
     pageToken?: string;
+    /**
+     * Whether each gate has its `checks`. Defaults to false.
+     */
+    includeChecks?: boolean;
 }
 
 /**
@@ -226,6 +230,10 @@ export class GatesApi extends runtime.BaseAPI {
             queryParameters['page_token'] = requestParameters['pageToken'];
         }
 
+        if (requestParameters['includeChecks'] != null) {
+            queryParameters['include_checks'] = requestParameters['includeChecks'];
+        }
+
         const headerParameters: runtime.HTTPHeaders = {};
 
         if (this.configuration && this.configuration.accessToken) {
@@ -248,7 +256,7 @@ export class GatesApi extends runtime.BaseAPI {
     }
 
     /**
-     * Returns one page of gates without their `checks`, newest first. A credential restricted to specific queues sees only the gates whose checks are all in those queues. A page can be short or empty even if more gates follow, so continue until `next_page_token` is absent.
+     * Returns one page of gates, newest first. A credential restricted to specific queues sees only the gates whose checks are all in those queues. A page can be short or empty even if more gates follow, so continue until `next_page_token` is absent.
      * List gates
      */
     async listGatesRaw(requestParameters: ListGatesRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<ListGatesResponse>> {
@@ -259,7 +267,7 @@ export class GatesApi extends runtime.BaseAPI {
     }
 
     /**
-     * Returns one page of gates without their `checks`, newest first. A credential restricted to specific queues sees only the gates whose checks are all in those queues. A page can be short or empty even if more gates follow, so continue until `next_page_token` is absent.
+     * Returns one page of gates, newest first. A credential restricted to specific queues sees only the gates whose checks are all in those queues. A page can be short or empty even if more gates follow, so continue until `next_page_token` is absent.
      * List gates
      */
     async listGates(requestParameters: ListGatesRequest = {}, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<ListGatesResponse> {

@@ -204,6 +204,20 @@ export interface CountJobsRequest {
      *
      */
     parentId?: string;
+    /**
+     * Only jobs whose `name` contains this string in any letter case, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+     *
+     */
+    nameContains?: string;
+    /**
+     * Only the copies that rerunJob made of this job: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     *
+     */
+    rerunOf?: string;
+    /**
+     * If true, only copies that rerunJob made. If false, only other jobs.
+     */
+    isRerun?: boolean;
 }
 
 export interface EnqueueJobOperationRequest {
@@ -390,6 +404,20 @@ export interface ListJobsRequest {
      *
      */
     parentId?: string;
+    /**
+     * Only jobs whose `name` contains this string in any letter case, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+     *
+     */
+    nameContains?: string;
+    /**
+     * Only the copies that rerunJob made of this job: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     *
+     */
+    rerunOf?: string;
+    /**
+     * If true, only copies that rerunJob made. If false, only other jobs.
+     */
+    isRerun?: boolean;
 }
 
 export interface ReleaseJobOperationRequest {
@@ -728,6 +756,18 @@ export class JobsApi extends runtime.BaseAPI {
 
         if (requestParameters['parentId'] != null) {
             queryParameters['parent_id'] = requestParameters['parentId'];
+        }
+
+        if (requestParameters['nameContains'] != null) {
+            queryParameters['name_contains'] = requestParameters['nameContains'];
+        }
+
+        if (requestParameters['rerunOf'] != null) {
+            queryParameters['rerun_of'] = requestParameters['rerunOf'];
+        }
+
+        if (requestParameters['isRerun'] != null) {
+            queryParameters['is_rerun'] = requestParameters['isRerun'];
         }
 
         const headerParameters: runtime.HTTPHeaders = {};
@@ -1441,6 +1481,18 @@ export class JobsApi extends runtime.BaseAPI {
 
         if (requestParameters['parentId'] != null) {
             queryParameters['parent_id'] = requestParameters['parentId'];
+        }
+
+        if (requestParameters['nameContains'] != null) {
+            queryParameters['name_contains'] = requestParameters['nameContains'];
+        }
+
+        if (requestParameters['rerunOf'] != null) {
+            queryParameters['rerun_of'] = requestParameters['rerunOf'];
+        }
+
+        if (requestParameters['isRerun'] != null) {
+            queryParameters['is_rerun'] = requestParameters['isRerun'];
         }
 
         const headerParameters: runtime.HTTPHeaders = {};

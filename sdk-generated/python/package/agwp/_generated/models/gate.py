@@ -58,5 +58,5 @@ class Gate(Answer):
     r"""How many of the passed checks have the result of another commit.
     """
     checks: Optional[List[GateCheck]] = None
-    r"""The checks in dependency order. Absent in the response to listGates.
+    r"""The checks in dependency order. In the response to listGates, present only with `include_checks`.
     """

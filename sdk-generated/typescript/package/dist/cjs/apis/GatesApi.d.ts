@@ -46,6 +46,10 @@ export interface ListGatesRequest {
      * The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
      */
     pageToken?: string;
+    /**
+     * Whether each gate has its `checks`. Defaults to false.
+     */
+    includeChecks?: boolean;
 }
 /**
  *
@@ -84,12 +88,12 @@ export declare class GatesApi extends runtime.BaseAPI {
      */
     listGatesRequestOpts(requestParameters: ListGatesRequest): Promise<runtime.RequestOpts>;
     /**
-     * Returns one page of gates without their `checks`, newest first. A credential restricted to specific queues sees only the gates whose checks are all in those queues. A page can be short or empty even if more gates follow, so continue until `next_page_token` is absent.
+     * Returns one page of gates, newest first. A credential restricted to specific queues sees only the gates whose checks are all in those queues. A page can be short or empty even if more gates follow, so continue until `next_page_token` is absent.
      * List gates
      */
     listGatesRaw(requestParameters: ListGatesRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<ListGatesResponse>>;
     /**
-     * Returns one page of gates without their `checks`, newest first. A credential restricted to specific queues sees only the gates whose checks are all in those queues. A page can be short or empty even if more gates follow, so continue until `next_page_token` is absent.
+     * Returns one page of gates, newest first. A credential restricted to specific queues sees only the gates whose checks are all in those queues. A page can be short or empty even if more gates follow, so continue until `next_page_token` is absent.
      * List gates
      */
     listGates(requestParameters?: ListGatesRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<ListGatesResponse>;

@@ -127,6 +127,20 @@ export interface CountJobsRequest {
      *
      */
     parentId?: string;
+    /**
+     * Only jobs whose `name` contains this string in any letter case, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+     *
+     */
+    nameContains?: string;
+    /**
+     * Only the copies that rerunJob made of this job: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     *
+     */
+    rerunOf?: string;
+    /**
+     * If true, only copies that rerunJob made. If false, only other jobs.
+     */
+    isRerun?: boolean;
 }
 export interface EnqueueJobOperationRequest {
     /**
@@ -302,6 +316,20 @@ export interface ListJobsRequest {
      *
      */
     parentId?: string;
+    /**
+     * Only jobs whose `name` contains this string in any letter case, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+     *
+     */
+    nameContains?: string;
+    /**
+     * Only the copies that rerunJob made of this job: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     *
+     */
+    rerunOf?: string;
+    /**
+     * If true, only copies that rerunJob made. If false, only other jobs.
+     */
+    isRerun?: boolean;
 }
 export interface ReleaseJobOperationRequest {
     /**

@@ -18,6 +18,7 @@ var __exportStar = (this && this.__exportStar) || function(m, exports) {
 Object.defineProperty(exports, "__esModule", { value: true });
 /* tslint:disable */
 /* eslint-disable */
+__exportStar(require("./AccessApi.js"), exports);
 __exportStar(require("./ArtifactsApi.js"), exports);
 __exportStar(require("./AuditApi.js"), exports);
 __exportStar(require("./EventsApi.js"), exports);

@@ -70,7 +70,7 @@ export interface Gate {
      */
     reusedCount: number;
     /**
-     * The checks in dependency order. Absent in the response to listGates.
+     * The checks in dependency order. In the response to listGates, present only with `include_checks`.
      */
     checks?: Array<GateCheck>;
 }

@@ -89,6 +89,7 @@ __exportStar(require("./ListWebhooksResponse.js"), exports);
 __exportStar(require("./ListWorkersResponse.js"), exports);
 __exportStar(require("./MissedRuns.js"), exports);
 __exportStar(require("./ModelError.js"), exports);
+__exportStar(require("./Permissions.js"), exports);
 __exportStar(require("./Problem.js"), exports);
 __exportStar(require("./Queue.js"), exports);
 __exportStar(require("./QueueDepth.js"), exports);

@@ -3,6 +3,7 @@ package dev.agwp.server;
 import dev.agwp.server.access.Authentication;
 import dev.agwp.server.access.BadAccessOptions;
 import dev.agwp.server.access.OneCaller;
+import dev.agwp.server.access.PermissionsResource;
 import dev.agwp.server.archive.Archive;
 import dev.agwp.server.audit.AuditResource;
 import dev.agwp.server.audit.CheckpointFiles;
@@ -173,6 +174,7 @@ public final class AgwpServer implements RunningServer {
         new StepResource(database, writes, jobs.enqueue()),
         new ReusableResultResource(database),
         new GateResource(database),
+        new PermissionsResource(),
         new UnknownFields(contract),
         new ScheduleResource(database, jobs.enqueue()),
         new LeaseResource(database, leaseWaiters, repo -> pathsAreFree(leaseWaiters, repo)),

@@ -213,7 +213,7 @@ final class PinnedContractTest {
             "findReusableResults post /v1/reusable-results/find",
             "createGate post /v1/gates", "listGates get /v1/gates", "getGate get /v1/gates/{gate_id}",
             "saveStep post /v1/jobs/{job_id}/steps", "listJobSteps get /v1/jobs/{job_id}/steps", "findStep post /v1/jobs/{job_id}/steps/find",
-            "listDependencies get /v1/jobs/{job_id}/dependencies",
+            "listDependencies get /v1/jobs/{job_id}/dependencies", "getPermissions get /v1/permissions",
             "listDependents get /v1/jobs/{job_id}/dependents", "getQueueHistory get /v1/queue-history",
             "listWorkers get /v1/workers", "runSchedule post /v1/schedules/{schedule}/run",
             "heartbeatJobs post /v1/jobs/heartbeat", "completeJobs post /v1/jobs/complete", "failJobs post /v1/jobs/fail",

@@ -55,18 +55,20 @@ public final class JobResource implements JobsApi {
   @Override
   public ListJobsResponse listJobs(RequestContext context, String queue, String state, Integer pageSize, String pageToken, String labels,
       String worker, String outcome, String errorReason, String text, OffsetDateTime createdAfter, OffsetDateTime createdBefore, String name,
-      String uniqueKey, String concurrencyKey, String sequenceKey, String idSuffix, String parentId) {
+      String uniqueKey, String concurrencyKey, String sequenceKey, String idSuffix, String parentId, String nameContains, String rerunOf,
+      Boolean isRerun) {
     JobSearch search = SearchJobs.asked(queue, state, labels, worker, outcome, errorReason, text, createdAfter, createdBefore,
-        new JobSearch.Identifiers(name, uniqueKey, concurrencyKey, sequenceKey, idSuffix, parentId));
+        new JobSearch.Identifiers(name, uniqueKey, concurrencyKey, sequenceKey, idSuffix, parentId, nameContains, rerunOf, isRerun));
     return operations.search().page(context, search, pageSize, pageToken);
   }
 
   @Override
   public CountJobsResponse countJobs(RequestContext context, String groupBy, String queue, String state, String pageToken, String labels,
       String worker, String outcome, String errorReason, String text, OffsetDateTime createdAfter, OffsetDateTime createdBefore, String name,
-      String uniqueKey, String concurrencyKey, String sequenceKey, String idSuffix, String parentId) {
+      String uniqueKey, String concurrencyKey, String sequenceKey, String idSuffix, String parentId, String nameContains, String rerunOf,
+      Boolean isRerun) {
     JobSearch search = SearchJobs.asked(queue, state, labels, worker, outcome, errorReason, text, createdAfter, createdBefore,
-        new JobSearch.Identifiers(name, uniqueKey, concurrencyKey, sequenceKey, idSuffix, parentId));
+        new JobSearch.Identifiers(name, uniqueKey, concurrencyKey, sequenceKey, idSuffix, parentId, nameContains, rerunOf, isRerun));
     return operations.search().count(context, search, groupBy, pageToken);
   }
 

@@ -2,6 +2,7 @@ package dev.agwp.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agwp.server.access.PermissionsResource;
 import dev.agwp.server.audit.AuditResource;
 import dev.agwp.server.event.EventResource;
 import dev.agwp.server.gate.resource.GateResource;
@@ -47,13 +48,13 @@ final class ContractRoutesTest {
     Set<String> served = Stream.of(
         JobResource.class, QueueResource.class, AuditResource.class, LeaseResource.class, IntegrationResource.class, WorkerResource.class,
         LogResource.class, ArtifactResource.class, StepResource.class, ReusableResultResource.class, GateResource.class,
-        ScheduleResource.class, JobChangeResource.class, EventResource.class, WebhookResource.class)
+        ScheduleResource.class, JobChangeResource.class, EventResource.class, WebhookResource.class, PermissionsResource.class)
         .flatMap(resource -> Arrays.stream(resource.getInterfaces()))
         .flatMap(contract -> Arrays.stream(contract.getMethods()))
         .map(ContractRoutesTest::route)
         .collect(Collectors.toSet());
 
-    assertThat(served).isEqualTo(promised).hasSize(60);
+    assertThat(served).isEqualTo(promised).hasSize(61);
   }
 
   @Test

@@ -28,6 +28,31 @@ final class IdentifierFiltersTest {
     assertThat(listed(api, "id_suffix=_")).isEmpty();
   }
 
+  @EveryDatabase
+  void part_of_a_name_matches_literally_in_any_letter_case(TestDatabase database) {
+    Api api = database.serve();
+    api.aQueuedJob();
+    String cart = api.aQueuedJob("\"name\": \"UI-cart_tests\"");
+    api.aQueuedJob("\"name\": \"cart-tests\"");
+
+    assertThat(listed(api, "name_contains=ui-CART")).containsExactly(cart);
+    assertThat(listed(api, "name_contains=t_t")).containsExactly(cart);
+    assertThat(listed(api, "name_contains=cart")).hasSize(2);
+  }
+
+  @EveryDatabase
+  void reruns_are_found_by_their_original(TestDatabase database) {
+    Api api = database.serve();
+    String original = api.aQueuedJob();
+    api.cancel(original).ok();
+    String copy = api.rerun(original).ok().get("job_id").asText();
+
+    assertThat(listed(api, "rerun_of=" + original)).containsExactly(copy);
+    assertThat(listed(api, "rerun_of=" + copy)).isEmpty();
+    assertThat(listed(api, "is_rerun=true")).containsExactly(copy);
+    assertThat(listed(api, "is_rerun=false")).containsExactly(original);
+  }
+
   private static List<String> listed(Api api, String query) {
     return api.get("/v1/jobs?" + query).ok().findValuesAsText("job_id");
   }

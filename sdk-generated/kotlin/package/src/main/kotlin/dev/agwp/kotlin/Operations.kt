@@ -10,6 +10,21 @@ import kotlinx.coroutines.flow.Flow
 open class Operations internal constructor(internal val transport: Transport) {
 
   /**
+   * Get the caller's permissions.
+   *
+   * Returns the principal, scopes and queues of the credential in the request, so that a client can offer only the actions that are allowed. Without authentication, the caller is `local` and has every permission.
+   *
+   * Requires server 1.10.0 or later.
+   *
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
+   * - `unauthenticated`:
+   * - `permission_denied`:
+   */
+  suspend fun getPermissions(): Permissions =
+    transport.carry(Call(Permissions::class.java, "GET", "/v1/permissions"))
+
+  /**
    * Upload part of an artifact.
    *
    * Stores bytes of a file that the caller's attempt has produced. The call is fenced like a heartbeat, so a stale worker cannot add to or replace its successor's files. It does not extend the lease.  Send a file's chunks in order, one at a time. The chunk with `digest` finishes the file, which then never changes. `offset` makes the call idempotent: bytes before the current end of the file are ignored. The server does not compute the digest; readers compare it.  By default, an attempt can store 256 MiB in 1,000 files. The first upload of an attempt deletes the files of earlier attempts.
@@ -277,7 +292,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * List gates.
    *
-   * Returns one page of gates without their `checks`, newest first. A credential restricted to specific queues sees only the gates whose checks are all in those queues. A page can be short or empty even if more gates follow, so continue until `next_page_token` is absent.
+   * Returns one page of gates, newest first. A credential restricted to specific queues sees only the gates whose checks are all in those queues. A page can be short or empty even if more gates follow, so continue until `next_page_token` is absent.
    *
    * Requires server 1.10.0 or later.
    *
@@ -288,20 +303,21 @@ open class Operations internal constructor(internal val transport: Transport) {
    * @param text Only gates whose subject line contains this string in any letter case, 1 to 1024 characters.
    * @param pageSize The maximum number of gates per page, 1 to 100. Defaults to 20.
    * @param pageToken The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
+   * @param includeChecks Whether each gate has its `checks`. Defaults to false.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
    */
-  suspend fun listGates(commit: kotlin.String? = null, repository: kotlin.String? = null, branch: kotlin.String? = null, author: kotlin.String? = null, text: kotlin.String? = null, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): ListGatesResponse =
+  suspend fun listGates(commit: kotlin.String? = null, repository: kotlin.String? = null, branch: kotlin.String? = null, author: kotlin.String? = null, text: kotlin.String? = null, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, includeChecks: kotlin.Boolean? = null, ): ListGatesResponse =
     transport.carry(Call(ListGatesResponse::class.java, "GET", "/v1/gates")
-      .query(given("commit" to commit, "repository" to repository, "branch" to branch, "author" to author, "text" to text, "page_size" to pageSize, "page_token" to pageToken, )))
+      .query(given("commit" to commit, "repository" to repository, "branch" to branch, "author" to author, "text" to text, "page_size" to pageSize, "page_token" to pageToken, "include_checks" to includeChecks, )))
 
   /** Emits all items of [listGates] as a cold flow that fetches pages on demand. */
-  fun listGatesAll(commit: kotlin.String? = null, repository: kotlin.String? = null, branch: kotlin.String? = null, author: kotlin.String? = null, text: kotlin.String? = null, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): Flow<Gate> =
+  fun listGatesAll(commit: kotlin.String? = null, repository: kotlin.String? = null, branch: kotlin.String? = null, author: kotlin.String? = null, text: kotlin.String? = null, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, includeChecks: kotlin.Boolean? = null, ): Flow<Gate> =
     transport.items(Call(ListGatesResponse::class.java, "GET", "/v1/gates")
-      .query(given("commit" to commit, "repository" to repository, "branch" to branch, "author" to author, "text" to text, "page_size" to pageSize, "page_token" to pageToken, )), "next_page_token", "page_token") { it.gates }
+      .query(given("commit" to commit, "repository" to repository, "branch" to branch, "author" to author, "text" to text, "page_size" to pageSize, "page_token" to pageToken, "include_checks" to includeChecks, )), "next_page_token", "page_token") { it.gates }
 
   /**
    * Get an integration.
@@ -592,20 +608,23 @@ open class Operations internal constructor(internal val transport: Transport) {
    * @param sequenceKey Only jobs with this `sequence_key`, 1 to 256 characters.
    * @param idSuffix Only jobs whose `job_id` ends with this string, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
    * @param parentId Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+   * @param nameContains Only jobs whose `name` contains this string in any letter case, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+   * @param rerunOf Only the copies that rerunJob made of this job: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+   * @param isRerun If true, only copies that rerunJob made. If false, only other jobs.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
    */
-  suspend fun countJobs(groupBy: kotlin.String? = null, queue: kotlin.String? = null, state: kotlin.String? = null, pageToken: kotlin.String? = null, labels: kotlin.String? = null, worker: kotlin.String? = null, outcome: kotlin.String? = null, errorReason: kotlin.String? = null, text: kotlin.String? = null, createdAfter: java.time.OffsetDateTime? = null, createdBefore: java.time.OffsetDateTime? = null, name: kotlin.String? = null, uniqueKey: kotlin.String? = null, concurrencyKey: kotlin.String? = null, sequenceKey: kotlin.String? = null, idSuffix: kotlin.String? = null, parentId: kotlin.String? = null, ): CountJobsResponse =
+  suspend fun countJobs(groupBy: kotlin.String? = null, queue: kotlin.String? = null, state: kotlin.String? = null, pageToken: kotlin.String? = null, labels: kotlin.String? = null, worker: kotlin.String? = null, outcome: kotlin.String? = null, errorReason: kotlin.String? = null, text: kotlin.String? = null, createdAfter: java.time.OffsetDateTime? = null, createdBefore: java.time.OffsetDateTime? = null, name: kotlin.String? = null, uniqueKey: kotlin.String? = null, concurrencyKey: kotlin.String? = null, sequenceKey: kotlin.String? = null, idSuffix: kotlin.String? = null, parentId: kotlin.String? = null, nameContains: kotlin.String? = null, rerunOf: kotlin.String? = null, isRerun: kotlin.Boolean? = null, ): CountJobsResponse =
     transport.carry(Call(CountJobsResponse::class.java, "GET", "/v1/job-counts")
-      .query(given("group_by" to groupBy, "queue" to queue, "state" to state, "page_token" to pageToken, "labels" to labels, "worker" to worker, "outcome" to outcome, "error_reason" to errorReason, "text" to text, "created_after" to createdAfter, "created_before" to createdBefore, "name" to name, "unique_key" to uniqueKey, "concurrency_key" to concurrencyKey, "sequence_key" to sequenceKey, "id_suffix" to idSuffix, "parent_id" to parentId, )))
+      .query(given("group_by" to groupBy, "queue" to queue, "state" to state, "page_token" to pageToken, "labels" to labels, "worker" to worker, "outcome" to outcome, "error_reason" to errorReason, "text" to text, "created_after" to createdAfter, "created_before" to createdBefore, "name" to name, "unique_key" to uniqueKey, "concurrency_key" to concurrencyKey, "sequence_key" to sequenceKey, "id_suffix" to idSuffix, "parent_id" to parentId, "name_contains" to nameContains, "rerun_of" to rerunOf, "is_rerun" to isRerun, )))
 
   /** Emits all items of [countJobs] as a cold flow that fetches pages on demand. */
-  fun countJobsAll(groupBy: kotlin.String? = null, queue: kotlin.String? = null, state: kotlin.String? = null, pageToken: kotlin.String? = null, labels: kotlin.String? = null, worker: kotlin.String? = null, outcome: kotlin.String? = null, errorReason: kotlin.String? = null, text: kotlin.String? = null, createdAfter: java.time.OffsetDateTime? = null, createdBefore: java.time.OffsetDateTime? = null, name: kotlin.String? = null, uniqueKey: kotlin.String? = null, concurrencyKey: kotlin.String? = null, sequenceKey: kotlin.String? = null, idSuffix: kotlin.String? = null, parentId: kotlin.String? = null, ): Flow<JobGroup> =
+  fun countJobsAll(groupBy: kotlin.String? = null, queue: kotlin.String? = null, state: kotlin.String? = null, pageToken: kotlin.String? = null, labels: kotlin.String? = null, worker: kotlin.String? = null, outcome: kotlin.String? = null, errorReason: kotlin.String? = null, text: kotlin.String? = null, createdAfter: java.time.OffsetDateTime? = null, createdBefore: java.time.OffsetDateTime? = null, name: kotlin.String? = null, uniqueKey: kotlin.String? = null, concurrencyKey: kotlin.String? = null, sequenceKey: kotlin.String? = null, idSuffix: kotlin.String? = null, parentId: kotlin.String? = null, nameContains: kotlin.String? = null, rerunOf: kotlin.String? = null, isRerun: kotlin.Boolean? = null, ): Flow<JobGroup> =
     transport.items(Call(CountJobsResponse::class.java, "GET", "/v1/job-counts")
-      .query(given("group_by" to groupBy, "queue" to queue, "state" to state, "page_token" to pageToken, "labels" to labels, "worker" to worker, "outcome" to outcome, "error_reason" to errorReason, "text" to text, "created_after" to createdAfter, "created_before" to createdBefore, "name" to name, "unique_key" to uniqueKey, "concurrency_key" to concurrencyKey, "sequence_key" to sequenceKey, "id_suffix" to idSuffix, "parent_id" to parentId, )), "next_page_token", "page_token") { it.groups }
+      .query(given("group_by" to groupBy, "queue" to queue, "state" to state, "page_token" to pageToken, "labels" to labels, "worker" to worker, "outcome" to outcome, "error_reason" to errorReason, "text" to text, "created_after" to createdAfter, "created_before" to createdBefore, "name" to name, "unique_key" to uniqueKey, "concurrency_key" to concurrencyKey, "sequence_key" to sequenceKey, "id_suffix" to idSuffix, "parent_id" to parentId, "name_contains" to nameContains, "rerun_of" to rerunOf, "is_rerun" to isRerun, )), "next_page_token", "page_token") { it.groups }
 
   /**
    * Enqueue a job.
@@ -909,20 +928,23 @@ open class Operations internal constructor(internal val transport: Transport) {
    * @param sequenceKey Only jobs with this `sequence_key`, 1 to 256 characters.
    * @param idSuffix Only jobs whose `job_id` ends with this string, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
    * @param parentId Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+   * @param nameContains Only jobs whose `name` contains this string in any letter case, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+   * @param rerunOf Only the copies that rerunJob made of this job: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+   * @param isRerun If true, only copies that rerunJob made. If false, only other jobs.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
    */
-  suspend fun listJobs(queue: kotlin.String? = null, state: kotlin.String? = null, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, labels: kotlin.String? = null, worker: kotlin.String? = null, outcome: kotlin.String? = null, errorReason: kotlin.String? = null, text: kotlin.String? = null, createdAfter: java.time.OffsetDateTime? = null, createdBefore: java.time.OffsetDateTime? = null, name: kotlin.String? = null, uniqueKey: kotlin.String? = null, concurrencyKey: kotlin.String? = null, sequenceKey: kotlin.String? = null, idSuffix: kotlin.String? = null, parentId: kotlin.String? = null, ): ListJobsResponse =
+  suspend fun listJobs(queue: kotlin.String? = null, state: kotlin.String? = null, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, labels: kotlin.String? = null, worker: kotlin.String? = null, outcome: kotlin.String? = null, errorReason: kotlin.String? = null, text: kotlin.String? = null, createdAfter: java.time.OffsetDateTime? = null, createdBefore: java.time.OffsetDateTime? = null, name: kotlin.String? = null, uniqueKey: kotlin.String? = null, concurrencyKey: kotlin.String? = null, sequenceKey: kotlin.String? = null, idSuffix: kotlin.String? = null, parentId: kotlin.String? = null, nameContains: kotlin.String? = null, rerunOf: kotlin.String? = null, isRerun: kotlin.Boolean? = null, ): ListJobsResponse =
     transport.carry(Call(ListJobsResponse::class.java, "GET", "/v1/jobs")
-      .query(given("queue" to queue, "state" to state, "page_size" to pageSize, "page_token" to pageToken, "labels" to labels, "worker" to worker, "outcome" to outcome, "error_reason" to errorReason, "text" to text, "created_after" to createdAfter, "created_before" to createdBefore, "name" to name, "unique_key" to uniqueKey, "concurrency_key" to concurrencyKey, "sequence_key" to sequenceKey, "id_suffix" to idSuffix, "parent_id" to parentId, )))
+      .query(given("queue" to queue, "state" to state, "page_size" to pageSize, "page_token" to pageToken, "labels" to labels, "worker" to worker, "outcome" to outcome, "error_reason" to errorReason, "text" to text, "created_after" to createdAfter, "created_before" to createdBefore, "name" to name, "unique_key" to uniqueKey, "concurrency_key" to concurrencyKey, "sequence_key" to sequenceKey, "id_suffix" to idSuffix, "parent_id" to parentId, "name_contains" to nameContains, "rerun_of" to rerunOf, "is_rerun" to isRerun, )))
 
   /** Emits all items of [listJobs] as a cold flow that fetches pages on demand. */
-  fun listJobsAll(queue: kotlin.String? = null, state: kotlin.String? = null, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, labels: kotlin.String? = null, worker: kotlin.String? = null, outcome: kotlin.String? = null, errorReason: kotlin.String? = null, text: kotlin.String? = null, createdAfter: java.time.OffsetDateTime? = null, createdBefore: java.time.OffsetDateTime? = null, name: kotlin.String? = null, uniqueKey: kotlin.String? = null, concurrencyKey: kotlin.String? = null, sequenceKey: kotlin.String? = null, idSuffix: kotlin.String? = null, parentId: kotlin.String? = null, ): Flow<Job> =
+  fun listJobsAll(queue: kotlin.String? = null, state: kotlin.String? = null, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, labels: kotlin.String? = null, worker: kotlin.String? = null, outcome: kotlin.String? = null, errorReason: kotlin.String? = null, text: kotlin.String? = null, createdAfter: java.time.OffsetDateTime? = null, createdBefore: java.time.OffsetDateTime? = null, name: kotlin.String? = null, uniqueKey: kotlin.String? = null, concurrencyKey: kotlin.String? = null, sequenceKey: kotlin.String? = null, idSuffix: kotlin.String? = null, parentId: kotlin.String? = null, nameContains: kotlin.String? = null, rerunOf: kotlin.String? = null, isRerun: kotlin.Boolean? = null, ): Flow<Job> =
     transport.items(Call(ListJobsResponse::class.java, "GET", "/v1/jobs")
-      .query(given("queue" to queue, "state" to state, "page_size" to pageSize, "page_token" to pageToken, "labels" to labels, "worker" to worker, "outcome" to outcome, "error_reason" to errorReason, "text" to text, "created_after" to createdAfter, "created_before" to createdBefore, "name" to name, "unique_key" to uniqueKey, "concurrency_key" to concurrencyKey, "sequence_key" to sequenceKey, "id_suffix" to idSuffix, "parent_id" to parentId, )), "next_page_token", "page_token") { it.jobs }
+      .query(given("queue" to queue, "state" to state, "page_size" to pageSize, "page_token" to pageToken, "labels" to labels, "worker" to worker, "outcome" to outcome, "error_reason" to errorReason, "text" to text, "created_after" to createdAfter, "created_before" to createdBefore, "name" to name, "unique_key" to uniqueKey, "concurrency_key" to concurrencyKey, "sequence_key" to sequenceKey, "id_suffix" to idSuffix, "parent_id" to parentId, "name_contains" to nameContains, "rerun_of" to rerunOf, "is_rerun" to isRerun, )), "next_page_token", "page_token") { it.jobs }
 
   /**
    * Release a claim without using an attempt.

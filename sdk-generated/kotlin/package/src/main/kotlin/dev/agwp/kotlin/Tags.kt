@@ -7,6 +7,7 @@ import dev.agwp.kotlin.infrastructure.ApiClient
 
 /** The API operations, grouped by OpenAPI tag. */
 abstract class Tags internal constructor(client: ApiClient) {
+  val access: AccessApi = client.createService(AccessApi::class.java)
   val artifacts: ArtifactsApi = client.createService(ArtifactsApi::class.java)
   val audit: AuditApi = client.createService(AuditApi::class.java)
   val events: EventsApi = client.createService(EventsApi::class.java)

@@ -51,13 +51,15 @@ public final class GateResource implements GatesApi {
 
   @Override
   public ListGatesResponse listGates(RequestContext context, @Nullable String commit, @Nullable String repository, @Nullable String branch,
-      @Nullable String author, @Nullable String text, @Nullable Integer pageSize, @Nullable String pageToken) {
+      @Nullable String author, @Nullable String text, @Nullable Integer pageSize, @Nullable String pageToken, @Nullable Boolean includeChecks) {
     Position start = pageToken == null ? new Position(Long.MAX_VALUE, "") : position(pageToken);
     GateFilter filter = new GateFilter(repository, branch, author, text);
-    return database.browse(context.deadline(), tx -> page(tx, context, commit, filter, start, requireNonNullElse(pageSize, DEFAULT_PAGE_SIZE)));
+    int size = requireNonNullElse(pageSize, DEFAULT_PAGE_SIZE);
+    return database.browse(context.deadline(), tx -> page(tx, context, commit, filter, start, size, requireNonNullElse(includeChecks, false)));
   }
 
-  private ListGatesResponse page(Transaction tx, RequestContext context, @Nullable String commit, GateFilter filter, Position start, int pageSize) {
+  private ListGatesResponse page(Transaction tx, RequestContext context, @Nullable String commit, GateFilter filter, Position start, int pageSize,
+      boolean includeChecks) {
     List<Gate> gates = new ArrayList<>();
     Position position = start;
     int examined = 0;
@@ -70,7 +72,7 @@ public final class GateResource implements GatesApi {
           return new ListGatesResponse().gates(gates).nextPageToken(PageToken.of(LIST + position.createdAt() + ":" + position.gateId()));
         }
         if (filter.matches(row)) {
-          reader.read(tx, context, row).ifPresent(gate -> gates.add(gate.checks(null)));
+          reader.read(tx, context, row).ifPresent(gate -> gates.add(includeChecks ? gate : gate.checks(null)));
         }
         position = new Position(row.createdAt(), row.gateId());
         examined++;

@@ -40,9 +40,10 @@ public record JobSearch(
    */
   public record LookUp(String by, String value) {}
 
-  /** The name, the keys, the end of the ID and the parent that a job must have. Each may be null. */
-  public record Identifiers(String name, String uniqueKey, String concurrencyKey, String sequenceKey, String idSuffix, String parentId) {
-    public static final Identifiers ANY = new Identifiers(null, null, null, null, null, null);
+  /** The name, the keys, the end of the ID, the parent and the original that a job must have. Each may be null. */
+  public record Identifiers(String name, String uniqueKey, String concurrencyKey, String sequenceKey, String idSuffix, String parentId,
+      String nameContains, String rerunOf, Boolean isRerun) {
+    public static final Identifiers ANY = new Identifiers(null, null, null, null, null, null, null, null, null);
   }
 
   /** When a job was stored. */

@@ -150,6 +150,12 @@
     )
   </sql>
 
+  <!-- Names are ASCII, and the C collation folds their case in the same way for every locale. -->
+  <sql id="name_contains" databaseId="postgresql">
+    strpos(lower((options->>'name') collate "C"), lower(#{search.identifiers.nameContains} collate "C")) &gt; 0
+  </sql>
+  <sql id="name_contains" databaseId="sqlite">instr(lower(options->>'name'), lower(#{search.identifiers.nameContains})) &gt; 0</sql>
+
   <sql id="is_as_searched">
     <if test="search.queue != null">and queue = #{search.queue}</if>
     and state in <foreach collection="search.states" item="state" open="(" separator=", " close=")">#{state}</foreach>
@@ -165,6 +171,9 @@
     <if test="search.createdAfter != null">and created_at &gt;= #{search.createdAfter}</if>
     <if test="search.createdBefore != null">and created_at &lt; #{search.createdBefore}</if>
     <if test="search.identifiers.name != null">and options->>'name' = #{search.identifiers.name}</if>
+    <if test="search.identifiers.nameContains != null">and <include refid="name_contains"/></if>
+    <if test="search.identifiers.rerunOf != null">and options->>'rerun_of' = #{search.identifiers.rerunOf}</if>
+    <if test="search.identifiers.isRerun != null">and (options->>'rerun_of' is not null) = #{search.identifiers.isRerun}</if>
     <if test="search.identifiers.uniqueKey != null">and unique_key = #{search.identifiers.uniqueKey}</if>
     <if test="search.identifiers.concurrencyKey != null">and concurrency_key = #{search.identifiers.concurrencyKey}</if>
     <if test="search.identifiers.sequenceKey != null">and options->'sequence'->>'key' = #{search.identifiers.sequenceKey}</if>

@@ -140,6 +140,7 @@ final class ServerDefaultsTest {
     IntStream.range(0, 21).forEach(i -> new GateCalls(api, i).create("{name: unit, queue: idle}"));
     JsonNode gate = new GateCalls(api, 0).get();
     return Map.of("listGates.page_size", String.valueOf(api.get("/v1/gates").ok().get("gates").size()),
+        "listGates.include_checks", String.valueOf(api.get("/v1/gates").ok().at("/gates/0").has("checks")),
         "CreateGateRequest.require_statements", gate.get("require_statements").asText(),
         "GateCheckDefinition.optional", gate.at("/checks/0/optional").asText());
   }

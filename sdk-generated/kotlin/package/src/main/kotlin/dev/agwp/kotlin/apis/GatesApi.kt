@@ -40,7 +40,7 @@ interface GatesApi {
     /**
      * GET v1/gates
      * List gates
-     * Returns one page of gates without their &#x60;checks&#x60;, newest first. A credential restricted to specific queues sees only the gates whose checks are all in those queues. A page can be short or empty even if more gates follow, so continue until &#x60;next_page_token&#x60; is absent.
+     * Returns one page of gates, newest first. A credential restricted to specific queues sees only the gates whose checks are all in those queues. A page can be short or empty even if more gates follow, so continue until &#x60;next_page_token&#x60; is absent.
      * Responses:
      *  - 200: A page of gates.
      *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
@@ -52,9 +52,10 @@ interface GatesApi {
      * @param text Only gates whose subject line contains this string in any letter case, 1 to 1024 characters. (optional)
      * @param pageSize The maximum number of gates per page, 1 to 100. Defaults to 20. (optional)
      * @param pageToken The &#x60;next_page_token&#x60; from the previous page, 1 to 256 characters. Omit it to get the first page. (optional)
+     * @param includeChecks Whether each gate has its &#x60;checks&#x60;. Defaults to false. (optional)
      * @return [Call]<[ListGatesResponse]>
      */
     @GET("v1/gates")
-    fun listGates(@Query("commit") commit: kotlin.String? = null, @Query("repository") repository: kotlin.String? = null, @Query("branch") branch: kotlin.String? = null, @Query("author") author: kotlin.String? = null, @Query("text") text: kotlin.String? = null, @Query("page_size") pageSize: kotlin.Int? = null, @Query("page_token") pageToken: kotlin.String? = null): Call<ListGatesResponse>
+    fun listGates(@Query("commit") commit: kotlin.String? = null, @Query("repository") repository: kotlin.String? = null, @Query("branch") branch: kotlin.String? = null, @Query("author") author: kotlin.String? = null, @Query("text") text: kotlin.String? = null, @Query("page_size") pageSize: kotlin.Int? = null, @Query("page_token") pageToken: kotlin.String? = null, @Query("include_checks") includeChecks: kotlin.Boolean? = null): Call<ListGatesResponse>
 
 }

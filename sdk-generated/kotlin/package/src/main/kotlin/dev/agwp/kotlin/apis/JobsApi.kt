@@ -120,14 +120,17 @@ interface JobsApi {
      * @param sequenceKey Only jobs with this &#x60;sequence_key&#x60;, 1 to 256 characters.  (optional)
      * @param idSuffix Only jobs whose &#x60;job_id&#x60; ends with this string, 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.  (optional)
      * @param parentId Only jobs that the steps of this job enqueued: a &#x60;job_id&#x60; of 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.  (optional)
+     * @param nameContains Only jobs whose &#x60;name&#x60; contains this string in any letter case, 1 to 128 characters of &#x60;A-Z a-z 0-9 . _ : -&#x60;.  (optional)
+     * @param rerunOf Only the copies that rerunJob made of this job: a &#x60;job_id&#x60; of 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.  (optional)
+     * @param isRerun If true, only copies that rerunJob made. If false, only other jobs. (optional)
      * @return [Call]<[CountJobsResponse]>
      */
     @GET("v1/job-counts")
-    fun countJobs(@Query("group_by") groupBy: kotlin.String? = null, @Query("queue") queue: kotlin.String? = null, @Query("state") state: kotlin.String? = null, @Query("page_token") pageToken: kotlin.String? = null, @Query("labels") labels: kotlin.String? = null, @Query("worker") worker: kotlin.String? = null, @Query("outcome") outcome: kotlin.String? = null, @Query("error_reason") errorReason: kotlin.String? = null, @Query("text") text: kotlin.String? = null, @Query("created_after") createdAfter: java.time.OffsetDateTime? = null, @Query("created_before") createdBefore: java.time.OffsetDateTime? = null, @Query("name") name: kotlin.String? = null, @Query("unique_key") uniqueKey: kotlin.String? = null, @Query("concurrency_key") concurrencyKey: kotlin.String? = null, @Query("sequence_key") sequenceKey: kotlin.String? = null, @Query("id_suffix") idSuffix: kotlin.String? = null, @Query("parent_id") parentId: kotlin.String? = null): Call<CountJobsResponse>
+    fun countJobs(@Query("group_by") groupBy: kotlin.String? = null, @Query("queue") queue: kotlin.String? = null, @Query("state") state: kotlin.String? = null, @Query("page_token") pageToken: kotlin.String? = null, @Query("labels") labels: kotlin.String? = null, @Query("worker") worker: kotlin.String? = null, @Query("outcome") outcome: kotlin.String? = null, @Query("error_reason") errorReason: kotlin.String? = null, @Query("text") text: kotlin.String? = null, @Query("created_after") createdAfter: java.time.OffsetDateTime? = null, @Query("created_before") createdBefore: java.time.OffsetDateTime? = null, @Query("name") name: kotlin.String? = null, @Query("unique_key") uniqueKey: kotlin.String? = null, @Query("concurrency_key") concurrencyKey: kotlin.String? = null, @Query("sequence_key") sequenceKey: kotlin.String? = null, @Query("id_suffix") idSuffix: kotlin.String? = null, @Query("parent_id") parentId: kotlin.String? = null, @Query("name_contains") nameContains: kotlin.String? = null, @Query("rerun_of") rerunOf: kotlin.String? = null, @Query("is_rerun") isRerun: kotlin.Boolean? = null): Call<CountJobsResponse>
 
     /** Overload with the operation's original parameters. */
     fun countJobs(@Query("group_by") groupBy: kotlin.String? = null, @Query("queue") queue: kotlin.String? = null, @Query("state") state: kotlin.String? = null, @Query("page_token") pageToken: kotlin.String? = null, @Query("labels") labels: kotlin.String? = null, @Query("worker") worker: kotlin.String? = null, @Query("outcome") outcome: kotlin.String? = null, @Query("error_reason") errorReason: kotlin.String? = null, @Query("text") text: kotlin.String? = null, @Query("created_after") createdAfter: java.time.OffsetDateTime? = null, @Query("created_before") createdBefore: java.time.OffsetDateTime? = null): Call<CountJobsResponse> =
-        countJobs(groupBy, queue, state, pageToken, labels, worker, outcome, errorReason, text, createdAfter, createdBefore, null, null, null, null, null, null)
+        countJobs(groupBy, queue, state, pageToken, labels, worker, outcome, errorReason, text, createdAfter, createdBefore, null, null, null, null, null, null, null, null, null)
 
     /**
      * POST v1/jobs
@@ -306,14 +309,17 @@ interface JobsApi {
      * @param sequenceKey Only jobs with this &#x60;sequence_key&#x60;, 1 to 256 characters.  (optional)
      * @param idSuffix Only jobs whose &#x60;job_id&#x60; ends with this string, 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.  (optional)
      * @param parentId Only jobs that the steps of this job enqueued: a &#x60;job_id&#x60; of 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.  (optional)
+     * @param nameContains Only jobs whose &#x60;name&#x60; contains this string in any letter case, 1 to 128 characters of &#x60;A-Z a-z 0-9 . _ : -&#x60;.  (optional)
+     * @param rerunOf Only the copies that rerunJob made of this job: a &#x60;job_id&#x60; of 1 to 64 characters of &#x60;A-Z a-z 0-9 _ -&#x60;.  (optional)
+     * @param isRerun If true, only copies that rerunJob made. If false, only other jobs. (optional)
      * @return [Call]<[ListJobsResponse]>
      */
     @GET("v1/jobs")
-    fun listJobs(@Query("queue") queue: kotlin.String? = null, @Query("state") state: kotlin.String? = null, @Query("page_size") pageSize: kotlin.Int? = null, @Query("page_token") pageToken: kotlin.String? = null, @Query("labels") labels: kotlin.String? = null, @Query("worker") worker: kotlin.String? = null, @Query("outcome") outcome: kotlin.String? = null, @Query("error_reason") errorReason: kotlin.String? = null, @Query("text") text: kotlin.String? = null, @Query("created_after") createdAfter: java.time.OffsetDateTime? = null, @Query("created_before") createdBefore: java.time.OffsetDateTime? = null, @Query("name") name: kotlin.String? = null, @Query("unique_key") uniqueKey: kotlin.String? = null, @Query("concurrency_key") concurrencyKey: kotlin.String? = null, @Query("sequence_key") sequenceKey: kotlin.String? = null, @Query("id_suffix") idSuffix: kotlin.String? = null, @Query("parent_id") parentId: kotlin.String? = null): Call<ListJobsResponse>
+    fun listJobs(@Query("queue") queue: kotlin.String? = null, @Query("state") state: kotlin.String? = null, @Query("page_size") pageSize: kotlin.Int? = null, @Query("page_token") pageToken: kotlin.String? = null, @Query("labels") labels: kotlin.String? = null, @Query("worker") worker: kotlin.String? = null, @Query("outcome") outcome: kotlin.String? = null, @Query("error_reason") errorReason: kotlin.String? = null, @Query("text") text: kotlin.String? = null, @Query("created_after") createdAfter: java.time.OffsetDateTime? = null, @Query("created_before") createdBefore: java.time.OffsetDateTime? = null, @Query("name") name: kotlin.String? = null, @Query("unique_key") uniqueKey: kotlin.String? = null, @Query("concurrency_key") concurrencyKey: kotlin.String? = null, @Query("sequence_key") sequenceKey: kotlin.String? = null, @Query("id_suffix") idSuffix: kotlin.String? = null, @Query("parent_id") parentId: kotlin.String? = null, @Query("name_contains") nameContains: kotlin.String? = null, @Query("rerun_of") rerunOf: kotlin.String? = null, @Query("is_rerun") isRerun: kotlin.Boolean? = null): Call<ListJobsResponse>
 
     /** Overload with the operation's original parameters. */
     fun listJobs(@Query("queue") queue: kotlin.String? = null, @Query("state") state: kotlin.String? = null, @Query("page_size") pageSize: kotlin.Int? = null, @Query("page_token") pageToken: kotlin.String? = null): Call<ListJobsResponse> =
-        listJobs(queue, state, pageSize, pageToken, null, null, null, null, null, null, null, null, null, null, null, null, null)
+        listJobs(queue, state, pageSize, pageToken, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null)
 
     /**
      * POST v1/jobs/{job_id}/release

@@ -47,7 +47,7 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param branch The branch that was checked, if known.
  * @param subjectLine The first line of the commit's message, if known.
  * @param author The author of the commit, if known.
- * @param checks The checks in dependency order. Absent in the response to listGates.
+ * @param checks The checks in dependency order. In the response to listGates, present only with `include_checks`.
  */
 data class Gate(
     /* The ID of the gate. */
@@ -125,7 +125,7 @@ data class Gate(
     @get:JsonProperty("author")
     val author: kotlin.String? = null,
 
-    /* The checks in dependency order. Absent in the response to listGates. */
+    /* The checks in dependency order. In the response to listGates, present only with `include_checks`. */
     @param:JsonProperty("checks")
     @get:JsonProperty("checks")
     val checks: kotlin.collections.List<GateCheck>? = null
