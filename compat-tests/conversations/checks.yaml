@@ -77,6 +77,15 @@
   since: 1.10.0
   calls:
     - {is: no match, operation: findReusableResults, body: {queries: [{queue: "${name}", input_digest: "sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"}], max_age_seconds: 60, allow_unsandboxed: true}}
+- conversation: check.find-rerun
+  since: 1.10.0
+  calls:
+    - {is: enqueued, operation: enqueueJob, keep: {job: /job_id}, body: {queue: "${name}", name: Unit-tests}}
+    - {is: cancelled, operation: cancelJob, in_path: {job_id: "${job}"}}
+    - {is: copied, operation: rerunJob, in_path: {job_id: "${job}"}}
+    - {is: copy of the job, operation: listJobs, query: "queue=${name}&rerun_of=${job}"}
+    - {is: original by name, operation: listJobs, query: "queue=${name}&name_contains=unit&is_rerun=false"}
+    - {is: permissions, operation: getPermissions}
 - conversation: check.gate
   since: 1.10.0
   calls:
@@ -85,4 +94,5 @@
     - {is: enqueued, operation: enqueueJob, body: {queue: "${name}", name: unit, subject: "gitCommit:9b9b9b9b9b9b9b9b9b9b9b9b9b9b9b9b9b9b9b9b", labels: ["gate=9a9a9a9a9a9a9a9a9a9a9a9a9a9a9a9a"]}}
     - {is: running, operation: getGate, in_path: {gate_id: 9a9a9a9a9a9a9a9a9a9a9a9a9a9a9a9a}}
     - {is: listed, operation: listGates, query: "commit=9b9b9b9b9b9b9b9b9b9b9b9b9b9b9b9b9b9b9b9b&branch=main"}
+    - {is: listed with checks, operation: listGates, query: "commit=9b9b9b9b9b9b9b9b9b9b9b9b9b9b9b9b9b9b9b9b&include_checks=true"}
     - {is: other commit rejected, operation: createGate, body: {gate_id: 9a9a9a9a9a9a9a9a9a9a9a9a9a9a9a9a, commit: 9c9c9c9c9c9c9c9c9c9c9c9c9c9c9c9c9c9c9c9c, checks: [{name: unit, queue: "${name}"}]}}

@@ -222,6 +222,9 @@ public final class AttemptsConformanceTest extends DrivenWorker {
     assertThat(call("getJobLog", "attempt: 1, job_id: " + jobId).path("data").asText()).isEqualTo("AP/+");
     call("completeJob", "worker: QUEUE, fencing_token: 1, outcome: failed, job_id: " + jobId);
     assertThat(call("rerunJob", "job_id: " + jobId).path("rerun_of").asText()).isEqualTo(jobId);
+    assertThat(call("listJobs", "queue: QUEUE, is_rerun: true").findValuesAsText("rerun_of")).containsExactly(jobId);
+    assertThat(call("listJobs", "queue: QUEUE, is_rerun: false").findValuesAsText("job_id")).containsExactly(jobId);
+    assertThat(call("getPermissions", "").path("queues")).map(JsonNode::asText).containsExactly("*");
   }
 
   private String enqueueWith(String fields) {
