@@ -172,9 +172,9 @@ final class HostTest {
     try (AgwpCommand.Running server = agwp.start(command)) {
       Api.at(server.address()).aQueuedJob();
 
-      assertThat(server.log()).content().contains("no other process " + tests.pid() + " can be seen");
+      assertThat(server.log()).content().contains("process " + tests.pid() + " is not visible");
     }
-    assertThat(AgwpCommand.here("serve", "--stop-with-pid=0").err()).contains("must be the id of a process");
+    assertThat(AgwpCommand.here("serve", "--stop-with-pid=0").err()).contains("must be a process ID");
   }
 
   @Test

@@ -109,7 +109,7 @@ final class MainTest {
     assertThat(refused.output()).contains("the folder " + archive + " of the archive cannot be made").doesNotContain("\tat ");
     assertThat(folder.resolve("agwp.db")).doesNotExist();
     assertThat(here("serve", "--archive", "").err()).contains("--archive must name a directory");
-    assertThat(here("serve", "--archive", archive, "--no-archive").err()).contains("--archive and --no-archive contradict each other");
+    assertThat(here("serve", "--archive", archive, "--no-archive").err()).contains("--archive and --no-archive cannot be combined");
   }
 
   @Test
@@ -240,8 +240,8 @@ final class MainTest {
     assertThat(here("serve", "--wrong").err()).contains("Unknown option: '--wrong'");
     assertThat(here("serve", "--host", "no.such.host.invalid").err()).contains("is not an address");
     assertThat(here().err()).contains("agwp-server serve");
-    assertThat(here("serve", "--tls-cert", "cert.pem").err()).contains("--tls-cert and --tls-key go together");
-    assertThat(here("serve", "--tls-client-ca", "ca.pem").err()).contains("--tls-client-ca needs both");
+    assertThat(here("serve", "--tls-cert", "cert.pem").err()).contains("--tls-cert and --tls-key must be specified together");
+    assertThat(here("serve", "--tls-client-ca", "ca.pem").err()).contains("--tls-client-ca requires both");
     assertThat(here("serve", "--health-port", "65536").err()).contains("--health-port must be 0..65535, got 65536");
     assertThat(here("serve", "--connections-max", "0").err()).contains("--connections-max must be 1..1000000, got 0");
     assertThat(here("serve", "--job-log-max-mib", "0").err()).contains("--job-log-max-mib must be 1..256, got 0");

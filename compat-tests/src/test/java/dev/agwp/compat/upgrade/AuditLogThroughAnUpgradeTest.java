@@ -58,7 +58,7 @@ final class AuditLogThroughAnUpgradeTest {
       try (ServerProcess newServer = ServerProcess.start(TODAY, url); AgwpClient today = AgwpClient.builder(newServer.uri()).build()) {
         workOff(old, today);
         assertThat(sealed(today, 2)).isEqualTo(sealed(old, 2));
-        assertThat(verified(oldJar, url)).isEqualTo(verified(TODAY, url)).startsWith("intact: ");
+        assertThat(AuditOutput.inCurrentWording(verified(oldJar, url))).isEqualTo(verified(TODAY, url)).startsWith("intact: ");
 
         try (Connection inTheWay = DriverManager.getConnection(url); Statement statement = inTheWay.createStatement()) {
           inTheWay.setAutoCommit(false);
@@ -71,7 +71,7 @@ final class AuditLogThroughAnUpgradeTest {
 
       workOff(old, old);
       sealed(old, 4);
-      assertThat(verified(oldJar, url)).isEqualTo(verified(TODAY, url)).startsWith("intact: ");
+      assertThat(AuditOutput.inCurrentWording(verified(oldJar, url))).isEqualTo(verified(TODAY, url)).startsWith("intact: ");
     }
   }
 

@@ -79,7 +79,8 @@ final class StepsWithOlderReplicaTest {
     await().atMost(TIMEOUT).until(() -> Collections.frequency(eventKinds(plain), "job_completed") == 2);
     List<AuditEvent> events = onCurrentServer(current -> current.listAuditEvents(0L, 1_000));
     assertThat(events).filteredOn(AuditEvent::getKind, "job_step_saved").extracting(AuditEvent::getJobId).containsExactly(parent);
-    assertThat(verifyAuditLog(oldJar)).startsWith("intact: ").isEqualTo(verifyAuditLog(Releases.serverJar(Releases.CURRENT)));
+    assertThat(AuditOutput.inCurrentWording(verifyAuditLog(oldJar))).startsWith("intact: ")
+        .isEqualTo(verifyAuditLog(Releases.serverJar(Releases.CURRENT)));
   }
 
   @Test

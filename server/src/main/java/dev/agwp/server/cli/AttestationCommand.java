@@ -75,14 +75,14 @@ public final class AttestationCommand implements Runnable {
       return not("no valid signature from any of the specified keys");
     }
     if (subject != null && !statement.subjects().contains(subject)) {
-      return not("it is about " + statement.subjects() + ", not about " + subject);
+      return not("the attestation is for " + statement.subjects() + ", not for " + subject);
     }
     // In an archive --job says which line is meant, and a statement need not name its job.
     if (jobId != null && !jobId.equals(statement.jobId()) && (statement.jobId() != null || !Archive.isFile(file))) {
-      return not("it is about the job " + statement.jobId() + ", not about " + jobId);
+      return not("the attestation is for job " + statement.jobId() + ", not for " + jobId);
     }
     if (passed && !"PASSED".equals(result)) {
-      return not(result == null ? "its predicate has no result" : "its result is " + result + ", not PASSED");
+      return not(result == null ? "the predicate has no result" : "the result is " + result + ", not PASSED");
     }
     tell(statement, result, signers);
     return VERIFIED;
@@ -109,7 +109,7 @@ public final class AttestationCommand implements Runnable {
     } catch (IOException unreadable) {
       throw new ParameterException(command.commandLine(), file + " cannot be read", unreadable);
     }
-    throw new ParameterException(command.commandLine(), "there is no attestation of the job " + jobId + " in " + file);
+    throw new ParameterException(command.commandLine(), "there is no attestation for job " + jobId + " in " + file);
   }
 
   private void tell(Statement statement, String result, List<VerificationKey> signers) {

@@ -111,7 +111,7 @@ final class AuditVerify implements Callable<Integer> {
     for (Path file : since) {
       checkpoints.add(TextFile.read(command, "--since", file, note -> {
         if (!signers.isEmpty() && signers.stream().noneMatch(signer -> signer.hasSigned(note))) {
-          throw new IllegalArgumentException("it is not signed with the key of --key");
+          throw new IllegalArgumentException("the checkpoint is not signed with a key specified by --key");
         }
         return Checkpoint.parse(note);
       }));
@@ -132,9 +132,9 @@ final class AuditVerify implements Callable<Integer> {
       return UNREADABLE;
     }
     command.commandLine().getOut().println("intact: " + (verdict.events() - cutOff) + " events, "
-        + (against == 0 ? "against its head alone" : "against " + against + (against == 1 ? " checkpoint" : " checkpoints"))
-        + (cutOff == 0 ? "" : "; for events 1 to " + cutOff + ", which were cut off, stands "
-            + (keys.isEmpty() ? "a checkpoint, of which --since and --key tell whose it is" : "a checkpoint that is signed with the key")));
+        + (against == 0 ? "verified without a checkpoint" : "verified against " + against + (against == 1 ? " checkpoint" : " checkpoints"))
+        + (cutOff == 0 ? "" : "; events 1 to " + cutOff + " were deleted and replaced by "
+            + (keys.isEmpty() ? "a checkpoint (use --since and --key to verify its signature)" : "a checkpoint signed with the specified key")));
     return INTACT;
   }
 

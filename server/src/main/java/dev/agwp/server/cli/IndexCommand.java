@@ -68,7 +68,7 @@ public final class IndexCommand implements Callable<Integer> {
   }
 
   private int notDone(String why) {
-    command.commandLine().getErr().println("not done: " + why);
+    command.commandLine().getErr().println("Failed: " + why);
     return NOT_DONE;
   }
 }

@@ -67,7 +67,7 @@ final class JwtOptions {
         throw new ParameterException(command, "--jwt-jwks " + each.jwks + " must be an https URL, or a file");
       }
       if (issuers.stream().filter(other -> other.issuer.equals(each.issuer)).count() > 1) {
-        throw new ParameterException(command, "--jwt-issuer " + each.issuer + " is given twice");
+        throw new ParameterException(command, "--jwt-issuer " + each.issuer + " is specified twice");
       }
       try {
         each.requiredClaims();

@@ -77,7 +77,7 @@ public final class KeyCommand implements Runnable {
   int revoke(@Mixin DatabaseOption db, @Parameters(paramLabel = "ID", description = "Key ID, as printed by key add and key list.") String id) {
     return on(db, keys -> {
       keys.revoke(id);
-      say("The key " + id + " is revoked: it signs nothing more.");
+      say("Key " + id + " is revoked. New attestations signed with it are rejected.");
     });
   }
 
@@ -86,7 +86,7 @@ public final class KeyCommand implements Runnable {
       work.accept(new RegisteredKeys(database));
       return DONE;
     } catch (CannotOpenDatabase | ApiException | PersistenceException | IllegalArgumentException refused) {
-      command.commandLine().getErr().println("not done: " + DatabaseOption.why(refused));
+      command.commandLine().getErr().println("Failed: " + DatabaseOption.why(refused));
       return NOT_DONE;
     }
   }

@@ -28,7 +28,7 @@ final class ProcessEnd {
   static Optional<ProcessHandle> other(int pid) {
     Optional<ProcessHandle> other = ProcessHandle.of(pid).filter(found -> !found.equals(ProcessHandle.current()));
     if (other.isEmpty()) {
-      LOG.warn("no other process {} can be seen from here, so --stop-with-pid or AGWP_STOP_WITH_PID will not stop this server", pid);
+      LOG.warn("process {} is not visible or is the server itself, so --stop-with-pid or AGWP_STOP_WITH_PID will not stop this server", pid);
     }
     return other;
   }
@@ -36,7 +36,7 @@ final class ProcessEnd {
   /** As at a signal, when that process has ended. */
   static void follows(ProcessHandle other) {
     other.onExit().thenRun(new Thread(() -> {
-      LOG.info("stopping, since the process {} of --stop-with-pid is gone", other.pid());
+      LOG.info("stopping because process {} (--stop-with-pid) has exited", other.pid());
       System.exit(0);
     }, "agwp-exit")::start);
   }

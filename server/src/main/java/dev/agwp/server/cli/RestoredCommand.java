@@ -53,13 +53,13 @@ public final class RestoredCommand implements Callable<Integer> {
     }
     try (Database database = db.open()) {
       Lifted lifted = new RestoredDatabase(database).lift(by);
-      command.commandLine().getOut().println("Lifted by " + lifted.by() + ": the next claims of " + lifted.jobs() + " jobs and the next leases of "
-          + lifted.repos() + " repos. Ended " + lifted.leases() + " leases. Servers may start now.");
-      command.commandLine().getErr().println("Note " + lifted.by() + " beside your backups: no older one knows of it. To restore one of them later, "
-          + "add it to --by.");
+      command.commandLine().getOut().println("Advanced fencing tokens by " + lifted.by() + " for " + lifted.jobs() + " jobs and "
+          + lifted.repos() + " repositories. Ended " + lifted.leases() + " leases. You can start the servers now.");
+      command.commandLine().getErr().println("Record the number " + lifted.by() + " with your backups. Earlier backups do not include this "
+          + "advance, so add the number to --by if you restore one of them.");
       return DONE;
     } catch (CannotOpenDatabase | ApiException | PersistenceException | IllegalStateException failed) {
-      command.commandLine().getErr().println("failed or incomplete; run it again: " + DatabaseOption.why(failed));
+      command.commandLine().getErr().println("Failed or incomplete; run the command again: " + DatabaseOption.why(failed));
       return NOT_DONE;
     }
   }
@@ -70,7 +70,7 @@ public final class RestoredCommand implements Callable<Integer> {
       database.read(tx -> SearchMapper.of(tx).lastSeq());
       return true;
     } catch (CannotOpenDatabase | ApiException | PersistenceException failed) {
-      command.commandLine().getErr().println("not done: there is no database of agwp-server at --db: " + DatabaseOption.why(failed));
+      command.commandLine().getErr().println("Failed: there is no agwp-server database at --db: " + DatabaseOption.why(failed));
       return false;
     }
   }

@@ -331,7 +331,7 @@ public final class ServeCommand implements Callable<Integer> {
     checkPort("--port", port);
     checkPort("--health-port", healthPort == null ? 0 : healthPort);
     if (stopWithPid != null && stopWithPid < 1) {
-      throw new ParameterException(command.commandLine(), "--stop-with-pid must be the id of a process, 1 or more, got " + stopWithPid);
+      throw new ParameterException(command.commandLine(), "--stop-with-pid must be a process ID, 1 or more, got " + stopWithPid);
     }
     if (auditCheckpoints != null && auditKey == null) {
       throw new ParameterException(command.commandLine(), "--audit-checkpoints needs --audit-key to sign the checkpoints");
@@ -343,10 +343,10 @@ public final class ServeCommand implements Callable<Integer> {
       throw new ParameterException(command.commandLine(), "--archive must name a directory, got an empty value");
     }
     if (archive != null && noArchive) {
-      throw new ParameterException(command.commandLine(), "--archive and --no-archive contradict each other: give one of them");
+      throw new ParameterException(command.commandLine(), "--archive and --no-archive cannot be combined");
     }
     if ((tlsCert == null) != (tlsKey == null) || tlsClientCa != null && tlsCert == null) {
-      throw new ParameterException(command.commandLine(), "--tls-cert and --tls-key go together, and --tls-client-ca needs both");
+      throw new ParameterException(command.commandLine(), "--tls-cert and --tls-key must be specified together, and --tls-client-ca requires both");
     }
     load.check();
     checkRate("--rate-limit", rateLimit);

@@ -24,8 +24,8 @@ import picocli.CommandLine.ParameterException;
 final class TelemetryOptions {
   private static final int PORT_MAX = 65_535;
   /** Without the value, which may hold a password. */
-  private static final String NO_ENDPOINT = "--otlp-endpoint must be an address such as http://collector:4318, without /v1/traces, a query, a "
-      + "user or a _ in its host; credentials go into the variable OTEL_EXPORTER_OTLP_HEADERS";
+  private static final String NO_ENDPOINT = "--otlp-endpoint must be a URL such as http://collector:4318, without /v1/traces, a query, a user name "
+      + "or an underscore in its host; put credentials in the variable OTEL_EXPORTER_OTLP_HEADERS";
 
   enum LogLevel { error, warn, info, debug }
 
@@ -70,7 +70,7 @@ final class TelemetryOptions {
     // For a number that is out of range, only the cause has the reason.
     Exception reason =
         invalid.getCause() instanceof IllegalArgumentException range && invalid.getMessage().startsWith("Unexpected") ? range : invalid;
-    return "a variable OTEL_* cannot be used: " + reason.getMessage();
+    return "an OTEL_* variable is invalid: " + reason.getMessage();
   }
 
   /** The warnings contain no URL, because programs read the server's address from the first URL that it prints. */

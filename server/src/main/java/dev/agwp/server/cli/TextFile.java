@@ -28,11 +28,11 @@ public final class TextFile {
     try (InputStream content = Files.newInputStream(file)) {
       byte[] bytes = content.readNBytes(BYTES_MAX + 1);
       if (bytes.length > BYTES_MAX) {
-        throw new IllegalArgumentException("has more than " + MIB_MAX + " MiB; is it the right file?");
+        throw new IllegalArgumentException("is larger than " + MIB_MAX + " MiB; is it the right file?");
       }
       return parse.apply(StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString().replaceFirst("\\A\\uFEFF", ""));
     } catch (CharacterCodingException binary) {
-      throw new ParameterException(command.commandLine(), option + " " + file + " is not text in UTF-8; if it is a key, write it as PEM", binary);
+      throw new ParameterException(command.commandLine(), option + " " + file + " is not UTF-8 text; if it is a key, convert it to PEM", binary);
     } catch (IOException unreadable) {
       throw new ParameterException(command.commandLine(), option + " " + file + " cannot be read", unreadable);
     } catch (IllegalArgumentException unusable) {

@@ -108,7 +108,7 @@ public final class TokenCommand implements Runnable {
         throw new ParameterException(command().commandLine(), "--queue must be " + Names.QUEUE_PATTERN_RULE + "; got " + pattern);
       });
       if (queues.size() > PATTERNS_MAX) {
-        throw new ParameterException(command().commandLine(), "--queue must be given at most " + PATTERNS_MAX + " times");
+        throw new ParameterException(command().commandLine(), "--queue can be specified at most " + PATTERNS_MAX + " times");
       }
       return onTokens(tokens -> {
         String token = tokens.create(principal, scopes, new NamePatterns(queues), lifetime);
@@ -160,9 +160,9 @@ public final class TokenCommand implements Runnable {
       return onTokens(tokens -> {
         TokenRow token = revoke(tokens, TRIES_MAX);
         if (token == null) {
-          return failed("No token has the id " + id + "; see agwp-server token list");
+          return failed("No token has the ID " + id + "; see agwp-server token list");
         }
-        print("The token " + id + " of " + token.principal() + " is revoked since " + Show.time(token.revokedAt()));
+        print("Token " + id + " of " + token.principal() + " was revoked at " + Show.time(token.revokedAt()));
         return 0;
       });
     }
@@ -175,7 +175,7 @@ public final class TokenCommand implements Runnable {
         if (busy.code() != ErrorCode.UNAVAILABLE || tries == 1) {
           throw busy;
         }
-        failed("Not revoked yet, trying again: " + busy.getMessage());
+        failed("Not revoked yet, retrying: " + busy.getMessage());
         return revoke(tokens, tries - 1);
       }
     }

@@ -69,7 +69,7 @@ final class AttestationCommandTest {
       assertThat(verified.status()).as(verified.err()).isZero();
       assertThat(verified.out().lines()).contains("subject    " + subject);
     }
-    not(verify(bundle, "--key", key(signer), "--subject", "gitCommit:" + "2f".repeat(20)), "not about gitCommit:2f");
+    not(verify(bundle, "--key", key(signer), "--subject", "gitCommit:" + "2f".repeat(20)), "not for gitCommit:2f");
     not(verify(bundle, "--key", key(other)), "no valid signature");
   }
 
@@ -79,8 +79,9 @@ final class AttestationCommandTest {
     String envelope = file("envelope.json", signer.signed(statement));
 
     not(verify(envelope, "--key", key(other)), "no valid signature from any of the specified keys");
-    not(verify(envelope, "--key", key(signer), "--subject", "sha256:" + "cd".repeat(32)), "it is about [sha256:" + HEX + "], not about sha256:cd");
-    not(verify(envelope, "--key", key(signer), "--job", "j2"), "it is about the job j1, not about j2");
+    not(verify(envelope, "--key", key(signer), "--subject", "sha256:" + "cd".repeat(32)), "the attestation is for [sha256:" + HEX
+        + "], not for sha256:cd");
+    not(verify(envelope, "--key", key(signer), "--job", "j2"), "the attestation is for job j1, not for j2");
     not(verify(file("bare.json", statement), "--key", key(signer)), "the statement is not signed");
     not(verify(file("text", "nonsense"), "--key", key(signer)), "not one well-formed JSON object");
     not(verify(file("changed.json", signer.signed(statement).replace("\"payload\":\"ey", "\"payload\":\"IH")), "--key", key(signer)), "");
@@ -95,7 +96,7 @@ final class AttestationCommandTest {
     String silent = file("silent.json", signer.signed(statement.replace("result", "other")));
 
     assertThat(verify(failed, "--key", key(signer)).out().lines()).startsWith("verified").endsWith("result     FAILED");
-    not(verify(failed, "--key", key(signer), "--passed"), "its result is FAILED, not PASSED");
+    not(verify(failed, "--key", key(signer), "--passed"), "the result is FAILED, not PASSED");
     not(verify(silent, "--key", key(signer), "--passed"), "has no result");
     assertThat(verify(passed, "--key", key(signer), "--passed").status()).isZero();
   }
@@ -107,7 +108,7 @@ final class AttestationCommandTest {
     assertThat(verify(envelope).err()).contains("--key");
     Ran noKey = verify(envelope, "--key", file("text", "nonsense"));
     assertThat(noKey.status()).isEqualTo(2);
-    assertThat(noKey.err()).contains("not a PEM file with a block BEGIN PUBLIC KEY");
+    assertThat(noKey.err()).contains("not a PEM file with a BEGIN PUBLIC KEY block");
     String missing = folder.resolve("none").toString();
     for (Ran unreadable : List.of(verify(missing, "--key", key(signer)), verify(envelope, "--key", missing))) {
       assertThat(unreadable.status()).isEqualTo(2);
@@ -130,8 +131,8 @@ final class AttestationCommandTest {
 
     assertThat(verify(file, "--key", key(signer), "--job", "j1").out()).startsWith("verified").contains("job        j1");
     assertThat(verify(file, "--key", key(signer)).err()).contains("--job is required to select a job");
-    assertThat(verify(file, "--key", key(signer), "--job", "j0").err()).contains("there is no attestation of the job j0");
-    assertThat(verify(file, "--key", key(signer), "--job", "j2").err()).contains("there is no attestation of the job j2");
+    assertThat(verify(file, "--key", key(signer), "--job", "j0").err()).contains("there is no attestation for job j0");
+    assertThat(verify(file, "--key", key(signer), "--job", "j2").err()).contains("there is no attestation for job j2");
     String damaged = file("damaged.jsonl.gz", "nonsense");
     assertThat(verify(damaged, "--key", key(signer), "--job", "j1").err()).contains(damaged + " cannot be read");
   }

@@ -54,8 +54,8 @@ final class AuditCommandsTest {
     database.change("delete from audit_event where seq = 1");
     Ran tampered = here("audit", "verify", "--db", database.url());
 
-    assertThat(intact).isEqualTo(new Ran(0, "intact: 2 events, against its head alone\n", ""));
-    assertThat(against).isEqualTo(new Ran(0, "intact: 2 events, against 1 checkpoint\n", ""));
+    assertThat(intact).isEqualTo(new Ran(0, "intact: 2 events, verified without a checkpoint\n", ""));
+    assertThat(against).isEqualTo(new Ran(0, "intact: 2 events, verified against 1 checkpoint\n", ""));
     assertThat(tampered).isEqualTo(new Ran(1, "deletion: event 1 is missing: event 2 is the next there is\n", ""));
   }
 
@@ -69,7 +69,7 @@ final class AuditCommandsTest {
       database.change("grant select on audit_event, audit_head to " + role);
       String[] verify = {"audit", "verify", "--db", database.url().replace("user=postgres", "user=" + role)};
 
-      assertThat(here(verify)).isEqualTo(new Ran(0, "intact: 2 events, against its head alone\n",
+      assertThat(here(verify)).isEqualTo(new Ran(0, "intact: 2 events, verified without a checkpoint\n",
           "Not verified: the start of the log as servers see it; grant select on audit_cut\n"));
       AuditRows.unlock(database);
       database.change("delete from audit_event where seq = 1");
@@ -100,7 +100,7 @@ final class AuditCommandsTest {
     assertThat(here("audit", "verify", "--db", database.url(), "--since", trusted.toString()).status()).isZero();
     Ran refused = here("audit", "verify", "--db", database.url(), "--since", trusted.toString(), "--key", publicKey.toString());
     assertThat(refused.status()).isEqualTo(2);
-    assertThat(refused.err()).contains("is not signed with the key of --key");
+    assertThat(refused.err()).contains("is not signed with a key specified by --key");
   }
 
   @Test
@@ -131,7 +131,7 @@ final class AuditCommandsTest {
     assertThat(here("audit").err()).contains("agwp-server audit verify");
     assertThat(here("audit", "verify", "--key", publicKey.toString()).err()).contains("specify one with --since");
     assertThat(here("audit", "verify", "--since", folder.resolve("none").toString()).err()).contains("cannot be read");
-    assertThat(here("audit", "verify", "--since", text.toString()).err()).contains("a checkpoint is agwp.dev/audit/<log>");
+    assertThat(here("audit", "verify", "--since", text.toString()).err()).contains("a checkpoint must consist of agwp.dev/audit/<log>");
     assertThat(here("audit", "checkpoint", "--audit-key", publicKey.toString()).err()).contains("PRIVATE KEY");
     assertThat(here("serve", "--audit-checkpoints", folder.toString()).err()).contains("needs --audit-key");
     assertThat(here("audit", "verify", "--wrong").status()).isEqualTo(2);

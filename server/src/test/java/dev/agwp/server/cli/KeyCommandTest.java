@@ -39,7 +39,7 @@ final class KeyCommandTest {
     assertThat(added.status()).as(added.err()).isZero();
     assertThat(added.out().strip()).isEqualTo(ed25519.key().id());
     assertThat(run(database, "key", "add", "--principal", "alice", "--public-key", file(p256)).status()).isZero();
-    assertThat(run(database, "key", "revoke", ed25519.key().id()).out()).startsWith("The key " + ed25519.key().id() + " is revoked");
+    assertThat(run(database, "key", "revoke", ed25519.key().id()).out()).startsWith("Key " + ed25519.key().id() + " is revoked");
 
     List<String> lines = run(database, "key", "list").out().lines().toList();
     assertThat(lines).hasSize(2);
@@ -96,7 +96,7 @@ final class KeyCommandTest {
       Ran added = run(database, "key", "add", "--principal", "ci", "--public-key", file.toString());
 
       assertThat(added.status()).isEqualTo(2);
-      assertThat(added.err()).contains("write it anew with: openssl pkey");
+      assertThat(added.err()).contains("export it again with: openssl pkey");
     }
     assertThat(keys(database)).isEqualTo(before);
   }
@@ -143,7 +143,7 @@ final class KeyCommandTest {
     Ran added = here("key", "add", "--principal", "ci", "--public-key", huge.toString());
 
     assertThat(added.status()).isEqualTo(2);
-    assertThat(added.err()).contains("--public-key " + huge + ": has more than 16 MiB; is it the right file?");
+    assertThat(added.err()).contains("--public-key " + huge + ": is larger than 16 MiB; is it the right file?");
   }
 
   @EveryDatabase
@@ -160,12 +160,12 @@ final class KeyCommandTest {
     String text = Files.writeString(folder.resolve("text"), "nonsense").toString();
     String missing = folder.resolve("none").toString();
     assertThat(run(database, "key", "add", "--principal", "ci", "--public-key", text).err())
-        .contains("not a PEM file with a block BEGIN PUBLIC KEY");
+        .contains("not a PEM file with a BEGIN PUBLIC KEY block");
     assertThat(run(database, "key", "add", "--principal", "ci", "--public-key", missing).err())
         .contains(missing + " cannot be read").doesNotContain("Exception");
     assertThat(run(database, "key", "add", "--principal", "ci", "--public-key", missing).status()).isEqualTo(2);
     String der = Files.write(folder.resolve("der"), Signer.p256().key().publicHalf().der()).toString();
-    assertThat(run(database, "key", "add", "--principal", "ci", "--public-key", der).err()).contains("if it is a key, write it as PEM");
+    assertThat(run(database, "key", "add", "--principal", "ci", "--public-key", der).err()).contains("if it is a key, convert it to PEM");
     assertThat(here("key").status()).isEqualTo(2);
     assertThat(run(database, "key", "add", "--principal", "ci").err()).contains("--public-key");
     assertThat(run(database, "key", "revoke").status()).isEqualTo(2);

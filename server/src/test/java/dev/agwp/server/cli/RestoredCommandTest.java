@@ -47,7 +47,7 @@ final class RestoredCommandTest {
       ObjectNode bobs = Leases.of(lost).given("bob", "b");
       assertThat(new Leases(lost, "new").given("bob", "b").get("fencing_token").asInt()).isEqualTo(1);
 
-      int lifted = restored(backup, "2 jobs", "1 repos", "Ended 1 leases");
+      int lifted = restored(backup, "2 jobs", "1 repositories", "Ended 1 leases");
 
       Api api = backup.serve();
       api.call("complete", claimedBefore, "w").refused(409, "failed_precondition");
@@ -86,7 +86,8 @@ final class RestoredCommandTest {
     leaveAQueuedJob(database);
     try (TestDatabase older = database.restoredBackup(); TestDatabase newer = database.restoredBackup()) {
       older.change("update audit_head set sealed_at = sealed_at - " + Duration.ofDays(365).toMillis());
-      Matcher note = Pattern.compile("Note (\\d+) beside your backups.* add it to --by").matcher(here("restored", "--db", older.url()).err());
+      Matcher note = Pattern.compile("Record the number (\\d+) with your backups.* add the number to --by")
+          .matcher(here("restored", "--db", older.url()).err());
       assertThat(note.find()).isTrue();
       long given = older.serve().claim("w").get(0).get("attempts").asLong();
 
@@ -108,8 +109,8 @@ final class RestoredCommandTest {
   private static int restored(TestDatabase backup, String... told) {
     Ran restored = here("restored", "--db", backup.url());
     assertThat(restored.status()).as(restored.err()).isZero();
-    assertThat(restored.out()).contains("Servers may start now").contains(told);
-    Matcher by = Pattern.compile("Lifted by (\\d+):").matcher(restored.out());
+    assertThat(restored.out()).contains("You can start the servers now").contains(told);
+    Matcher by = Pattern.compile("Advanced fencing tokens by (\\d+) for").matcher(restored.out());
     assertThat(by.find()).isTrue();
     return Integer.parseInt(by.group(1));
   }
@@ -145,7 +146,7 @@ final class RestoredCommandTest {
     assertThat(down.status()).isEqualTo(1);
     assertThat(down.err()).contains("refused").doesNotContain("secret").doesNotContain("\tat ");
     Path none = folder.resolve("none.db");
-    assertThat(here("restored", "--db", "jdbc:sqlite:" + none).err()).contains("there is no database of agwp-server");
+    assertThat(here("restored", "--db", "jdbc:sqlite:" + none).err()).contains("there is no agwp-server database");
     assertThat(none).doesNotExist();
   }
 }

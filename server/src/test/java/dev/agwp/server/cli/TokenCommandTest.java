@@ -86,7 +86,7 @@ final class TokenCommandTest {
 
       Ran revoked = here("token", "revoke", "--db", database.url(), id);
       assertThat(revoked.status()).isZero();
-      assertThat(revoked.output()).contains("The token " + id + " of ci is revoked since ");
+      assertThat(revoked.output()).contains("Token " + id + " of ci was revoked at ");
       await().atMost(WallClock.seconds(5), SECONDS).until(() -> enqueue(server, token, "shared").statusCode() == 401);
       assertThat(here("token", "revoke", "--db", database.url(), id).output()).isEqualTo(revoked.output());
     }
@@ -107,7 +107,7 @@ final class TokenCommandTest {
     assertThat(folder).isEmptyDirectory();
     Ran unknown = here("token", "revoke", "--db", database(), "0123456789abcdef");
     assertThat(unknown.status()).isEqualTo(1);
-    assertThat(unknown.output()).contains("No token has the id 0123456789abcdef");
+    assertThat(unknown.output()).contains("No token has the ID 0123456789abcdef");
     assertThat(here("token").err()).contains("token create, list or revoke");
     assertThat(here("token", "create", "--help").out()).contains("--principal", "--scope", "--queue", "--expires", "--db");
   }
@@ -175,7 +175,7 @@ final class TokenCommandTest {
     }
     twice[9] = "--jwt-issuer";
     twice[10] = "a";
-    assertThat(here(twice).output()).contains("--jwt-issuer a is given twice");
+    assertThat(here(twice).output()).contains("--jwt-issuer a is specified twice");
     assertThat(here("serve", "--rate-limit", "-1").err()).contains("--rate-limit must be 0..100000, got -1");
   }
 

@@ -88,9 +88,10 @@ final class CutLogTest {
     assertThat(api.get("/v1/audit/events").ok().get("events")).extracting(event -> event.get("seq").asInt()).containsExactly(5, 6, 7);
     Path late = checkpoint(database, "late");
     assertThat(verify(database, "--since", late.toString(), "--key", publicKey.toString())).isEqualTo(new Ran(0,
-        "intact: 3 events, against 1 checkpoint; for events 1 to 4, which were cut off, stands a checkpoint that is signed with the key\n", ""));
+        "intact: 3 events, verified against 1 checkpoint; events 1 to 4 were deleted and replaced by a checkpoint signed with the specified "
+            + "key\n", ""));
     assertThat(verify(database, "--since", early.toString(), late.toString(), "--archive", archive.toString()))
-        .isEqualTo(new Ran(0, "intact: 7 events, against 2 checkpoints\n", ""));
+        .isEqualTo(new Ran(0, "intact: 7 events, verified against 2 checkpoints\n", ""));
     Ran tooEarly = verify(database, "--since", early.toString());
     assertThat(tooEarly.status()).isEqualTo(2);
     assertThat(tooEarly.err()).contains("events 1 to 4 were deleted", "Add --archive or a later checkpoint");
@@ -327,7 +328,8 @@ final class CutLogTest {
     Path file = Archive.toRead(archive).files("audit-v1-").get(0);
     String forged = ((ObjectNode) lines("audit-v1-").get(0)).put("outcome", "forged").toString();
     Files.copy(file, archive.resolve(file.getFileName()));
-    assertThat(verify(database, "--archive", archive.toString(), "--strict")).isEqualTo(new Ran(0, "intact: 2 events, against its head alone\n", ""));
+    assertThat(verify(database, "--archive", archive.toString(), "--strict")).isEqualTo(new Ran(0,
+        "intact: 2 events, verified without a checkpoint\n", ""));
 
     write(file, forged);
 

@@ -114,7 +114,7 @@ final class SearchIndexesTest {
 
     assertThatNoException().isThrownBy(() -> database.change("drop index job_by_reason"));
     try (TestDatabase empty = database.empty()) {
-      assertThat(here("index", "--db", empty.url()).err()).startsWith("not done: ").hasLineCount(1);
+      assertThat(here("index", "--db", empty.url()).err()).startsWith("Failed: ").hasLineCount(1);
     }
   }
 
