@@ -106,7 +106,7 @@ public final class Contract {
   public JsonNode schema(String name) {
     JsonNode schema = document.at("/components/schemas").get(name);
     if (schema == null) {
-      throw new IllegalArgumentException("no schema is named " + name);
+      throw new IllegalArgumentException("there is no schema named " + name);
     }
     return schema;
   }

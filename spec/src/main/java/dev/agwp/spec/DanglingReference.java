@@ -43,6 +43,7 @@ public final class DanglingReference extends TextNode {
   public static Optional<IllegalArgumentException> error(JsonNode referring, JsonNode document) {
     JsonNode value = referring.path(REF);
     return Stream.concat(Stream.of(value), document.findValues(REF).stream()).filter(value::equals).filter(DanglingReference.class::isInstance)
-        .map(DanglingReference.class::cast).findFirst().map(found -> new ReferenceException(found.location, found.written, "leads nowhere"));
+        .map(DanglingReference.class::cast).findFirst().map(found -> new ReferenceException(found.location, found.written,
+            "points to a target that does not exist"));
   }
 }

@@ -101,7 +101,7 @@ public final class SplitDocument {
     inlinings.forEach(Runnable::run);
     if (!resolver.files().isEmpty()) {
       if (document.has(KEY) && !document.get(KEY).isObject()) {
-        throw new IllegalArgumentException("a document that refers to other files cannot have an " + KEY + " of its own; rename that");
+        throw new IllegalArgumentException("a document that refers to other files cannot have an " + KEY + " key of its own; rename the key");
       }
       document.putObject(KEY).setAll(resolver.files());
     }
@@ -145,7 +145,7 @@ public final class SplitDocument {
       throw new ReferenceException(locations.apply(file, node), node.get(REF).asText(), "cannot be resolved: " + unreadable.getMessage());
     }
     if (position == ReferencePosition.OTHER && target.node().isMissingNode() && !target.file().isEmpty()) {
-      throw new ReferenceException(locations.apply(file, node), node.get(REF).asText(), "leads nowhere");
+      throw new ReferenceException(locations.apply(file, node), node.get(REF).asText(), "points to a target that does not exist");
     }
     if (target.node().isMissingNode()) {
       DanglingReference.mark(node, locations.apply(file, node));

@@ -120,7 +120,7 @@ public final class Trees {
       Trees reader = new Trees(parser, listener);
       JsonNode tree = reader.next() == null ? NODES.missingNode() : reader.value();
       if (parser.nextToken() != null) {
-        throw new JsonParseException(parser, "a second document follows the first");
+        throw new JsonParseException(parser, "the file contains more than one document");
       }
       return tree;
     }

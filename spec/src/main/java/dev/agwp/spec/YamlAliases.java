@@ -85,7 +85,7 @@ final class YamlAliases {
     for (int i = 0; i < events.size(); i++) {
       if (events.get(i) instanceof ScalarEvent key && Boolean.TRUE.equals(inMaps.peek()) && place % 2 == 0
           && !(events.get(i + 1) instanceof ScalarEvent) && isMerge(key) != key.getValue().equals(MERGE)) {
-        throw new IllegalArgumentException("a key that merges must be <<, without quotes; a document in which that is a name must be JSON (line "
+        throw new IllegalArgumentException("a merge key must be << without quotes; to use << as a name, write the document as JSON (line "
             + (key.getStartMark().getLine() + 1) + ")");
       }
       if (events.get(i) instanceof CollectionStartEvent) {
@@ -134,7 +134,7 @@ final class YamlAliases {
   private List<Event> meantBy(AliasEvent alias) {
     List<Event> meant = named.get(alias.getAnchor());
     if (meant == null) {
-      String cause = named.containsKey(alias.getAnchor()) ? " stands within what it stands for" : " has no anchor before it";
+      String cause = named.containsKey(alias.getAnchor()) ? " is inside the value that it refers to" : " has no preceding anchor";
       throw new IllegalArgumentException("line " + (alias.getStartMark().getLine() + 1) + ": the YAML alias *" + alias.getAnchor() + cause);
     }
     return meant;
@@ -146,7 +146,7 @@ final class YamlAliases {
       charactersLeft -= event instanceof ScalarEvent text ? text.getValue().length() : 0;
     }
     if (written.size() > EVENTS_MAX || charactersLeft < 0) {
-      throw new IllegalArgumentException("the YAML aliases stand for more than can be read");
+      throw new IllegalArgumentException("the YAML aliases expand to too many values");
     }
   }
 

@@ -29,11 +29,11 @@ public record Checkpoint(String origin, long size, byte[] hash) {
   public static Checkpoint parse(String note) {
     List<String> lines = note.lines().limit(LINES).toList();
     if (lines.size() < LINES || !lines.get(0).startsWith(ORIGIN_PREFIX) || !lines.get(1).matches("0|[1-9]\\d{0,17}")) {
-      throw new IllegalArgumentException("a checkpoint is " + ORIGIN_PREFIX + "<log>, a size and a hash, each on a line of its own");
+      throw new IllegalArgumentException("a checkpoint must consist of " + ORIGIN_PREFIX + "<log>, a size and a hash, each on a line of its own");
     }
     Checkpoint checkpoint = new Checkpoint(lines.get(0), Long.parseLong(lines.get(1)), Base64.getDecoder().decode(lines.get(2)));
     if (checkpoint.hash.length != Chain.HASH_BYTES || !note.startsWith(checkpoint.text())) {
-      throw new IllegalArgumentException("the hash of a checkpoint is " + Chain.HASH_BYTES + " bytes in base64, on a line of its own");
+      throw new IllegalArgumentException("the hash of a checkpoint must be " + Chain.HASH_BYTES + " bytes in base64, on a line of its own");
     }
     return checkpoint;
   }

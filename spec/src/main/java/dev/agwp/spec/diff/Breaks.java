@@ -24,7 +24,7 @@ public enum Breaks {
   /** As an option or a file writes it: {@code old-clients}, or the words of a report. */
   public static Breaks of(String text) {
     return Arrays.stream(values()).filter(each -> each.words.equals(text.strip().replace('-', ' '))).findFirst()
-        .orElseThrow(() -> new IllegalArgumentException(text + " is none of " + list(List.of(values())).replaceAll("(?<!,) ", "-")));
+        .orElseThrow(() -> new IllegalArgumentException(text + " is not one of " + list(List.of(values())).replaceAll("(?<!,) ", "-")));
   }
 
   public static String list(List<Breaks> breaks) {

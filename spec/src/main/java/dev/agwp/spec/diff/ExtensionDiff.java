@@ -245,7 +245,7 @@ final class ExtensionDiff {
 
   private static BigDecimal number(String place, JsonNode value) {
     if (!value.isNumber()) {
-      throw new IllegalArgumentException(place + " is " + value + ", not a number: in --extensions give it changed, added or removed");
+      throw new IllegalArgumentException(place + " is " + value + ", not a number: in --extensions, set it to changed, added or removed");
     }
     return value.decimalValue();
   }

@@ -201,7 +201,7 @@ public enum Rule {
   /** @throws IllegalArgumentException when no rule has this id */
   public static Rule of(String id) {
     return Arrays.stream(values()).filter(rule -> rule.id().equals(id.strip())).findFirst()
-        .orElseThrow(() -> new IllegalArgumentException(id + " is no rule"));
+        .orElseThrow(() -> new IllegalArgumentException(id + " is not a known rule"));
   }
 
   /** The consequence of such a change, as a full sentence. */

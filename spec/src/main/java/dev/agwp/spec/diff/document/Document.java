@@ -83,7 +83,7 @@ public final class Document {
   /** @throws IllegalArgumentException when there is nothing to compare, which must not pass for no difference */
   public void requireContent() {
     if (List.of("paths", "webhooks", "x-webhooks", "components").stream().noneMatch(root()::has)) {
-      throw new IllegalArgumentException("a document has no paths, no webhooks and no components: there is nothing to compare");
+      throw new IllegalArgumentException("a document has no paths, webhooks or components: there is nothing to compare");
     }
     SplitDocument.CALLS.stream().filter(calls -> root().path(calls).has("$ref")).findFirst().ifPresent(calls -> {
       throw unresolved(root().path(calls), calls + " is a reference that cannot be resolved; correct it, or bundle the document first");
@@ -285,10 +285,10 @@ public final class Document {
     for (int i = 0; found.path("$ref").isTextual(); i++) {
       String reference = found.get("$ref").asText();
       if (!reference.startsWith("#/") || i == REFERENCES_MAX) {
-        throw unresolved(found, "the reference " + readable(reference) + " leads out of the document or in a circle; bundle it first");
+        throw unresolved(found, "the reference " + readable(reference) + " is external or circular; bundle the document first");
       }
       if (target(reference).isMissingNode()) {
-        throw unresolved(found, "the reference " + readable(reference) + " leads nowhere");
+        throw unresolved(found, "the reference " + readable(reference) + " points to a target that does not exist");
       }
       found = target(reference);
     }
@@ -369,7 +369,8 @@ public final class Document {
     if (!flattening.add(reference)) {
       // Nothing is kept of what is in a circle, so a dozen schemas that each are all the others would take days.
       if (++circles - circlesOfOthers > CIRCLES_MAX) {
-        throw new IllegalArgumentException("too many schemas are made of each other, as " + reference + "; take some out of their allOf");
+        throw new IllegalArgumentException("too many schemas include each other through allOf, such as " + reference
+            + "; remove some of these references");
       }
       return JsonNodeFactory.instance.objectNode();
     }
@@ -391,7 +392,7 @@ public final class Document {
       return given.isBoolean() && !given.asBoolean() ? all.put("type", "nothing") : all;
     }
     if (depth == REFERENCES_MAX) {
-      throw new IllegalArgumentException("schemas are nested too deep");
+      throw new IllegalArgumentException("schemas are nested too deeply");
     }
     List<ObjectNode> parts = new ArrayList<>();
     own.path("allOf").forEach(part -> parts.add(schema(part, depth + 1)));

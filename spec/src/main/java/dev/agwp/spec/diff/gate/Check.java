@@ -106,7 +106,7 @@ final class Check {
     sharedFiles.forEach(
         file -> warnings.add(file + " is shared by both documents, so its changes are not detected; specify BEFORE as REVISION:FILE, or bundle it"));
     if (!unknownCalls.isEmpty()) {
-      warnings.add("--consumers: calls in " + (several ? "no" : "neither") + " document: " + unknownCalls.size() + ", such as "
+      warnings.add("--consumers: calls that match " + (several ? "no" : "neither") + " document: " + unknownCalls.size() + ", such as "
           + unknownCalls.stream().limit(UNKNOWN_CALLS_MAX).collect(Collectors.joining(", ")));
     }
     return warnings;

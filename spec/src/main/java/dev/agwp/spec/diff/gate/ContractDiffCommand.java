@@ -284,7 +284,8 @@ public final class ContractDiffCommand implements Callable<Integer> {
       throw new IllegalArgumentException("only one of the documents can come from standard input");
     }
     if (command.commandLine().getParseResult().matchedPositionals().size() == 1 && older.isSameFile(newer)) {
-      throw new IllegalArgumentException(before + " would be compared with itself, as it is AFTER in " + Settings.FILE + "; specify both or none");
+      throw new IllegalArgumentException(before + " would be compared with itself, because it is also AFTER in " + Settings.FILE
+          + "; specify both or none");
     }
     if (older.isStaged()) {
       command.commandLine().getErr().println(before + " names no revision, so the staged file is used instead of a commit; is a variable empty?");

@@ -55,7 +55,7 @@ final class Input {
       throw new IllegalArgumentException("not an OpenAPI document: expected openapi: 3.0.x, 3.1.x or 3.2.x, or swagger: 2.0");
     }
     if (read.document().path("paths").isValueNode()) {
-      throw new IllegalArgumentException("nothing stands under paths, as in a file that was cut off: write paths: {} where there are none");
+      throw new IllegalArgumentException("paths has no value, so the file may be truncated; write paths: {} if there are no paths");
     }
     Contract converted = isSwagger ? SwaggerConversion.toOpenApi3(read) : read;
     without.removeFrom(converted);
@@ -105,7 +105,7 @@ final class Input {
     try {
       return ContractDiff.between(contract, newer.contract, policy);
     } catch (StackOverflowError tooDeep) {
-      throw new IllegalArgumentException("the documents are nested too deep to be compared", tooDeep);
+      throw new IllegalArgumentException("the documents are nested too deeply to compare", tooDeep);
     }
   }
 

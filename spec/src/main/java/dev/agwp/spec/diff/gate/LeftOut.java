@@ -55,7 +55,7 @@ final class LeftOut {
       }
     }
     if (hadCalls && new Document(contract).isCollection()) {
-      throw new IllegalArgumentException("--leave-out leaves nothing of it to compare");
+      throw new IllegalArgumentException("--leave-out excludes every operation, so there is nothing to compare");
     }
     if (root.at("/components/schemas") instanceof ObjectNode schemas) {
       // A subtype is in use without a reference, and so has no other place to be marked at.

@@ -44,9 +44,9 @@ record Origin(Path folder, String name) {
     } catch (NoSuchFileException missing) {
       throw new IllegalArgumentException(name + ": there is no such file", missing);
     } catch (CharacterCodingException binary) {
-      throw new IllegalArgumentException(name + ": not text in UTF-8", binary);
+      throw new IllegalArgumentException(name + ": not UTF-8 text", binary);
     } catch (IOException unreadable) {
-      throw new IllegalArgumentException(name + ": it cannot be read: " + unreadable.getMessage(), unreadable);
+      throw new IllegalArgumentException(name + ": cannot be read: " + unreadable.getMessage(), unreadable);
     }
   }
 
@@ -67,14 +67,14 @@ record Origin(Path folder, String name) {
       return standardInput.readAllBytes();
     }
     if (name.startsWith("http://") || name.startsWith("https://")) {
-      throw new IOException("give - for it, and pipe it in with curl");
+      throw new IOException("URLs are not supported; specify - and pipe the document in with curl");
     }
     if (isOfGit()) {
       return git.file(name);
     }
     if (namesRevision() && Git.has(folder, name)) {
       // A pull request could bring its own base.
-      throw new IOException("git has it, and there is a file of that very name; remove that, or write ./ before it");
+      throw new IOException("this is both a git revision and a file name; remove the file, or prefix the name with ./");
     }
     return Files.readAllBytes(file());
   }
@@ -104,7 +104,7 @@ record Origin(Path folder, String name) {
     try {
       return isFile() && other.isFile() && Files.isSameFile(file(), other.file());
     } catch (IOException unreadable) {
-      throw new IllegalArgumentException(name + ": it cannot be read: " + unreadable.getMessage(), unreadable);
+      throw new IllegalArgumentException(name + ": cannot be read: " + unreadable.getMessage(), unreadable);
     }
   }
 
@@ -129,7 +129,7 @@ record Origin(Path folder, String name) {
   Origin referred(String path) {
     Origin other = sibling(path);
     if (!Files.isRegularFile(other.file()) && Files.exists(other.file())) {
-      throw new IllegalArgumentException(other + ": a reference must lead to a regular file");
+      throw new IllegalArgumentException(other + ": a reference must point to a regular file");
     }
     return other;
   }

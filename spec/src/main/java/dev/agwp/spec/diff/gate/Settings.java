@@ -45,7 +45,7 @@ final class Settings implements IDefaultValueProvider {
     }
     settings.fieldNames().forEachRemaining(name -> {
       if (!known.contains(name)) {
-        throw new IllegalArgumentException(file + ": " + name + " is none of " + String.join(", ", known));
+        throw new IllegalArgumentException(file + ": " + name + " is not one of " + String.join(", ", known));
       }
     });
     return new Settings(settings);
@@ -53,7 +53,7 @@ final class Settings implements IDefaultValueProvider {
 
   private static ObjectNode read(Path folder, String file) {
     if (Files.notExists(folder.toAbsolutePath())) {
-      throw new IllegalArgumentException("java cannot find the folder that it runs in; if its name has more than ASCII, set LC_ALL=C.UTF-8");
+      throw new IllegalArgumentException("Java cannot find the working directory; if its name has non-ASCII characters, set LC_ALL=C.UTF-8");
     }
     if (!exists(folder, file)) {
       return JsonNodeFactory.instance.objectNode();
@@ -68,7 +68,7 @@ final class Settings implements IDefaultValueProvider {
 
   private static ObjectNode options(JsonNode written, String file) {
     if (!written.isObject() && !isUnset(written)) {
-      throw new IllegalArgumentException(file + ": write names of options with what they are to be, such as breaks: [old-clients]");
+      throw new IllegalArgumentException(file + ": expected a mapping of option names to values, such as breaks: [old-clients]");
     }
     return written instanceof ObjectNode options ? options : JsonNodeFactory.instance.objectNode();
   }

@@ -26,7 +26,7 @@ public enum LintRule {
   /** @throws IllegalArgumentException when no rule has this id */
   public static LintRule of(String id) {
     return Stream.of(values()).filter(rule -> rule.id().equals(id)).findFirst().orElseThrow(
-        () -> new IllegalArgumentException(id + " is none of " + Stream.of(values()).map(LintRule::id).collect(Collectors.joining(", "))));
+        () -> new IllegalArgumentException(id + " is not one of " + Stream.of(values()).map(LintRule::id).collect(Collectors.joining(", "))));
   }
 
   /** What will break, and what to do about it. */

@@ -46,14 +46,14 @@ public final class Git {
   /** @param name with which {@code revision} begins, as {@code origin/main} in {@code origin/main~1} */
   private static String advice(Path folder, String name, String revision) throws IOException {
     if (has(folder, revision)) {
-      return "; check the path, and compare a document that is new from its next change on";
+      return "; check the path; a new document can be compared only after it is in the base revision";
     }
     Matcher remote = OF_REMOTE.matcher(name);
     if (remote.matches() && !has(folder, name) && lines(folder, "remote").contains(remote.group(1))) {
       // A clone of one branch keeps no other that it fetches, unless it is told where.
       return "; fetch it: git fetch %1$s %2$s:refs/remotes/%1$s/%2$s".formatted(remote.group(1), remote.group(2));
     }
-    return isShallow(folder) ? "; this clone has only a part of the history: git fetch that revision" : "";
+    return isShallow(folder) ? "; this is a shallow clone: fetch the revision with git fetch" : "";
   }
 
   /** All files of the repository in a revision. */
@@ -145,7 +145,7 @@ public final class Git {
     // What git says of a mistake is shorter than what its pipe holds.
     String error = new String(git.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
     if (git.onExit().join().exitValue() != 0) {
-      throw new IOException("git says " + error.strip().replaceAll("\\s*\\n", "; "));
+      throw new IOException("git: " + error.strip().replaceAll("\\s*\\n", "; "));
     }
     return content;
   }
@@ -181,7 +181,7 @@ public final class Git {
       lines(folder, "rev-parse", "--disambiguate=" + name).forEach(hash -> commits.put(hash, hash));
     }
     if (Set.copyOf(commits.values()).size() > 1) {
-      throw new IOException(name + " is short for " + String.join(" and ", commits.keySet()) + ", which differ; write the one that you mean in full");
+      throw new IOException(name + " is ambiguous: " + String.join(" and ", commits.keySet()) + " are different commits; specify the full name");
     }
   }
 

@@ -48,7 +48,7 @@ final class ContractDiffCommandTest {
   @Test
   void a_file_that_was_cut_off_is_refused_by_its_name_and_yaml_in_braces_is_read() throws IOException {
     String cut = Files.writeString(folder.resolve("cut.yaml"), "openapi: 3.1.0\npaths:\n").toString();
-    assertThat(run(cut, NEW).errors()).contains("cut.yaml", "nothing stands under paths");
+    assertThat(run(cut, NEW).errors()).contains("cut.yaml", "paths has no value");
 
     String split = Files.writeString(folder.resolve("split.yaml"), "{openapi: 3.1.0, paths: {/x: {$ref: part.json}}}").toString();
     Files.writeString(folder.resolve("part.json"), "{\"get\": {");
@@ -167,16 +167,16 @@ final class ContractDiffCommandTest {
     assertRefused("not a YAML object", text.toString(), OLD);
     assertRefused(binary.toString(), binary.toString(), OLD);
     assertRefused("claim.yaml: there is no such file", OLD, split.toString());
-    assertRefused("bundle it first", OLD, far.toString());
+    assertRefused("bundle the document first", OLD, far.toString());
     Path aliased = Files.writeString(folder.resolve("aliased.yaml"), "openapi: 3.0.3\npaths: {}\nx: &a {x: *a}\n");
     Path twice = Files.writeString(folder.resolve("twice.yaml"), "openapi: 3.0.3\npaths: {}\npaths: {/a: {}}\n");
     Path behind = Files.writeString(folder.resolve("behind.yaml"), "openapi: 3.0.3\npaths: {/a: {$ref: other.yaml}}\n");
     Path copy = Files.copy(Path.of(NEW), folder.resolve("copy.yaml"));
-    assertRefused("*a stands within what it stands for", aliased.toString(), OLD);
+    assertRefused("*a is inside the value that it refers to", aliased.toString(), OLD);
     assertRefused("Duplicate", twice.toString(), OLD);
     assertRefused("other.yaml: there is no such file", behind.toString(), OLD);
     assertRefused("there is nothing to compare", Files.writeString(folder.resolve("empty.yaml"), "openapi: 3.1.0\n").toString(), OLD);
-    assertRefused(folder + ": it cannot be read", folder.toString(), OLD);
+    assertRefused(folder + ": cannot be read", folder.toString(), OLD);
     assertRefused("is one of the documents", OLD, copy.toString(), "--output", copy.toString());
     assertThat(Files.readString(copy)).isEqualTo(Files.readString(Path.of(NEW)));
     assertRefused("create its directory first", OLD, NEW, "--output", folder.resolve("none/report").toString());

@@ -35,13 +35,13 @@ final class DanglingReferenceTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-      $ref: '#/components/schemas/No'                    | #/components/schemas/No leads nowhere
-      $ref: '#anchor'                                    | #anchor leads nowhere
-      $ref: 'parts/book.yaml#/No'                        | parts/book.yaml#/No leads nowhere
+      $ref: '#/components/schemas/No'                    | #/components/schemas/No points to a target that does not exist
+      $ref: '#anchor'                                    | #anchor points to a target that does not exist
+      $ref: 'parts/book.yaml#/No'                        | parts/book.yaml#/No points to a target that does not exist
       $ref: no.yaml                                      | no.yaml cannot be resolved: new/no.yaml: there is no such file
-      allOf: [{}, {$ref: '#/components/schemas/No'}]     | #/components/schemas/No leads nowhere
-      oneOf: [{type: 'null'}, {$ref: 'parts/book.yaml#/No'}] | parts/book.yaml#/No leads nowhere
-      enum: {$ref: 'parts/book.yaml#/No'}                | parts/book.yaml#/No leads nowhere
+      allOf: [{}, {$ref: '#/components/schemas/No'}]     | #/components/schemas/No points to a target that does not exist
+      oneOf: [{type: 'null'}, {$ref: 'parts/book.yaml#/No'}] | parts/book.yaml#/No points to a target that does not exist
+      enum: {$ref: 'parts/book.yaml#/No'}                | parts/book.yaml#/No points to a target that does not exist
       """)
   void names_the_line_in_either_document(String schema, String problem) throws IOException {
     files.write("old/api.yaml", OPENAPI.formatted("$ref: 'parts/book.yaml#/Book'"));
@@ -69,21 +69,21 @@ final class DanglingReferenceTest {
     assertThat(files.compare().status()).isZero();
 
     files.write("new/api.yaml", OPENAPI.formatted(example + "\n              items: {$ref: '#/No'}"));
-    assertError(files.compare(), "new/api.yaml:11: the reference #/No leads nowhere");
+    assertError(files.compare(), "new/api.yaml:11: the reference #/No points to a target that does not exist");
   }
 
   @Test
   void names_the_line_of_dangling_paths() throws IOException {
     files.writeBoth("api.yaml", "openapi: 3.1.0\npaths:\n  $ref: 'parts/book.yaml#/No'");
 
-    assertError(files.compare(), "old/api.yaml:3: the reference parts/book.yaml#/No leads nowhere");
+    assertError(files.compare(), "old/api.yaml:3: the reference parts/book.yaml#/No points to a target that does not exist");
   }
 
   @Test
   void names_the_line_of_a_yaml_anchor() throws IOException {
     files.writeBoth("api.yaml", "x-shared: &book\n  $ref: '#/No'\n" + OPENAPI.formatted("items: *book"));
 
-    assertError(files.compare(), "old/api.yaml:2: the reference #/No leads nowhere");
+    assertError(files.compare(), "old/api.yaml:2: the reference #/No points to a target that does not exist");
   }
 
   @ParameterizedTest
@@ -99,7 +99,7 @@ final class DanglingReferenceTest {
     files.write("old/api.yaml", swagger + "responses: {200: {schema: {type: object}}}");
     files.write("new/api.yaml", swagger + operation.formatted(reference));
 
-    assertError(files.compare(), "new/api.yaml:5: the reference " + reference + " leads nowhere");
+    assertError(files.compare(), "new/api.yaml:5: the reference " + reference + " points to a target that does not exist");
   }
 
   @Test
@@ -110,14 +110,15 @@ final class DanglingReferenceTest {
     Git.lines(files.directory(), "add", ".");
     String tree = Git.lines(files.directory(), "write-tree").get(0);
 
-    assertError(Run.in(files.directory(), tree + ":old/api.yaml", "new/api.yaml"), tree + ":old/parts/book.yaml:2: the reference #/No leads nowhere");
+    assertError(Run.in(files.directory(), tree + ":old/api.yaml", "new/api.yaml"), tree + ":old/parts/book.yaml:2: the reference #/No points to a "
+        + "target that does not exist");
   }
 
   @Test
   void lint_names_the_line() throws IOException {
     files.write("api.yaml", OPENAPI.formatted("$ref: '#/No'"));
 
-    assertError(Run.in(files.directory(), "lint", "api.yaml"), "api.yaml:10: the reference #/No leads nowhere");
+    assertError(Run.in(files.directory(), "lint", "api.yaml"), "api.yaml:10: the reference #/No points to a target that does not exist");
   }
 
   private static void assertError(Run run, String message) {

@@ -85,7 +85,7 @@ final class HostileInputTest {
     Run run = Run.in(folder, ":old.yaml", "new.yaml");
 
     assertThat(run.status()).isEqualTo(2);
-    assertThat(run.errors()).contains("there is a file of that very name");
+    assertThat(run.errors()).contains("this is both a git revision and a file name");
     assertThat(Run.in(folder, "./:old.yaml", "new.yaml").status()).isZero();
   }
 
@@ -115,7 +115,7 @@ final class HostileInputTest {
     Files.writeString(folder.resolve("a.yaml"), "openapi: 3.1.0\ncomponents: {schemas: {" + schemas + "}}");
     Files.writeString(folder.resolve("b.yaml"), "openapi: 3.1.0\ncomponents: {schemas: {" + schemas.replace("]}", "], maxLength: 1}") + "}}");
 
-    assertThat(Run.in(folder, "a.yaml", "b.yaml").errors()).contains("too many schemas are made of each other");
+    assertThat(Run.in(folder, "a.yaml", "b.yaml").errors()).contains("too many schemas include each other through allOf");
   }
 
   @Test
@@ -125,7 +125,7 @@ final class HostileInputTest {
       aliases.append("\nx-%d: &a%d [%s]".formatted(level, level, ("*a" + (level - 1) + ", ").repeat(10)));
     }
 
-    assertThat(compareWith(aliases + "\npaths: {}", "--format=table").errors()).contains("stand for more than can be read");
+    assertThat(compareWith(aliases + "\npaths: {}", "--format=table").errors()).contains("expand to too many values");
   }
 
   @Test

@@ -25,7 +25,7 @@ final class InputSyntaxTest {
       old/part.yaml     | a:;  b: 1;;; c: 2    | line 5 | expected <block end>
       old/part.yaml     | a: 1;b: "open;c: 2   | line 2 | quoted scalar
       old/part.yaml     | a: 1;b: 2;a: 3       | line 3 | Duplicate
-      old/part.yaml     | a: 1;b: *missing     | line 2 | has no anchor
+      old/part.yaml     | a: 1;b: *missing     | line 2 | has no preceding anchor
       old/part.yaml     | a: 1;b: x\\by         | line 2 | U+0008
       old/part.yaml     | {"a": 1,;"b": 2;"c"} | line 3 | comma
       contract-diff.yml | format: json;a: b: c | line 2 | mapping values are not allowed

@@ -81,7 +81,7 @@ final class LintCommandTest {
     assertThat(run.output()).hasLineCount(1).startsWith("::warning file=new.yaml,line=10,title=missing-limit::Sent.c: ");
     assertThat(run.errors()).contains("Gone matches nothing");
     assertThat(Run.in(folder, "lint", "new.yaml", "--format", "sarif").output()).contains("\"ruleId\" : \"missing-limit\"", "\"startLine\" : 10");
-    assertThat(Run.in(folder, "lint", "new.yaml", "--severity", "limit=none").errors()).contains("limit is none of closed-response-enum");
+    assertThat(Run.in(folder, "lint", "new.yaml", "--severity", "limit=none").errors()).contains("limit is not one of closed-response-enum");
     assertThat(Run.in(folder, "old.yaml", "new.yaml").status()).as("the comparison passes over the section").isZero();
   }
 

@@ -146,7 +146,7 @@ final class SwaggerInputTest {
   @CsvSource(delimiter = '|', textBlock = """
       host: library.example                                             | nothing to compare
       paths: {/books: {get: {parameters: [{name: q, in: form}]}}}       | parameter q of get /books is not valid Swagger 2.0
-      paths: {/books: {get: {parameters: [{$ref: '#/parameters/Q'}]}}}  | '#/parameters/Q leads nowhere'
+      paths: {/books: {get: {parameters: [{$ref: '#/parameters/Q'}]}}}  | '#/parameters/Q points to a target that does not exist'
       """)
   void an_invalid_document_is_an_error(String content, String error) throws IOException {
     files.writeBoth("api.yaml", HEADER + content);
@@ -169,7 +169,7 @@ final class SwaggerInputTest {
       String url = "http://localhost:" + server.getAddress().getPort() + "/part.yaml";
       files.writeBoth("api.yaml", HEADER + "paths: {/books: " + item.formatted(url) + "}");
 
-      assertThat(files.compare().errors()).contains(url, "bundle it first");
+      assertThat(files.compare().errors()).contains(url, "bundle the document first");
       assertThat(requests).hasValue(0);
     } finally {
       server.stop(0);

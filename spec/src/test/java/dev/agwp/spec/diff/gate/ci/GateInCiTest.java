@@ -106,7 +106,7 @@ final class GateInCiTest {
     Finished finished = run(given + ":api/openapi.yaml", "api/openapi.yaml");
 
     assertThat(finished.status()).isEqualTo(2);
-    assertThat(finished.errors()).contains(meant, other, "write the one that you mean in full");
+    assertThat(finished.errors()).contains(meant, other, "are different commits; specify the full name");
     assertThat(run(meant + ":api/openapi.yaml", "api/openapi.yaml").status()).isEqualTo(1);
   }
 
@@ -120,7 +120,8 @@ final class GateInCiTest {
     commit();
     git("tag", base);
 
-    assertThat(run(base + ":api/openapi.yaml", "api/openapi.yaml").errors()).contains("refs/tags/" + base, "write the one that you mean in full");
+    assertThat(run(base + ":api/openapi.yaml", "api/openapi.yaml").errors()).contains("refs/tags/" + base,
+        "are different commits; specify the full name");
   }
 
   @Test
@@ -245,7 +246,7 @@ final class GateInCiTest {
     assertThat(finished.output()).contains("`limit` of `GET /orders` from `200` to `100`").doesNotContain("maxLength");
     assertThat(finished.errors()).hasLineCount(1).startsWith("api/parts/order.yaml is shared by both documents");
     assertThat(run("-", "-").errors()).contains("only one of the documents");
-    assertThat(run("https://agwp.example/openapi.yaml", "api/openapi.yaml").errors()).contains("pipe it in");
+    assertThat(run("https://agwp.example/openapi.yaml", "api/openapi.yaml").errors()).contains("pipe the document in");
   }
 
   @Test
@@ -261,8 +262,8 @@ final class GateInCiTest {
     assertThat(run("old.yaml", newer, "--severity", "response-limit-tightened=none").output()).doesNotContain("maxLength");
     assertThat(run(newer, "old.yaml", "--severity", "request-limit-loosened=error").output())
         .contains("error [request-limit-loosened] not allowed");
-    assertThat(run("old.yaml", newer, "--breaks", "clients").errors()).contains("clients is none of old-clients, old-servers");
-    assertThat(run("old.yaml", newer, "--severity", "limit=error").errors()).contains("limit is no rule");
+    assertThat(run("old.yaml", newer, "--breaks", "clients").errors()).contains("clients is not one of old-clients, old-servers");
+    assertThat(run("old.yaml", newer, "--severity", "limit=error").errors()).contains("limit is not a known rule");
   }
 
   @Test
@@ -282,7 +283,7 @@ final class GateInCiTest {
     assertThat(run("old.yaml", "old.yaml").output()).startsWith("No difference");
 
     write("contract-diff.yaml", "brakes: [old-clients]\n");
-    assertThat(run("old.yaml", "old.yaml").errors()).contains("contract-diff.yaml: brakes is none of before, after");
+    assertThat(run("old.yaml", "old.yaml").errors()).contains("contract-diff.yaml: brakes is not one of before, after");
     write("contract-diff.yaml", "old-clients\n");
     assertThat(run("old.yaml", "old.yaml").status()).isEqualTo(2);
   }
@@ -306,7 +307,7 @@ final class GateInCiTest {
     assertThat(run("old.yaml", "new.yaml").output()).contains("operation-removed");
     assertThat(run("old.yaml", "new.yaml", "--leave-out", "/internal/*").output()).startsWith("No difference");
     assertThat(run("old.yaml", "new.yaml", "--leave-out", "x-internal,/other").output()).startsWith("No difference");
-    assertThat(run("old.yaml", "new.yaml", "--leave-out", "/*").errors()).contains("old.yaml: --leave-out leaves nothing");
+    assertThat(run("old.yaml", "new.yaml", "--leave-out", "/*").errors()).contains("old.yaml: --leave-out excludes every operation");
     assertThat(run("old.yaml", "new.yaml", "--leave-out", "internal").errors()).contains("takes paths such as");
   }
 
