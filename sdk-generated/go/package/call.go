@@ -59,7 +59,7 @@ func read[T any](t *transport, body []byte) (*T, error) {
 		err = hasFirstField(reflect.ValueOf(message).Elem(), body)
 	}
 	if err != nil {
-		return nil, noAnswer(fmt.Sprintf("%s answered what is not of its contract: %v", shown(t.server), err)+checkTheURL, err)
+		return nil, noAnswer(fmt.Sprintf("%s returned an invalid API response: %v", shown(t.server), err)+checkTheURL, err)
 	}
 	if special, is := any(message).(interface{ received() }); is {
 		special.received()

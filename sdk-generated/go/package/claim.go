@@ -317,7 +317,7 @@ func (c *claim) told(ctx context.Context, sent time.Time, err error) {
 }
 
 func (c *claim) runOut() {
-	c.lose("its lease ran out while the server could not be reached")
+	c.lose("its lease expired while the server was unreachable")
 }
 
 func (c *claim) rejected(lost *LostClaimError) {

@@ -25,11 +25,11 @@ const (
 	// Enough for the heartbeats of a worker with many jobs; Go keeps 2 by default and would open a connection for each of the rest.
 	idleConnectionsMax = 100
 
-	notReached  = "the connection was refused, or the host is not known; check the URL, and that the server runs"
+	notReached  = "the connection was refused, or the host is unknown; check the URL and that the server is running"
 	noFiles     = "this process may open no more files, and so no connection; close some, or raise ulimit -n"
-	notTrusted  = "its certificate is not trusted, or is for another host; check the URL, or give the client the CA file of its authority"
-	broke       = "the connection broke; if it always does, check whether the URL needs http or https, and any proxy before the server"
-	checkTheURL = "; check that the URL names an AGWP server, and any proxy before it"
+	notTrusted  = "its certificate is not trusted, or is for another host; check the URL, or configure the client with the CA file"
+	broke       = "the connection failed; if this persists, check whether the URL needs http or https, and check any proxy in front of the server"
+	checkTheURL = "; check that the URL points to an AGWP server, and check any proxy in front of it"
 )
 
 // transport carries calls: typed errors, and repeats where they are safe.
@@ -202,10 +202,10 @@ func sleep(ctx context.Context, wait time.Duration) bool {
 
 func (t *transport) problem(ctx context.Context, got *answer, err error) error {
 	if err != nil {
-		return noAnswer(fmt.Sprintf("no answer from %s: %s", shown(t.server), why(ctx, err)), err)
+		return noAnswer(fmt.Sprintf("no response from %s: %s", shown(t.server), why(ctx, err)), err)
 	}
 	if got.status < 400 {
-		return noAnswer(fmt.Sprintf("%s answered what is not of its contract: status %d", shown(t.server), got.status)+checkTheURL, nil)
+		return noAnswer(fmt.Sprintf("%s returned an invalid API response: status %d", shown(t.server), got.status)+checkTheURL, nil)
 	}
 	refusal := &Error{Status: got.status, RequestID: got.header.Get("X-Request-Id")}
 	if seconds, err := strconv.Atoi(got.header.Get("Retry-After")); err == nil && seconds > 0 {
@@ -225,7 +225,7 @@ func (t *transport) problem(ctx context.Context, got *answer, err error) error {
 		refusal.Code = CodeInternal
 	}
 	if refusal.Detail == "" {
-		refusal.Detail = fmt.Sprintf("%s answered %d", shown(t.server), got.status) + checkTheURL
+		refusal.Detail = fmt.Sprintf("%s returned HTTP %d", shown(t.server), got.status) + checkTheURL
 	}
 	if got.status == http.StatusUnauthorized || got.status == http.StatusForbidden {
 		return &AccessRefusedError{refusal}
@@ -241,9 +241,9 @@ func why(ctx context.Context, err error) string {
 	timedOut := errors.As(err, &timeout) && timeout.Timeout()
 	switch {
 	case notSent(err) && timedOut:
-		return "no connection within the time allowed"
+		return "the connection timed out"
 	case timedOut:
-		return "it did not come within the time allowed"
+		return "the request timed out"
 	}
 	var failed *url.Error
 	if errors.As(err, &failed) {

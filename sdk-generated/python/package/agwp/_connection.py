@@ -13,7 +13,7 @@ from typing import Any, Callable, Generator, List, Optional, Tuple
 import urllib3
 from urllib3.connection import HTTPConnection, HTTPSConnection
 
-_OVERDUE = "it did not come within the time allowed"
+_OVERDUE = "the request timed out"
 _BROKEN_OFF = "the caller broke it off"
 
 _thread = threading.local()

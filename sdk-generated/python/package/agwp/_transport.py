@@ -26,9 +26,9 @@ from agwp._token import Bearer, NoToken, forget_variables
 if TYPE_CHECKING:
     from agwp._message import Page
 
-_NOT_TRUSTED = "its certificate is not trusted, or is for another host; check the URL, or give the client the CA file of its authority"
-_BROKE = "the connection broke; if it always does, check whether the URL needs http or https, and any proxy before the server"
-_CHECK_THE_URL = "; check that the URL names an AGWP server, and any proxy before it"
+_NOT_TRUSTED = "its certificate is not trusted, or is for another host; check the URL, or configure the client with the CA file"
+_BROKE = "the connection failed; if this persists, check whether the URL needs http or https, and check any proxy in front of the server"
+_CHECK_THE_URL = "; check that the URL points to an AGWP server, and check any proxy in front of it"
 _CONNECT_SECONDS_MIN = 2.0
 _FIRST_PAUSE_SECONDS = 0.1
 _PAUSE_SECONDS_MAX = 10.0
@@ -163,18 +163,18 @@ class Transport:
             except (HTTPError, OSError) as failure:
                 # A connection that never was carried nothing to the server.
                 not_done = isinstance(failure, (NewConnectionError, ConnectTimeoutError))
-                error = NoAnswer(f"no answer from {self._server}: {underway.ended or _why(failure)}")
+                error = NoAnswer(f"no response from {self._server}: {underway.ended or _why(failure)}")
                 raise _Failed(error, not_done=not_done, maybe_done=True) from failure
             if underway.ended:
                 # An answer without a length looks whole when its connection is shut.
-                raise _Failed(NoAnswer(f"no answer from {self._server}: {underway.ended}"), maybe_done=True)
+                raise _Failed(NoAnswer(f"no response from {self._server}: {underway.ended}"), maybe_done=True)
         if response.status < 300 and not content and not _says_it_is_empty(response):
             # To http.client the end of the connection is an end of the headers too.
-            raise _Failed(NoAnswer(f"no answer from {self._server}: {_BROKE}"), maybe_done=True)
+            raise _Failed(NoAnswer(f"no response from {self._server}: {_BROKE}"), maybe_done=True)
         if 200 <= response.status < 300:
             return content
         if response.status < 400:
-            raise _Failed(NoAnswer(f"{self._server} answered what is not of its contract: status {response.status}{_CHECK_THE_URL}"))
+            raise _Failed(NoAnswer(f"{self._server} returned an invalid API response: status {response.status}{_CHECK_THE_URL}"))
         problem = with_retry_after(self._problem(response, content), _seconds_asked(response))
         # With 429 the server says that it did nothing; before a 503, or the 502 or 504 of a proxy, its database may have committed.
         raise _Failed(problem, not_done=response.status == 429, maybe_done=response.status in (502, 503, 504))
@@ -187,7 +187,7 @@ class Transport:
         try:
             return read_json(body, cast("_Readable[A]", answer).from_dict)
         except (ValueError, TypeError, AttributeError, RecursionError) as unreadable:
-            error = NoAnswer(f"{self._server} answered what is not of its contract: {unreadable}{_CHECK_THE_URL}")
+            error = NoAnswer(f"{self._server} returned an invalid API response: {unreadable}{_CHECK_THE_URL}")
             raise _Failed(error) from unreadable
 
     def _problem(self, response: Any, body: bytes) -> AgwpError:
@@ -195,7 +195,7 @@ class Transport:
         code, reason = problem.get("code"), problem.get("reason")
         kind = AccessRefused if response.status in (401, 403) else AgwpError
         return kind(
-            str(problem.get("detail") or f"{self._server} answered {response.status}{_CHECK_THE_URL}"),
+            str(problem.get("detail") or f"{self._server} returned HTTP {response.status}{_CHECK_THE_URL}"),
             code=code if code and isinstance(code, str) else "internal",
             reason=None if reason is None else str(reason),
             status=response.status,
@@ -263,11 +263,11 @@ def _why(failure: BaseException) -> str:
         return "this process has no file descriptor left for a connection; close files, or raise its limit (ulimit -n)"
     # Before the next: in some releases of urllib3 it is a ConnectTimeoutError, too.
     if isinstance(failure, NewConnectionError):
-        return "the connection was refused, or the host is not known; check the URL, and that the server runs"
+        return "the connection was refused, or the host is unknown; check the URL and that the server is running"
     if isinstance(failure, ConnectTimeoutError):
-        return "no connection within the time allowed"
+        return "the connection timed out"
     if isinstance(failure, Urllib3Timeout):
-        return "it did not come within the time allowed"
+        return "the request timed out"
     if any(isinstance(cause, ssl.SSLCertVerificationError) for cause in (failure, *failure.args)):
         return f"{_NOT_TRUSTED} ({failure})"
     return f"{_BROKE} ({str(failure) or type(failure).__name__})"

@@ -123,7 +123,7 @@ class OptionsTest(unittest.TestCase):
         self.addCleanup(ended.set)
         with Stub(lambda _: ended.wait(10)) as stub, agwp.Client(stub.url) as client:
             began = time.monotonic()
-            with self.assertRaisesRegex(agwp.NoAnswer, "within the time allowed"):
+            with self.assertRaisesRegex(agwp.NoAnswer, "timed out"):
                 client.get_job("j1", timeout=0.1, tries_max=1)
             if CHECKS_ELAPSED_TIME:
                 self.assertLess(time.monotonic() - began, 5)

@@ -160,7 +160,7 @@ class ErrorTest(unittest.TestCase):
             return page
 
         for status in (200, 400):
-            with Stub(nested(status)) as stub, agwp.Client(stub.url) as client, self.assertRaisesRegex(agwp.AgwpError, " answered "):
+            with Stub(nested(status)) as stub, agwp.Client(stub.url) as client, self.assertRaisesRegex(agwp.AgwpError, " returned "):
                 client.get_job("j1")
 
     def test_a_page_of_a_proxy_is_an_error_as_well(self) -> None:
@@ -285,7 +285,7 @@ class RepeatTest(unittest.TestCase):
 
         with Stub(trickle) as stub, agwp.Client(stub.url, request_timeout=1, tries_max=1) as client:
             began = time.monotonic()
-            with self.assertRaisesRegex(agwp.NoAnswer, "within the time allowed"):
+            with self.assertRaisesRegex(agwp.NoAnswer, "timed out"):
                 client.get_job("j1")
             if CHECKS_ELAPSED_TIME:
                 self.assertLess(time.monotonic() - began, 3)

@@ -81,7 +81,7 @@ class ProxiesTest(unittest.TestCase):
             with client:
                 client.list_queues()
                 forgets.set()
-                with self.assertRaisesRegex(agwp.NoAnswer, "within the time allowed"):
+                with self.assertRaisesRegex(agwp.NoAnswer, "timed out"):
                     client.list_queues(timeout=0.5)
 
                 transport_of(client).alarms.at(0, goes_on.set)

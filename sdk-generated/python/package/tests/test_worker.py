@@ -255,7 +255,7 @@ class WorkerTest(unittest.TestCase):
             claimed_at = time.monotonic()
             self.proxy.down = True
             why = running.heard.await_word("lost", 6)[2]
-            self.assertIn("lease ran out", why)
+            self.assertIn("lease expired while", why)
             if CHECKS_ELAPSED_TIME:
                 self.assertLess(time.monotonic() - claimed_at, 3.5)
             self.proxy.down = False

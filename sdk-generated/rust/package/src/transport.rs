@@ -24,10 +24,10 @@ const FIRST_PAUSE: Duration = Duration::from_millis(100);
 const PAUSE_MAX: Duration = Duration::from_secs(10);
 const KEEP_ALIVE: Duration = Duration::from_secs(30);
 
-const NOT_REACHED: &str = "the connection was refused, or the host is not known; check the URL, and that the server runs";
-const NOT_TRUSTED: &str = "its certificate is not trusted, or is for another host; check the URL, or give the client the CA file of its authority";
-const BROKE: &str = "the connection broke; if it always does, check whether the URL needs http or https, and any proxy before the server";
-const CHECK_THE_URL: &str = "; check that the URL names an AGWP server, and any proxy before it";
+const NOT_REACHED: &str = "the connection was refused, or the host is unknown; check the URL and that the server is running";
+const NOT_TRUSTED: &str = "its certificate is not trusted, or is for another host; check the URL, or configure the client with the CA file";
+const BROKE: &str = "the connection failed; if this persists, check whether the URL needs http or https, and check any proxy in front of the server";
+const CHECK_THE_URL: &str = "; check that the URL points to an AGWP server, and check any proxy in front of it";
 
 pub(crate) struct Transport {
     server: String,
@@ -85,7 +85,7 @@ impl Transport {
                 Ok(Ok(answer)) if answer.status().is_success() => return Ok(answer.into_body()),
                 Ok(Ok(answer)) => self.refused(call, &answer),
                 Ok(Err(failure)) => failure,
-                Err(_) => self.unanswered(Fate::NotKnown, "it did not come within the time allowed", None),
+                Err(_) => self.unanswered(Fate::NotKnown, "the request timed out", None),
             };
             let may_repeat = failure.fate == Fate::NotDone || failure.fate == Fate::NotKnown && call.is_safe_to_repeat();
             if tries == patience.tries_max || !may_repeat {
@@ -110,7 +110,7 @@ impl Transport {
         }
         if let Some(token) = &self.token {
             let header = token.header().await.map_err(|NoToken(why, of_source)| Failure {
-                error: Error::no_token(format!("no answer from {}: {why}", self.server), of_source),
+                error: Error::no_token(format!("no response from {}: {why}", self.server), of_source),
                 fate: Fate::Final,
             })?;
             request = request.header(AUTHORIZATION, header);
@@ -133,7 +133,7 @@ impl Transport {
         } else if in_handshake {
             (Fate::NotDone, format!("{BROKE} ({innermost})"))
         } else if timed_out {
-            (Fate::NotDone, "no connection within the time allowed".to_owned())
+            (Fate::NotDone, "the connection timed out".to_owned())
         } else {
             (Fate::NotDone, format!("{NOT_REACHED} ({innermost})"))
         };
@@ -141,7 +141,7 @@ impl Transport {
     }
 
     fn unanswered(&self, fate: Fate, why: &str, cause: Option<BoxError>) -> Failure {
-        Failure { error: Error::no_answer(format!("no answer from {}: {why}", self.server), cause), fate }
+        Failure { error: Error::no_answer(format!("no response from {}: {why}", self.server), cause), fate }
     }
 
     fn refused(&self, call: &Call, answer: &Response<Bytes>) -> Failure {
@@ -170,7 +170,7 @@ impl Transport {
             code: text("code").map_or(Code::Internal, Code::from),
             reason: text("reason").map(Reason::from),
             status,
-            detail: text("detail").map_or_else(|| format!("{} answered {status}{CHECK_THE_URL}", self.server), str::to_owned),
+            detail: text("detail").map_or_else(|| format!("{} returned HTTP {status}{CHECK_THE_URL}", self.server), str::to_owned),
             field_errors: serde_json::from_value(problem["errors"].clone()).unwrap_or_default(),
             request_id: header(answer, "x-request-id").map(str::to_owned),
             retry_after: header(answer, "retry-after").and_then(|seconds| seconds.parse().ok()).map(Duration::from_secs),
@@ -178,7 +178,7 @@ impl Transport {
     }
 
     pub(crate) fn not_of_the_contract(&self, what: &dyn fmt::Display) -> Error {
-        Error::no_answer(format!("{} answered what is not of its contract: {what}{CHECK_THE_URL}", self.server), None)
+        Error::no_answer(format!("{} returned an invalid API response: {what}{CHECK_THE_URL}", self.server), None)
     }
 }
 

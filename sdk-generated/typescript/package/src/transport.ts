@@ -20,10 +20,10 @@ const ERROR = 400;
 export const OK = 200;
 const REDIRECT = 300;
 const FENCING_TOKEN_REQUIRED = 'fencing_token_required';
-const NOT_REACHED = 'the connection was refused, or the host is not known; check the URL, and that the server runs';
-const NOT_TRUSTED = 'its certificate is not trusted, or is for another host; check the URL, or give the client the CA file of its authority';
-const BROKE = 'the connection broke; if it always does, check whether the URL needs http or https, and any proxy before the server';
-const CHECK_THE_URL = '; check that the URL names an AGWP server, and any proxy before it';
+const NOT_REACHED = 'the connection was refused, or the host is unknown; check the URL and that the server is running';
+const NOT_TRUSTED = 'its certificate is not trusted, or is for another host; check the URL, or configure the client with the CA file';
+const BROKE = 'the connection failed; if this persists, check whether the URL needs http or https, and check any proxy in front of the server';
+const CHECK_THE_URL = '; check that the URL points to an AGWP server, and check any proxy in front of it';
 
 /** How a call is carried. */
 export interface Plan {
@@ -67,7 +67,7 @@ export class Transport {
       }
       return read(json);
     } catch (unreadable) {
-      throw new NoAnswer(`${this.base} answered what is not of its contract: ${String(unreadable)}${CHECK_THE_URL}`, unreadable);
+      throw new NoAnswer(`${this.base} returned an invalid API response: ${String(unreadable)}${CHECK_THE_URL}`, unreadable);
     }
   }
 
@@ -94,7 +94,7 @@ export class Transport {
   private async once(request: RequestOpts, sent: string | null, headers: Record<string, string>, plan: Plan): Promise<Answer | Failed> {
     const query = querystring(request.query ?? {});
     const stop = new AbortController();
-    const timer = setTimeout(() => stop.abort(new Error('it did not come within the time allowed')), plan.timeoutMs);
+    const timer = setTimeout(() => stop.abort(new Error('the request timed out')), plan.timeoutMs);
     const abort = () => stop.abort(new Error('the caller gave up'));
     plan.signal?.addEventListener('abort', abort, { once: true });
     if (plan.signal?.aborted) {
@@ -121,7 +121,7 @@ export class Transport {
         return new Failed(new NoAnswer(`not sent to ${this.base}: ${(noAnswer as Error).message}`, noAnswer), 'never');
       }
       const why = stop.signal.aborted ? (stop.signal.reason as Error).message : reasonOf(noAnswer);
-      const problem = new NoAnswer(`no answer from ${this.base}: ${why}`, noAnswer);
+      const problem = new NoAnswer(`no response from ${this.base}: ${why}`, noAnswer);
       return new Failed(problem, plan.signal?.aborted ? 'never' : neverSent(noAnswer) ? 'always' : 'if safe');
     } finally {
       clearTimeout(timer);
@@ -132,7 +132,7 @@ export class Transport {
   private refused(response: Response, body: Uint8Array, plan: Plan): Failed {
     const status = response.status;
     if (status < ERROR) {
-      return new Failed(new NoAnswer(`${this.base} answered what is not of its contract: status ${status}${CHECK_THE_URL}`), 'never');
+      return new Failed(new NoAnswer(`${this.base} returned an invalid API response: status ${status}${CHECK_THE_URL}`), 'never');
     }
     const problem = objectIn(body);
     const reason = textIn(problem, 'reason');
@@ -142,7 +142,7 @@ export class Transport {
       code: textIn(problem, 'code') ?? 'internal',
       ...(reason === undefined ? {} : { reason }),
       // A proxy on the way may answer with a page of its own.
-      detail: textIn(problem, 'detail') ?? `${this.base} answered ${status}${CHECK_THE_URL}`,
+      detail: textIn(problem, 'detail') ?? `${this.base} returned HTTP ${status}${CHECK_THE_URL}`,
       fieldErrors: fieldErrorsIn(problem),
       retryAfterMs: retryAfterMs(response.headers),
       ...(requestId === null ? {} : { requestId }),

@@ -243,7 +243,7 @@ test('a_refused_connection_is_tried_again_for_every_operation', async (t) => {
   const error = await refused(new AgwpClient(`http://127.0.0.1:${port}`, { triesMax: 3 }).retryJob('j'));
 
   assert.ok(error instanceof NoAnswer);
-  assert.match(error.message, /the connection was refused.*that the server runs \(.*(ECONNREFUSED|Connection refused)/);
+  assert.match(error.message, /the connection was refused.*that the server is running \(.*(ECONNREFUSED|Connection refused)/);
   if (CHECKS_ELAPSED_TIME) {
     assert.ok(performance.now() - beganMs < 5000);
   }
@@ -263,7 +263,7 @@ test('a_call_ends_when_its_time_is_over_or_its_caller_gives_up', async (t) => {
   const client = new AgwpClient(stub.url, { requestTimeoutSeconds: 0.2, triesMax: 1 });
   const giveUp = new AbortController();
 
-  assert.match((await refused(client.getJob('j'))).message, /within the time allowed/);
+  assert.match((await refused(client.getJob('j'))).message, /timed out/);
   const waiting = refused(new AgwpClient(stub.url).getJob('j', { signal: giveUp.signal }));
   giveUp.abort();
   assert.match((await waiting).message, /gave up/);

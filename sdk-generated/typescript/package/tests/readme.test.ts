@@ -81,7 +81,7 @@ test('errors_are_told_apart_and_a_call_has_tries_of_its_own', async () => {
     example('errors.mjs', ['none'], { AGWP_SERVER: 'http://127.0.0.1:2' }),
     example('retries.mjs'),
   ]);
-  assert.match(told.join(''), /^no such job\nask again later: .*check the URL, and that the server runs.*\nqueued\n$/);
+  assert.match(told.join(''), /^no such job\nask again later: .*check the URL and that the server is running.*\nqueued\n$/);
 });
 
 test('the_test_of_a_handler_passes_and_leaves_no_process_and_no_file', async () => {

@@ -47,7 +47,7 @@ test('a_function_that_never_gives_its_token_ends_the_call_in_its_time', { timeou
 
   const error = await refused(client.getJob('j1', { requestTimeoutSeconds: 0.05 }));
 
-  assert.match(error.message, /^not sent .* no token: it did not come within the time allowed/);
+  assert.match(error.message, /^not sent .* no token: the request timed out/);
   assert.equal(seen.length, 0);
 });
 

@@ -29,7 +29,7 @@ test('a_call_with_a_ca_file_ends_at_its_time_limit_and_when_it_is_broken_off', a
   const claim = { queues: [aQueue()], worker: 'w1', waitSeconds: 1 };
 
   assert.match((await refused(client.claimJob({ ...claim, waitSeconds: 60 }, { signal: AbortSignal.timeout(200) }))).message, /gave up/);
-  assert.match((await refused(client.getJob('j1', { requestTimeoutSeconds: 0.000_001 }))).message, /time allowed/);
+  assert.match((await refused(client.getJob('j1', { requestTimeoutSeconds: 0.000_001 }))).message, /timed out/);
   assert.deepEqual((await client.claimJob(claim)).jobs, []);
 });
 

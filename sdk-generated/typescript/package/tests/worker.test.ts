@@ -225,7 +225,7 @@ test('a_lease_that_ran_out_while_the_server_was_unreachable_loses_the_claim', as
 
   const { heard } = aWorker(t, aClient(proxy.url), { queues: [queue], leaseSeconds: 2, handler: (job) => untilAborted(job.signal) });
 
-  assert.match(await eventually('it is lost', () => heard.lost[0]), /lease ran out/);
+  assert.match(await eventually('it is lost', () => heard.lost[0]), /lease expired while/);
   if (CHECKS_ELAPSED_TIME) {
     assert.ok(performance.now() - beganMs >= 2000);
   }
@@ -246,7 +246,7 @@ test('a_heartbeat_without_answer_is_unknown_and_sent_again', async (t) => {
 
   await inState(id, 'succeeded');
   assert.deepEqual(heard.lost, []);
-  assert.match(heard.heartbeatFailed[0] ?? '', new RegExp(`^${id}: no answer from`));
+  assert.match(heard.heartbeatFailed[0] ?? '', new RegExp(`^${id}: no response from`));
 });
 
 test('a_claim_whose_answer_was_lost_strands_no_job', async (t) => {

@@ -231,7 +231,7 @@ class Claim:
                 self._next = self._heartbeats.send_in(seconds, self)
 
     def _run_out(self) -> None:
-        self._lose("its lease ran out while the server could not be reached")
+        self._lose("its lease expired while the server was unreachable")
 
     def _time_out(self) -> None:
         self._lose(f"its timeout of {self.job.timeout_seconds} s expired")

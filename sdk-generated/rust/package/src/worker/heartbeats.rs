@@ -153,7 +153,7 @@ impl Heartbeats {
                 self.send_in((self.lease / 10).max(AGAIN_MIN).min(left), *number);
             }
             Some(Error::LostClaim(refusal)) => claim.rejected(refusal),
-            Some(_) if left.is_zero() => claim.lose("its lease ran out while the server could not be reached".into()),
+            Some(_) if left.is_zero() => claim.lose("its lease expired while the server was unreachable".into()),
             Some(error) => {
                 self.unreachable.warn_unreachable(error);
                 // Retry-After is obeyed, but never at the cost of the lease.

@@ -93,7 +93,7 @@ async fn a_server_of_an_authority_of_ones_own_is_trusted_only_with_its_file() {
     let distrusted = builder.clone().build().unwrap().list_queues().await.unwrap_err();
     builder.clone().ca_file(given("AGWP_TLS_CA")).build().unwrap().list_queues().await.unwrap();
 
-    assert!(distrusted.to_string().contains("give the client the CA file of its authority"), "{distrusted}");
+    assert!(distrusted.to_string().contains("configure the client with the CA file"), "{distrusted}");
     assert!(builder.ca_file("Cargo.toml").build().unwrap_err().to_string().contains("holds no certificate"));
 }
 

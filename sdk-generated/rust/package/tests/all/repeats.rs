@@ -72,7 +72,7 @@ async fn a_call_has_a_timeout_and_tries_of_its_own() {
 
     let error = proxy.client().list_queues().timeout(Duration::from_millis(200)).tries_max(2).await.unwrap_err();
 
-    assert_eq!(error.to_string(), format!("no answer from {}: it did not come within the time allowed", proxy.url));
+    assert_eq!(error.to_string(), format!("no response from {}: the request timed out", proxy.url));
 }
 
 #[tokio::test]

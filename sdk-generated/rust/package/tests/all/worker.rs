@@ -105,7 +105,7 @@ async fn what_the_source_of_a_token_says_is_not_in_the_error_of_a_job() {
     worker.build().unwrap().run_until(handler, end_of_attempt(&mut events)).await.unwrap();
 
     let error = client().get_job(&job.job_id).await.unwrap().last_error.unwrap();
-    assert_eq!(error.message.unwrap(), "no answer from http://localhost:1: the source of the token failed");
+    assert_eq!(error.message.unwrap(), "no response from http://localhost:1: the source of the token failed");
 }
 
 #[tokio::test]

@@ -6,7 +6,7 @@ import { WaitingForChildren } from './steps.js';
 const AGAIN_MS_MIN = 200;
 /** A timer with a longer delay fires immediately. */
 const TIMER_MS_MAX = 2 ** 31 - 1;
-export const RAN_OUT = 'its lease ran out while the server could not be reached';
+export const RAN_OUT = 'its lease expired while the server was unreachable';
 /** When a heartbeat that did not get through is sent again. A server that asks for time gets half of what is left at most. */
 export function againInMs(leaseMs, leftMs, problem) {
     return Math.min(leftMs, Math.max(AGAIN_MS_MIN, leaseMs / 10, Math.min(askedMs(problem), leftMs / 2)));

@@ -8,7 +8,7 @@ import { WaitingForChildren } from './steps.js';
 const AGAIN_MS_MIN = 200;
 /** A timer with a longer delay fires immediately. */
 const TIMER_MS_MAX = 2 ** 31 - 1;
-export const RAN_OUT = 'its lease ran out while the server could not be reached';
+export const RAN_OUT = 'its lease expired while the server was unreachable';
 
 /** When a heartbeat that did not get through is sent again. A server that asks for time gets half of what is left at most. */
 export function againInMs(leaseMs: number, leftMs: number, problem: unknown): number {

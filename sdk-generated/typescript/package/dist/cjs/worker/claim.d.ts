@@ -4,7 +4,7 @@ import type { HeartbeatJobRequest } from '../models/HeartbeatJobRequest.js';
 import type { Job } from '../models/Job.js';
 import type { Heartbeats } from './heartbeats.js';
 import { LogUploader } from './log.js';
-export declare const RAN_OUT = "its lease ran out while the server could not be reached";
+export declare const RAN_OUT = "its lease expired while the server was unreachable";
 /** When a heartbeat that did not get through is sent again. A server that asks for time gets half of what is left at most. */
 export declare function againInMs(leaseMs: number, leftMs: number, problem: unknown): number;
 /**

@@ -10,7 +10,7 @@ const steps_js_1 = require("./steps.js");
 const AGAIN_MS_MIN = 200;
 /** A timer with a longer delay fires immediately. */
 const TIMER_MS_MAX = 2 ** 31 - 1;
-exports.RAN_OUT = 'its lease ran out while the server could not be reached';
+exports.RAN_OUT = 'its lease expired while the server was unreachable';
 /** When a heartbeat that did not get through is sent again. A server that asks for time gets half of what is left at most. */
 function againInMs(leaseMs, leftMs, problem) {
     return Math.min(leftMs, Math.max(AGAIN_MS_MIN, leaseMs / 10, Math.min((0, errors_js_1.askedMs)(problem), leftMs / 2)));

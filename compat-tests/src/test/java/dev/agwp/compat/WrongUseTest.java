@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Wrong use is told in the same words in every language, and they say what to do. */
 @Thorough
 final class WrongUseTest {
-  private static final String CHECK_THE_URL = "; check that the URL names an AGWP server, and any proxy before it";
+  private static final String CHECK_THE_URL = "; check that the URL points to an AGWP server, and check any proxy in front of it";
   private static final Map<String, Driver> DRIVERS = new ConcurrentHashMap<>();
 
   @BeforeAll
@@ -44,7 +44,7 @@ final class WrongUseTest {
   @Test
   void a_missing_server_is_told_alike_in_every_language() {
     assertThat(told(enqueue("http://127.0.0.1:2"))).allSatisfy((language, said) -> assertThat(said).as(language).startsWith(
-        "no answer from http://127.0.0.1:2: the connection was refused, or the host is not known; check the URL, and that the server runs"));
+        "no response from http://127.0.0.1:2: the connection was refused, or the host is unknown; check the URL and that the server is running"));
   }
 
   @Test
@@ -52,18 +52,18 @@ final class WrongUseTest {
     PrivateAuthority own = PrivateAuthority.in(folder);
     try (ServerProcess server = ServerProcess.startWith(folder, "--tls-cert", own.certificate().toString(), "--tls-key", own.key().toString())) {
       assertThat(told(enqueue(server.uri().toString()))).allSatisfy((language, said) -> assertThat(said).as(language).startsWith(
-          "no answer from " + server.uri()
-              + ": its certificate is not trusted, or is for another host; check the URL, or give the client the CA file of its authority ("));
+          "no response from " + server.uri()
+              + ": its certificate is not trusted, or is for another host; check the URL, or configure the client with the CA file ("));
       assertTheSchemeIsSuspected(server.uri().toString().replace("https:", "http:"));
     }
   }
 
   @Test
   void the_url_of_something_else_is_told_alike_in_every_language() {
-    Map.of(200, "what is not of its contract: ", 302, "what is not of its contract: status 302;", 404, "404;").forEach((status, what) -> {
+    Map.of(200, "an invalid API response: ", 302, "an invalid API response: status 302;", 404, "HTTP 404;").forEach((status, what) -> {
       try (RecordingServer other = new RecordingServer(seen -> new Answer(status, "<html></html>"))) {
         assertThat(told(enqueue(other.uri().toString()))).allSatisfy(
-            (language, said) -> assertThat(said).as(language).startsWith(other.uri() + " answered " + what).endsWith(CHECK_THE_URL));
+            (language, said) -> assertThat(said).as(language).startsWith(other.uri() + " returned " + what).endsWith(CHECK_THE_URL));
       }
     });
   }
@@ -114,8 +114,8 @@ final class WrongUseTest {
   }
 
   private static void assertTheSchemeIsSuspected(String server) {
-    assertThat(told(enqueue(server))).allSatisfy((language, said) -> assertThat(said).as(language).startsWith("no answer from " + server
-        + ": the connection broke; if it always does, check whether the URL needs http or https, and any proxy before the server ("));
+    assertThat(told(enqueue(server))).allSatisfy((language, said) -> assertThat(said).as(language).startsWith("no response from " + server
+        + ": the connection failed; if this persists, check whether the URL needs http or https, and check any proxy in front of the server ("));
   }
 
   private static List<String> wordings(ObjectNode order) {

@@ -143,7 +143,7 @@ public final class AgwpClient extends Operations implements AutoCloseable {
     /** @throws IllegalArgumentException when there is a token and the server's URL is plain http to another machine */
     public AgwpClient build() {
       if (token != null && !insecureToken && !Bearer.isSafeAt(server)) {
-        throw new IllegalArgumentException("a token would be sent readable to " + server
+        throw new IllegalArgumentException("the token would be sent unencrypted to " + server
             + "; use https, or allow it (allowInsecureToken, --allow-insecure-token)");
       }
       boolean staysHere = token != null && !insecureToken && server.getScheme().equals("http");

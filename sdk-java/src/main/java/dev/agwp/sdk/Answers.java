@@ -37,7 +37,7 @@ final class Answers {
   static void requireFirstField(Object message) throws JsonMappingException {
     BeanPropertyDefinition first = FIRST_FIELD.get(message.getClass()).orElse(null);
     if (first != null && first.getAccessor().getValue(message) == null) {
-      throw new JsonMappingException(null, "it has no " + first.getName());
+      throw new JsonMappingException(null, "missing field " + first.getName());
     }
   }
 

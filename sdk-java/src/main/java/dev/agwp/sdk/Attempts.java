@@ -133,9 +133,9 @@ final class Attempts {
       }
       return given;
     } catch (InterruptedException closed) {
-      LOG.debug("closed, claiming no more");
+      LOG.debug("worker closed; no more jobs will be claimed");
     } catch (AgwpException | UnfencedServerException refused) {
-      LOG.debug("the claims are refused, as the next one of run() will hear too: {}", refused.getMessage());
+      LOG.debug("the claim request was rejected; run() will get the same error on its next request: {}", refused.getMessage());
     }
     return null;
   }
@@ -184,7 +184,7 @@ final class Attempts {
     }
     switch (report.result()) {
       case TAKEN -> listener.reported(claim.job(), report.outcome());
-      case LOST -> claims.lost(claim, "the server refused its outcome: the claim was lost before");
+      case LOST -> claims.lost(claim, "the server rejected the outcome because the claim was already lost");
       case UNKNOWN -> listener.unknown(claim.job(), report.outcome());
     }
   }

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 final class Bearer {
   /** RFC 6750, 2.1. */
   private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9._~+/-]+=*");
-  private static final String RULE = "a token must be characters of A-Z a-z 0-9 . _ ~ + / - with = at its end";
+  private static final String RULE = "a token must consist of A-Z a-z 0-9 . _ ~ + / - and may end with =";
   private static final Pattern LOOPBACK = Pattern.compile("localhost|127\\.[0-9.]+|\\[?(?:::1|0:0:0:0:0:0:0:1)]?");
 
   private final Supplier<String> source;
@@ -54,12 +54,12 @@ final class Bearer {
         Thread.currentThread().interrupt();
       }
       // The source is somebody else's code, and a heartbeat must go on with the next try. What it says may name the token.
-      throw new UncheckedIOException(new IOException("the source of the token failed: " + failed.getClass().getSimpleName(), failed));
+      throw new UncheckedIOException(new IOException("the token supplier failed: " + failed.getClass().getSimpleName(), failed));
     }
     // That of a file ends with its line.
     token = token == null ? null : token.strip();
     if (!isToken(token)) {
-      throw new UncheckedIOException(new IOException("the source of the token gave none: " + RULE));
+      throw new UncheckedIOException(new IOException("the token supplier returned no valid token: " + RULE));
     }
     return token;
   }

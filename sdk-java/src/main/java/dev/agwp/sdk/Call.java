@@ -52,7 +52,7 @@ public final class Call<T> {
       String name = filled.substring(filled.indexOf('{') + 1, filled.indexOf('}'));
       // Such a URL names another resource: the call would be another operation.
       if (segment == null || List.of("", ".", "..").contains(segment)) {
-        throw new IllegalArgumentException(name + " must be a name that can stand in a path, got \"" + segment + "\"");
+        throw new IllegalArgumentException(name + " must be a valid URL path segment, got \"" + segment + "\"");
       }
       filled = filled.replace("{" + name + "}", ApiClient.urlEncode(segment));
     }
@@ -149,7 +149,7 @@ public final class Call<T> {
   T read(ObjectMapper ofClient, byte[] answered) throws IOException {
     T message = answer == byte[].class ? answer.cast(answered) : Answers.read(reader == null ? ofClient : reader, answered, answer);
     if (message == null) {
-      throw new JsonMappingException(null, "null in place of a message");
+      throw new JsonMappingException(null, "the body is null");
     }
     Answers.requireFirstField(message);
     return message;
@@ -168,7 +168,8 @@ public final class Call<T> {
       return null;
     }
     if (value.asText().equals(query.path(parameter).asText())) {
-      throw new NoAnswerException(Refusal.unavailable("the same page came again; see that no cache or proxy before the server ignores the query"),
+      throw new NoAnswerException(Refusal.unavailable(
+          "the same page was returned twice; check that no cache or proxy in front of the server ignores the query string"),
           null);
     }
     Call<T> following = new Call<>(answer, method, path);

@@ -71,7 +71,7 @@ final class Claim {
     try {
       return heartbeats.runIn(nanos, task);
     } catch (RejectedExecutionException workerClosed) {
-      LOG.debug("job {}: no timer is set, the worker is closed", job.getJobId());
+      LOG.debug("job {}: timer not set because the worker is closed", job.getJobId());
       return null;
     }
   }
@@ -300,7 +300,7 @@ final class Claim {
   }
 
   private void runOut() {
-    lose("its lease ran out while the server could not be reached");
+    lose("its lease expired while the server was unreachable");
   }
 
   void lose(String why) {
@@ -330,7 +330,7 @@ final class Claim {
     try {
       next = heartbeats.sendIn(nanos, this);
     } catch (RejectedExecutionException workerClosed) {
-      LOG.debug("job {}: no more heartbeats, the worker is closed", job.getJobId());
+      LOG.debug("job {}: heartbeats stopped because the worker is closed", job.getJobId());
     }
   }
 }

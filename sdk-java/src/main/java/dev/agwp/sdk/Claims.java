@@ -129,7 +129,7 @@ final class Claims {
         takeBack(request);
         return;
       }
-      LOG.debug("could not ask for the jobs of the last claim, their leases will run out: {}", unreachable.getMessage());
+      LOG.debug("could not retrieve the jobs of the last claim request, so their leases will expire: {}", unreachable.getMessage());
     }
   }
 
@@ -163,8 +163,8 @@ final class Claims {
     }
     switch (result) {
       case TAKEN -> listener.released(claim.job());
-      case LOST -> listener.lost(claim.job(), "the server refused the release: the claim was lost before");
-      case UNKNOWN -> LOG.warn("job {}: no answer to its release, its lease will run out", claim.job().getJobId());
+      case LOST -> listener.lost(claim.job(), "the server rejected the release because the claim was already lost");
+      case UNKNOWN -> LOG.warn("job {}: no response to the release request; the lease will expire", claim.job().getJobId());
     }
     return result == Reports.Result.TAKEN;
   }

@@ -17,10 +17,10 @@ final class ClientOptions {
     if (server.getHost() == null || !List.of("http", "https").contains(String.valueOf(server.getScheme()))) {
       throw new IllegalArgumentException(
           "the server must be an http or https URL such as http://127.0.0.1:8080, got " + server.toString().replaceFirst("[^/]*@", "")
-              + (String.valueOf(server.getRawAuthority()).contains("_") ? "; Java takes no _ in the name of a host, so give it another" : ""));
+              + (String.valueOf(server.getRawAuthority()).contains("_") ? "; Java does not accept _ in a host name, so use another name" : ""));
     }
     if (server.getScheme().equals("https") && server.getHost().endsWith(".")) {
-      throw new IllegalArgumentException("the server must be named without a dot at the end, which Java does not take with https, got "
+      throw new IllegalArgumentException("the server's host name must not end with a dot, which Java does not accept with https, got "
           + server.getHost());
     }
     return server.getRawUserInfo() == null ? server : URI.create(server.toString().replace(server.getRawUserInfo() + "@", ""));

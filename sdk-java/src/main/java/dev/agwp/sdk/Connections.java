@@ -71,7 +71,7 @@ final class Connections {
         replaced.add(new WeakReference<>(silent.http));
       }
     } catch (UncheckedIOException | InternalError | OutOfMemoryError noDescriptorOrThread) {
-      LOG.debug("the idle connections are kept, as there can be no others now: {}", noDescriptorOrThread.toString());
+      LOG.debug("keeping the idle connections because new ones cannot be created now: {}", noDescriptorOrThread.toString());
     }
   }
 }

@@ -46,7 +46,7 @@ public final class FencingGuard {
       throw new IllegalArgumentException("token must be 1.." + TOKEN_MAX + ", got " + token);
     }
     if (connection.getAutoCommit()) {
-      throw new IllegalStateException("ask in the transaction of the write: call setAutoCommit(false) first");
+      throw new IllegalStateException("the token must be checked in the same transaction as the write: call setAutoCommit(false) first");
     }
     try (PreparedStatement statement = connection.prepareStatement(ADMIT)) {
       statement.setString(1, jobId);

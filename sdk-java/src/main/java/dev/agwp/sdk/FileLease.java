@@ -47,7 +47,7 @@ public final class FileLease implements AutoCloseable {
   private final Consumer<String> onLost;
   private final Lease lease;
   private final ScheduledThreadPoolExecutor renewals = new ScheduledThreadPoolExecutor(1, Threads.named("agwp-file-lease"));
-  private final LeaseWatch watch = new LeaseWatch(() -> lose("it could not be renewed in time: the call did not end"));
+  private final LeaseWatch watch = new LeaseWatch(() -> lose("it could not be renewed in time: the request did not complete"));
   private final Object closing = new Object();
   private State state = State.HELD;
   /** When the call was sent that the server last counted the lease from: its time began later, so ours ends first. */
@@ -160,7 +160,7 @@ public final class FileLease implements AutoCloseable {
           if (!held && !away || System.nanoTime() - untilNanos >= 0 || away && !client.transport.pause(untilNanos - System.nanoTime())) {
             if (Thread.currentThread().isInterrupted() && !sendsNothing) {
               thoughInterrupted(() -> takeBack(requestId))
-                  .ifPresent(why -> LOG.debug("no lease was given back, any expires by itself: {}", why.getMessage()));
+                  .ifPresent(why -> LOG.debug("could not release the lease; if one was granted, it will expire: {}", why.getMessage()));
             }
             throw refused;
           }
@@ -206,7 +206,8 @@ public final class FileLease implements AutoCloseable {
   private FileLease begun() {
     if (leftNanos() <= 0) {
       release();
-      throw new NoAnswerException(Refusal.unavailable("answers come too late to keep a lease of " + ttlSeconds + " s; ask for a longer one"), null);
+      throw new NoAnswerException(Refusal.unavailable("responses are too slow to keep a lease of " + ttlSeconds
+          + " s; request a longer lease"), null);
     }
     renewInTime();
     return this;
@@ -291,12 +292,12 @@ public final class FileLease implements AutoCloseable {
     boolean endedSooner = STALE.equals(refused.reason()) && ageNanos() < ttlNanos();
     if (hadRunOut || endedSooner) {
       moves(State.CLOSED, State.LOST);
-      return Optional.of("it had ended before it was given back: " + refused.getMessage());
+      return Optional.of("it ended before it was released: " + refused.getMessage());
     }
     if (hasEnded(refused)) {
-      LOG.warn("lease {} on {} had ended when it was to be given back: {}", lease.getLeaseId(), lease.getPaths(), refused.getMessage());
+      LOG.warn("lease {} on {} ended before it was released: {}", lease.getLeaseId(), lease.getPaths(), refused.getMessage());
     } else {
-      LOG.warn("lease {} on {} was not given back and expires by itself, in {} seconds at the latest: {}",
+      LOG.warn("lease {} on {} could not be released and will expire within {} seconds: {}",
           lease.getLeaseId(), lease.getPaths(), ttlSeconds, refused.getMessage());
     }
     return Optional.empty();
@@ -332,7 +333,7 @@ public final class FileLease implements AutoCloseable {
 
   private void unanswered(String why) {
     if (isHeld()) {
-      LOG.warn("lease {} could not be renewed, trying again: {}", lease.getLeaseId(), why);
+      LOG.warn("lease {} could not be renewed, retrying: {}", lease.getLeaseId(), why);
     }
     long leftNanos = leftNanos();
     if (leftNanos > 0) {
@@ -363,7 +364,7 @@ public final class FileLease implements AutoCloseable {
     try {
       renewals.schedule(this::renew, Math.max(0, nanos), TimeUnit.NANOSECONDS);
     } catch (RejectedExecutionException closed) {
-      LOG.debug("lease {}: no more renewals, it is closed", lease.getLeaseId());
+      LOG.debug("lease {}: renewals stopped because the lease is closed", lease.getLeaseId());
     }
   }
 

@@ -48,10 +48,10 @@ record GuardedListener(WorkerListener listener) implements WorkerListener {
 
   private static void log(Throwable thrown) {
     try {
-      LOG.warn("the listener of a worker threw", thrown);
+      LOG.warn("the worker's listener threw an exception", thrown);
     } catch (RuntimeException | StackOverflowError wordless) {
       // Its getMessage() is the listener's code too.
-      LOG.warn("the listener of a worker threw {}", thrown.getClass().getName());
+      LOG.warn("the worker's listener threw {}", thrown.getClass().getName());
     }
   }
 }

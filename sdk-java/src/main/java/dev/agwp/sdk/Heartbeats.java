@@ -109,7 +109,7 @@ final class Heartbeats implements AutoCloseable {
         claims.forEach(claim -> claim.unanswered(refused));
         return;
       }
-      LOG.debug("{} heartbeats are sent one by one: {}", claims.size(), refused.getMessage());
+      LOG.debug("sending {} heartbeats individually: {}", claims.size(), refused.getMessage());
       callsForMany.refused(refused);
       claims.forEach(this::sendAlone);
     }
@@ -130,7 +130,7 @@ final class Heartbeats implements AutoCloseable {
     try {
       senders.execute(claim::beat);
     } catch (RejectedExecutionException workerClosed) {
-      LOG.debug("job {}: no more heartbeats, the worker is closed", claim.job().getJobId());
+      LOG.debug("job {}: heartbeats stopped because the worker is closed", claim.job().getJobId());
     }
   }
 

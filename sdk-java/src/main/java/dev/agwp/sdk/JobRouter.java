@@ -124,7 +124,7 @@ public final class JobRouter implements JobHandler {
       return outcome;
     }
     String name = middleware.get(index).getClass().getName().replaceFirst("\\$\\$Lambda.*", " lambda");
-    return Outcome.retry("no_outcome", "middleware " + (index + 1) + " (" + name + ") returned no outcome; return that of the next handler", null);
+    return Outcome.retry("no_outcome", "middleware " + (index + 1) + " (" + name + ") returned no outcome; return the next handler's outcome", null);
   }
 
   private static <P> Outcome runTyped(JobType<P> type, Handler<? super P> handler, ClaimedJob job) throws Exception {

@@ -115,7 +115,7 @@ public final class Outcome {
       // Now, as the handler's own failure: the worker would take it for a server that does not answer.
       Transport.JSON.writeValueAsBytes(result);
     } catch (JsonProcessingException unwritable) {
-      throw new IllegalArgumentException("the result cannot be written as JSON; give maps, lists, texts and numbers: " + unwritable.getMessage(),
+      throw new IllegalArgumentException("the result cannot be written as JSON; use maps, lists, strings and numbers: " + unwritable.getMessage(),
           unwritable);
     }
     verdict().result(result);
@@ -194,7 +194,7 @@ public final class Outcome {
 
   /** What is reported in its place when the server has refused it. A job that was given up is not tried again for that. */
   Outcome refused(@Nullable String why) {
-    String message = cut("the outcome was refused: " + why);
+    String message = cut("the outcome was rejected: " + why);
     return givesUp() ? giveUp("outcome_refused", message) : retry("outcome_refused", message, null);
   }
 

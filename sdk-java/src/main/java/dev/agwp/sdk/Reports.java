@@ -102,7 +102,7 @@ final class Reports {
     try {
       return reportAsIs(claim, refusal, next);
     } catch (AgwpException refusedToo) {
-      LOG.warn("job {}: {}; its lease will run out: {}", claim.job().getJobId(), refusal.text(), refusedToo.getMessage());
+      LOG.warn("job {}: {}; the lease will expire: {}", claim.job().getJobId(), refusal.text(), refusedToo.getMessage());
       return new Report(Result.UNKNOWN, refusal, null);
     }
   }
@@ -163,7 +163,7 @@ final class Reports {
       return untilKnown(claim, tryForSeconds(), () -> client.releaseJob(claim.job().getJobId(), request),
           now -> JobState.QUEUED.equals(now.getState()) && now.getAttempts().equals(claim.job().getAttempts())).result();
     } catch (AgwpException refused) {
-      LOG.warn("job {}: its release was refused: {}", claim.job().getJobId(), refused.getMessage());
+      LOG.warn("job {}: the release was rejected: {}", claim.job().getJobId(), refused.getMessage());
       return Result.UNKNOWN;
     } finally {
       claim.end();
@@ -191,7 +191,7 @@ final class Reports {
         return new Known(Boolean.TRUE.equals(lookUp(claim, wasTaken)) ? Result.TAKEN : Result.LOST, null);
       } catch (AccessRefusedException refused) {
         // It says nothing of the outcome: to report another one in its place would make a failure of a success.
-        LOG.warn("job {}: the server refuses this worker, its lease will run out: {}", claim.job().getJobId(), refused.getMessage());
+        LOG.warn("job {}: the server denied this worker access, so the lease will expire: {}", claim.job().getJobId(), refused.getMessage());
         return new Known(Result.UNKNOWN, null);
       } catch (AgwpException failed) {
         if (!failed.mayPass() && !Transport.isPageOfProxy(failed)) {

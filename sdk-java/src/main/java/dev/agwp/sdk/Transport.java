@@ -41,10 +41,10 @@ final class Transport {
   private static final int ERROR = 400;
   private static final String NO_CODE = "internal";
   private static final String NOT_TRUSTED =
-      "its certificate is not trusted, or is for another host; check the URL, or give the client the CA file of its authority";
+      "its certificate is not trusted, or is for another host; check the URL, or configure the client with the CA file";
   private static final String BROKE =
-      "the connection broke; if it always does, check whether the URL needs http or https, and any proxy before the server";
-  private static final String CHECK_THE_URL = "; check that the URL names an AGWP server, and any proxy before it";
+      "the connection failed; if this persists, check whether the URL needs http or https, and check any proxy in front of the server";
+  private static final String CHECK_THE_URL = "; check that the URL points to an AGWP server, and check any proxy in front of it";
 
   // A null inside of a payload or result is the caller's and stays.
   static final ObjectMapper JSON = ApiClient.createDefaultObjectMapper()
@@ -229,7 +229,7 @@ final class Transport {
       if (causedBy(failed, InterruptedException.class)) {
         Thread.currentThread().interrupt();
       }
-      return new NoAnswerException(Refusal.unavailable("no answer from " + server + ": " + why(failed)), failed);
+      return new NoAnswerException(Refusal.unavailable("no response from " + server + ": " + why(failed)), failed);
     }
     if (failed.getCode() < ERROR) {
       return notOfTheContract(failed.getMessage(), failed);
@@ -240,25 +240,25 @@ final class Transport {
     List<FieldError> errors = new ArrayList<>();
     problem.path("errors").forEach(error -> errors.add(new FieldError(error.path("field").asText(), error.path("message").asText())));
     // A proxy on the way may answer with a page of its own.
-    String detail = problem.path("detail").asText(server + " answered " + failed.getCode() + CHECK_THE_URL);
+    String detail = problem.path("detail").asText(server + " returned HTTP " + failed.getCode() + CHECK_THE_URL);
     String code = problem.path("code").isTextual() ? problem.path("code").asText() : NO_CODE;
     Refusal refusal = new Refusal(failed.getCode(), code, problem.path("reason").asText(null), detail, errors, requestId);
     return AccessRefusedException.isStatus(failed.getCode()) ? new AccessRefusedException(refusal, failed) : new AgwpException(refusal, failed);
   }
 
   private NoAnswerException notOfTheContract(String what, ApiException failed) {
-    return new NoAnswerException(Refusal.unavailable(server + " answered what is not of its contract: " + what + CHECK_THE_URL), failed);
+    return new NoAnswerException(Refusal.unavailable(server + " returned an invalid API response: " + what + CHECK_THE_URL), failed);
   }
 
   private static String why(ApiException failed) {
     if (causedBy(failed, HttpConnectTimeoutException.class)) {
-      return "no connection within the time allowed";
+      return "the connection timed out";
     }
     if (causedBy(failed, ConnectException.class)) {
-      return "the connection was refused, or the host is not known; check the URL, and that the server runs";
+      return "the connection was refused, or the host is unknown; check the URL and that the server is running";
     }
     if (causedBy(failed, HttpTimeoutException.class) || causedBy(failed, TimeoutException.class)) {
-      return "it did not come within the time allowed";
+      return "the request timed out";
     }
     if (causedBy(failed, InterruptedException.class)) {
       return "the caller was interrupted";

@@ -24,7 +24,7 @@ final class Trust {
         store.setCertificateEntry("authority-" + store.size(), authority);
       }
       if (store.size() == 0) {
-        throw new IllegalArgumentException(pem + " holds no certificate; it must hold PEM, BEGIN CERTIFICATE");
+        throw new IllegalArgumentException(pem + " contains no certificate; expected a PEM file with BEGIN CERTIFICATE");
       }
       TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
       trust.init(store);

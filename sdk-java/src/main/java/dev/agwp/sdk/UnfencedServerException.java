@@ -11,7 +11,7 @@ public final class UnfencedServerException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   UnfencedServerException() {
-    super("the server does not say that it checks fencing tokens (fencing_enforced), as servers do from release 1.2.0 on; what it gave was "
-        + "handed back. Upgrade the server, or work without requireFencing");
+    super("the server does not report that it checks fencing tokens (fencing_enforced, since release 1.2.0), so the claimed jobs were released. "
+        + "Upgrade the server, or do not use requireFencing");
   }
 }

@@ -202,7 +202,7 @@ public final class Worker implements AutoCloseable {
         }
       }
     } catch (InterruptedException closed) {
-      LOG.debug("interrupted, claiming no more");
+      LOG.debug("interrupted; no more jobs will be claimed");
     } finally {
       pipeline.stop();
       pipeline.removeWaiting().forEach(claim -> releasers.execute(() -> attempts.release(claim)));
@@ -286,7 +286,7 @@ public final class Worker implements AutoCloseable {
         }
       }
     } catch (InterruptedException closed) {
-      LOG.debug("closed, claiming no more");
+      LOG.debug("worker closed; no more jobs will be claimed");
     } catch (ExecutionException failed) {
       throw new IllegalStateException(failed.getCause());
     } finally {
@@ -326,7 +326,7 @@ public final class Worker implements AutoCloseable {
 
   private synchronized void begin() {
     if (claimer != null) {
-      throw new IllegalStateException("a worker runs once; build another");
+      throw new IllegalStateException("a worker can run only once; build a new one");
     }
     claimer = Thread.currentThread();
     heartbeats.start();

@@ -233,7 +233,7 @@ final class FileLeaseTest {
 
     AgwpException late = catchThrowableOfType(AgwpException.class, () -> lease("alice", 1).maxWait(Duration.ofDays(1)).acquire());
 
-    assertThat(late).isInstanceOf(NoAnswerException.class).hasMessageContaining("too late to keep a lease of 1 s;");
+    assertThat(late).isInstanceOf(NoAnswerException.class).hasMessageContaining("too slow to keep a lease of 1 s;");
     assertThat(stored().getState()).isEqualTo("released");
   }
 

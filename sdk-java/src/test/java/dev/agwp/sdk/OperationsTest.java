@@ -90,7 +90,7 @@ final class OperationsTest {
       Iterator<?> events = reader.listAuditEventsAll(new ListAuditEventsQuery()).iterator();
       events.next();
 
-      assertThatThrownBy(events::hasNext).isInstanceOf(NoAnswerException.class).hasMessageContaining("the same page came again");
+      assertThatThrownBy(events::hasNext).isInstanceOf(NoAnswerException.class).hasMessageContaining("the same page was returned twice");
     }
   }
 
@@ -162,7 +162,7 @@ final class OperationsTest {
   void an_answer_that_is_no_message_of_the_contract_is_no_answer(String answer) {
     try (RecordingServer server = new RecordingServer(seen -> new Answer(200, answer));
         AgwpClient reader = AgwpClient.builder(server.uri()).triesMax(1).build()) {
-      assertThatThrownBy(() -> reader.getJob("j1")).isInstanceOf(NoAnswerException.class).hasMessageContaining("not of its contract");
+      assertThatThrownBy(() -> reader.getJob("j1")).isInstanceOf(NoAnswerException.class).hasMessageContaining("returned an invalid API response");
       assertThatThrownBy(() -> reader.listLeases("r", null, null)).isInstanceOf(NoAnswerException.class);
     }
   }

@@ -68,7 +68,7 @@ final class TestJobTest {
     TestJob job = TestJob.of(type.request(new Empty()));
 
     assertThat(job.run(new JobRouter().use(passesOn).use(new Forgetful()).handleVoid(type, (payload, claimed) -> {}))).isEqualTo(Outcome
-        .retry("no_outcome", "middleware 2 (dev.agwp.sdk.TestJobTest$Forgetful) returned no outcome; return that of the next handler", null));
+        .retry("no_outcome", "middleware 2 (dev.agwp.sdk.TestJobTest$Forgetful) returned no outcome; return the next handler's outcome", null));
     assertThat(job.run(new JobRouter().use(passesOn).handle("q", claimed -> null)).text()).isEqualTo("the handler returned null");
   }
 

@@ -165,7 +165,7 @@ final class TokenTest {
         AgwpClient empty = AgwpClient.builder(server.uri()).token(() -> "").build()) {
       for (AgwpClient client : List.of(failing, empty)) {
         assertThatThrownBy(() -> client.getJob("j")).isInstanceOf(NoAnswerException.class)
-            .hasMessageContaining("the source of the token").hasMessageNotContaining(SECRET);
+            .hasMessageContaining("the token supplier").hasMessageNotContaining(SECRET);
         assertThatThrownBy(() -> client.getAttestation("j")).isInstanceOf(NoAnswerException.class);
       }
       assertThat(server.seen()).isEmpty();
@@ -191,7 +191,7 @@ final class TokenTest {
         })) {
       CompletableFuture.runAsync(worker::runOne);
       try {
-        assertThat(why.get(30, TimeUnit.SECONDS)).contains("its lease ran out");
+        assertThat(why.get(30, TimeUnit.SECONDS)).contains("its lease expired while");
       } finally {
         token.get().complete(SECRET);
       }
@@ -206,7 +206,7 @@ final class TokenTest {
       assertThat(everyWordOf(catchThrowable(() -> client.getJob("j")))).doesNotContain(SECRET);
     }
     for (String malformed : new String[] {SECRET + "\n", SECRET + " x", "ü" + SECRET, ""}) {
-      assertThat(everyWordOf(catchThrowable(() -> builder.token(malformed)))).contains("a token must be").doesNotContain(SECRET);
+      assertThat(everyWordOf(catchThrowable(() -> builder.token(malformed)))).contains("a token must consist of").doesNotContain(SECRET);
     }
   }
 
@@ -237,10 +237,10 @@ final class TokenTest {
       assertThat(trusting.listQueues(null, null).getQueues()).isEmpty();
       assertThatThrownBy(() -> other.listQueues(null, null)).isInstanceOf(NoAnswerException.class);
     }
-    assertThatThrownBy(() -> AgwpClient.builder(URI.create("https://agwp.test."))).hasMessageContaining("without a dot at the end");
+    assertThatThrownBy(() -> AgwpClient.builder(URI.create("https://agwp.test."))).hasMessageContaining("must not end with a dot");
     URI server = URI.create("https://127.0.0.1:1");
     Path empty = Files.createFile(folder.resolve("empty.pem"));
-    assertThatThrownBy(() -> AgwpClient.builder(server).caFile(empty)).hasMessageContaining("empty.pem holds no certificate");
+    assertThatThrownBy(() -> AgwpClient.builder(server).caFile(empty)).hasMessageContaining("empty.pem contains no certificate");
     assertThatThrownBy(() -> AgwpClient.builder(server).caFile(folder.resolve("none"))).hasMessageContaining("cannot read");
   }
 

@@ -79,7 +79,7 @@ final class WorkerReportsTest {
     assertThat(client.getJob(jobId).getLastError().getReason()).isEqualTo("outcome_refused");
     assertThat(reported).containsExactly(ended);
     assertThat(ended.verdictWord()).isEqualTo("none");
-    assertThat(ended.text()).startsWith("the outcome was refused: summary");
+    assertThat(ended.text()).startsWith("the outcome was rejected: summary");
   }
 
   @Test

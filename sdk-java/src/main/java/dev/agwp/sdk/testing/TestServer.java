@@ -57,7 +57,7 @@ public final class TestServer implements AutoCloseable {
       if (serving.isEmpty()) {
         String said = logIn(folder);
         remove(folder);
-        throw new IllegalStateException(PROGRAM + " did not start; it said:\n" + said);
+        throw new IllegalStateException(PROGRAM + " did not start; its output:\n" + said);
       }
       TestServer server = new TestServer(folder, serving.get());
       Runtime.getRuntime().addShutdownHook(server.atExit);

@@ -121,17 +121,17 @@ final class AgLease implements Callable<Integer> {
     require(conflict >= 0 && conflict <= STATUS_MAX, "--conflict-exit-code must be 0.." + STATUS_MAX + ", got " + conflict);
     require(ttlSeconds >= 1 && ttlSeconds <= TTL_MAX, "--ttl must be 1.." + TTL_MAX + ", got " + ttlSeconds);
     require(waitSeconds == null || waitSeconds >= 0, "--wait must be 0 or more, got " + waitSeconds);
-    require(waitSeconds == null || !nonblock, "give --wait or --nonblock, not both");
+    require(waitSeconds == null || !nonblock, "specify --wait or --nonblock, not both");
     err = Warnings.goTo(command.commandLine().getErr());
     try (AgwpClient client = server.client(); FileLease lease = acquireUnlessStopped(client)) {
       return run(lease);
     } catch (AccessRefusedException stranger) {
-      err.add("The server refused this caller (" + stranger.code() + "): " + stranger.getMessage()
+      err.add("The server denied access (" + stranger.code() + "): " + stranger.getMessage()
           + ". Specify a token with the work scope, using --token-file or " + ServerOptions.TOKEN_VARIABLE + ".");
       return UNAVAILABLE;
     } catch (AgwpException refused) {
       if (!isStopping()) {
-        err.add("Could not lease: " + refused.getMessage() + hint(refused));
+        err.add("Could not acquire the lease: " + refused.getMessage() + hint(refused));
       }
       return status(refused);
     } finally {

@@ -214,14 +214,14 @@ final class AgWorker implements Callable<Integer> {
       worker.run();
       return PASSED;
     } catch (AccessRefusedException stranger) {
-      command.commandLine().getErr().println("The server refused this worker (" + stranger.code() + "): " + stranger.getMessage()
+      command.commandLine().getErr().println("The server denied this worker access (" + stranger.code() + "): " + stranger.getMessage()
           + ". Specify a token with the work scope, using --token-file or AGWP_TOKEN.");
       return REFUSED;
     } catch (AgwpException refused) {
       command.commandLine().getErr().println("The server rejected the claim request: " + refused.getMessage());
       return REFUSED;
     } catch (UnfencedServerException unfenced) {
-      command.commandLine().getErr().println("Cannot work with --require-fencing: " + unfenced.getMessage());
+      command.commandLine().getErr().println("Cannot run with --require-fencing: " + unfenced.getMessage());
       return REFUSED;
     }
   }

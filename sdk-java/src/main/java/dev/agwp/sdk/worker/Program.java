@@ -25,7 +25,7 @@ final class Program {
         .setParameterExceptionHandler(Program::wrongUsage);
     Optional<String> unreadable = unreadable(args);
     if (unreadable.isPresent()) {
-      program.getErr().println("'" + unreadable.get() + "' holds characters that this locale does not have; set LC_ALL=C.UTF-8.");
+      program.getErr().println("'" + unreadable.get() + "' contains characters that this locale does not support; set LC_ALL=C.UTF-8.");
       return CommandLine.ExitCode.USAGE;
     }
     try {

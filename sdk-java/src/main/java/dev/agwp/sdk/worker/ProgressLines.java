@@ -47,7 +47,7 @@ final class ProgressLines implements WorkerListener {
   }
 
   void checkoutNotRemoved(Job job, String detail) {
-    say(event("checkout_not_removed", job).put("detail", detail), job.getJobId() + " left its checkout behind: " + detail);
+    say(event("checkout_not_removed", job).put("detail", detail), job.getJobId() + ": could not remove the checkout: " + detail);
   }
 
   /** Names what the command finds on standard input only. */
@@ -68,7 +68,7 @@ final class ProgressLines implements WorkerListener {
     lastReported = outcome;
     String verdict = outcome.verdictWord();
     say(event("reported", job).put("outcome", verdict).put("text", outcome.text()),
-        job.getJobId() + (verdict.equals("none") ? " ended without a verdict" : " " + verdict) + lastLine(outcome.text()));
+        job.getJobId() + (verdict.equals("none") ? " ended without an outcome" : " " + verdict) + lastLine(outcome.text()));
   }
 
   /** Null while the server has taken none. */
@@ -78,7 +78,7 @@ final class ProgressLines implements WorkerListener {
 
   @Override
   public void released(Job job) {
-    say(event("released", job), job.getJobId() + " handed back");
+    say(event("released", job), job.getJobId() + " released");
   }
 
   @Override
@@ -94,7 +94,7 @@ final class ProgressLines implements WorkerListener {
 
   @Override
   public void unavailable(AgwpException problem) {
-    say(event("unavailable").put("detail", problem.getMessage()), "cannot claim jobs, trying again: " + problem.getMessage());
+    say(event("unavailable").put("detail", problem.getMessage()), "cannot claim jobs, retrying: " + problem.getMessage());
     // A pause would not end the tries of this claim, each with its line. This thread has no job to hold up.
     out.awaitWritten();
   }

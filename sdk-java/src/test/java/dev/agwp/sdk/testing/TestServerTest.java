@@ -44,7 +44,7 @@ final class TestServerTest {
     Map<String, String> environment = onThePath("echo \"Unknown option: $4\" >&2");
 
     assertThatIllegalStateException().isThrownBy(() -> TestServer.start(environment, List.of("--typo")))
-        .withMessage("agwp-server did not start; it said:\nUnknown option: --typo\n");
+        .withMessage("agwp-server did not start; its output:\nUnknown option: --typo\n");
   }
 
   @Test

@@ -108,7 +108,7 @@ final class AgLeaseTest {
     Finished finished = lease("--path", "a/b", "--", "sh", "-c", "kill -STOP " + own.pid());
 
     assertThat(finished.status()).isZero();
-    assertThat(finished.output()).contains("a/b").contains("was not given back").contains("in 60 seconds at the latest");
+    assertThat(finished.output()).contains("a/b").contains("could not be released").contains("will expire within 60 seconds");
   }
 
   @Test

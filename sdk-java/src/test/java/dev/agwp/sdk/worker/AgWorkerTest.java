@@ -269,7 +269,7 @@ final class AgWorkerTest {
         line.add("true");
         answer.set(NO_JOBS);
         Finished unfenced = Command.run(command(line.toArray(String[]::new)));
-        assertThat(unfenced.output()).contains("Cannot work with --require-fencing", "Upgrade the server");
+        assertThat(unfenced.output()).contains("Cannot run with --require-fencing", "Upgrade the server");
         assertThat(unfenced.status()).isEqualTo(4);
 
         answer.set(RecordingServer.refusal(400, "invalid_argument"));
@@ -287,7 +287,7 @@ final class AgWorkerTest {
       Finished refused = Command.run(command("--server", other.uri().toString(), "--queue", queue, "--token-file", token.toString(), "--", "true"));
 
       assertThat(refused.status()).isEqualTo(4);
-      assertThat(refused.output()).contains("refused this worker (unauthenticated): not with this token", "--token-file")
+      assertThat(refused.output()).contains("denied this worker access (unauthenticated): not with this token", "--token-file")
           .doesNotContain("very-secret");
       assertThat(other.seen()).extracting(Seen::authorization).containsExactly("Bearer very-secret");
     }

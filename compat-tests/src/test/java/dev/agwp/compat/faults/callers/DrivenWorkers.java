@@ -23,7 +23,7 @@ public final class DrivenWorkers implements AutoCloseable {
   public static final int LEASE_SECONDS = 2;
   public static final int JOBS_AT_ONCE = 4;
   /** Why a worker gives up a claim though no server has refused it. */
-  private static final String UNREFUSED = "its lease ran out while the server could not be reached";
+  private static final String UNREFUSED = "its lease expired while the server was unreachable";
 
   private final Cluster cluster;
   private final History history;

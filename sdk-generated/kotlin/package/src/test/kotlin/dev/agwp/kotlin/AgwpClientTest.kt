@@ -166,7 +166,7 @@ class AgwpClientTest {
     Stub(Answer(200, "{}")).use { stub ->
       val unknown = assertThrows<NoAnswerException> { AgwpClient(stub.url, triesMax = 1).getJob("j1") }
 
-      assertTrue("answered what is not of its contract" in unknown.message!!, unknown.message)
+      assertTrue("returned an invalid API response" in unknown.message!!, unknown.message)
     }
   }
 

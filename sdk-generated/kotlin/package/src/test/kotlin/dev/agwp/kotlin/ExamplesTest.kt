@@ -31,7 +31,7 @@ class ExamplesTest {
     working.cancelAndJoin()
     assertEquals("succeeded", stateOf(client, job.jobId))
     assertEquals("no such job", stateOf(client, "none"))
-    assertTrue(stateOf(AgwpClient("http://127.0.0.1:2", triesMax = 1), "none").startsWith("not known: no answer from"))
+    assertTrue(stateOf(AgwpClient("http://127.0.0.1:2", triesMax = 1), "none").startsWith("not known: no response from"))
 
     // tag::retries
     val once = client.with(requestTimeout = 2.seconds, triesMax = 1).getJob(job.jobId)

@@ -49,7 +49,7 @@ final class LeaseWithFullPipeTest {
 
     await().atMost(WITHIN).until(() -> proxy.count("/renew") > 1);
     agLease.getOutputStream().close();
-    assertThat(agLease.inputReader().lines()).anyMatch(line -> line.contains("could not be renewed, trying again"));
+    assertThat(agLease.inputReader().lines()).anyMatch(line -> line.contains("could not be renewed, retrying"));
     assertThat(agLease.onExit()).succeedsWithin(WITHIN).returns(0, Process::exitValue);
   }
 
