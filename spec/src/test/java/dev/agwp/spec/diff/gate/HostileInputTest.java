@@ -97,7 +97,8 @@ final class HostileInputTest {
 
   @Test
   void a_list_where_other_files_are_to_stand_is_refused_by_name() throws IOException {
-    assertThat(compareWith("x-files: [a]\npaths: {/x: {$ref: old.yaml}}", "--format=table").errors()).hasLineCount(1).contains("x-files of its own");
+    assertThat(compareWith("x-files: [a]\npaths: {/x: {$ref: old.yaml}}", "--format=table").errors()).hasLineCount(1)
+        .contains("x-files key of its own");
   }
 
   @Test
