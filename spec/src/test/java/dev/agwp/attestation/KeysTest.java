@@ -39,11 +39,11 @@ final class KeysTest {
     der[12] = 2;
 
     assertThat(VerificationKey.ofDer(der).verifies(TEXT, SigningKey.ofPem(ED25519).sign(TEXT))).isFalse();
-    assertThatThrownBy(VerificationKey.ofDer(der)::requireSound).hasMessageStartingWith("this key has no matching private key");
+    assertThatThrownBy(VerificationKey.ofDer(der)::requireSound).hasMessageStartingWith("no private key belongs to this key");
 
     byte[] damaged = VerificationKey.ofPem(P256_PUBLIC).der();
     damaged[damaged.length - 1]++;
-    assertThatThrownBy(VerificationKey.ofDer(damaged)::requireSound).hasMessageStartingWith("this key has no matching private key");
+    assertThatThrownBy(VerificationKey.ofDer(damaged)::requireSound).hasMessageStartingWith("no private key belongs to this key");
   }
 
   /** The points of the orders 1, 2 and 4, and two of the order 8. */
@@ -59,7 +59,7 @@ final class KeysTest {
     forged[0] = 1;
 
     assertThat(IntStream.range(0, 40).filter(text -> key.verifies(new byte[] {(byte) text}, forged))).isEmpty();
-    assertThatThrownBy(key::requireSound).hasMessageStartingWith("this key has no matching private key");
+    assertThatThrownBy(key::requireSound).hasMessageStartingWith("no private key belongs to this key");
   }
 
   @Test
@@ -129,19 +129,19 @@ final class KeysTest {
     String privatePem = pem("PRIVATE KEY", Base64.getMimeEncoder().encodeToString(pair.getPrivate().getEncoded()));
 
     assertThatThrownBy(() -> VerificationKey.ofPem(publicPem)).isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("this is not an Ed25519 or an ECDSA P-256 key in SubjectPublicKeyInfo format");
+        .hasMessage("this is not an Ed25519 or an ECDSA P-256 key as SubjectPublicKeyInfo");
     assertThatThrownBy(() -> SigningKey.ofPem(privatePem)).isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("this is not an Ed25519 or an ECDSA P-256 key in PKCS#8 format");
+        .hasMessage("this is not an Ed25519 or an ECDSA P-256 key as PKCS#8");
   }
 
   @Test
   void a_file_that_is_no_key_says_what_to_give() {
-    assertThatThrownBy(() -> VerificationKey.ofPem("nonsense")).hasMessage("not a PEM file with a BEGIN PUBLIC KEY block");
+    assertThatThrownBy(() -> VerificationKey.ofPem("nonsense")).hasMessage("not a PEM file with a block BEGIN PUBLIC KEY");
     assertThatThrownBy(() -> VerificationKey.ofPem(ED25519)).hasMessageStartingWith("this is a private key");
-    assertThatThrownBy(() -> VerificationKey.ofPem(ED25519_PUBLIC + P256_PUBLIC)).hasMessageContaining("more than one BEGIN PUBLIC KEY block");
+    assertThatThrownBy(() -> VerificationKey.ofPem(ED25519_PUBLIC + P256_PUBLIC)).hasMessageContaining("more than one block");
     assertThatThrownBy(() -> VerificationKey.ofPem(pem("PUBLIC KEY", "MCow"))).hasMessageStartingWith("this is not an Ed25519");
-    assertThatThrownBy(() -> VerificationKey.ofPem(pem("PUBLIC KEY", "M=w"))).hasMessage("the BEGIN PUBLIC KEY block is not base64");
-    assertThatThrownBy(() -> SigningKey.ofPem(ED25519_PUBLIC)).hasMessage("not a PEM file with a BEGIN PRIVATE KEY block");
+    assertThatThrownBy(() -> VerificationKey.ofPem(pem("PUBLIC KEY", "M=w"))).hasMessage("the block BEGIN PUBLIC KEY is not base64");
+    assertThatThrownBy(() -> SigningKey.ofPem(ED25519_PUBLIC)).hasMessage("not a PEM file with a block BEGIN PRIVATE KEY");
     assertThatThrownBy(() -> SigningKey.ofPem(pem("ENCRYPTED PRIVATE KEY", "MCow"))).hasMessageContaining("openssl pkcs8");
   }
 

@@ -132,7 +132,7 @@ final class SigningWorkerTest {
 
     Finished publicHalf = once("--key", file("key.pub"), "--", "true");
     assertThat(publicHalf.status()).isEqualTo(2);
-    assertThat(publicHalf.output()).contains("--key", "not a PEM file with a BEGIN PRIVATE KEY block");
+    assertThat(publicHalf.output()).contains("--key", "not a PEM file with a block BEGIN PRIVATE KEY");
     Finished none = once("--key", file("none"), "--", "true");
     assertThat(none.status()).isEqualTo(2);
     assertThat(none.output()).contains("cannot be read");

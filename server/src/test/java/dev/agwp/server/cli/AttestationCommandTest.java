@@ -108,7 +108,7 @@ final class AttestationCommandTest {
     assertThat(verify(envelope).err()).contains("--key");
     Ran noKey = verify(envelope, "--key", file("text", "nonsense"));
     assertThat(noKey.status()).isEqualTo(2);
-    assertThat(noKey.err()).contains("not a PEM file with a BEGIN PUBLIC KEY block");
+    assertThat(noKey.err()).contains("not a PEM file with a block BEGIN PUBLIC KEY");
     String missing = folder.resolve("none").toString();
     for (Ran unreadable : List.of(verify(missing, "--key", key(signer)), verify(envelope, "--key", missing))) {
       assertThat(unreadable.status()).isEqualTo(2);

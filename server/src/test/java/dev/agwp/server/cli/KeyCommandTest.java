@@ -96,7 +96,7 @@ final class KeyCommandTest {
       Ran added = run(database, "key", "add", "--principal", "ci", "--public-key", file.toString());
 
       assertThat(added.status()).isEqualTo(2);
-      assertThat(added.err()).contains("export it again with: openssl pkey");
+      assertThat(added.err()).contains("write it anew with: openssl pkey");
     }
     assertThat(keys(database)).isEqualTo(before);
   }
@@ -160,7 +160,7 @@ final class KeyCommandTest {
     String text = Files.writeString(folder.resolve("text"), "nonsense").toString();
     String missing = folder.resolve("none").toString();
     assertThat(run(database, "key", "add", "--principal", "ci", "--public-key", text).err())
-        .contains("not a PEM file with a BEGIN PUBLIC KEY block");
+        .contains("not a PEM file with a block BEGIN PUBLIC KEY");
     assertThat(run(database, "key", "add", "--principal", "ci", "--public-key", missing).err())
         .contains(missing + " cannot be read").doesNotContain("Exception");
     assertThat(run(database, "key", "add", "--principal", "ci", "--public-key", missing).status()).isEqualTo(2);
