@@ -4,6 +4,7 @@ const TOKEN = 'agwp-token';
 const TRIES_MAX = 5;
 /** For all of an answer. */
 const ANSWER_MS_MAX = 30_000;
+const CREATED = 201;
 const BAD_REQUEST = 400;
 const TOO_MANY_REQUESTS = 429;
 const INTERNAL = 500;
@@ -30,6 +31,7 @@ const FIRST_FIELDS = [
   'next_offset',
   'gate_id',
   'gates',
+  'scopes',
   'steps',
 ];
 
@@ -83,6 +85,13 @@ export const get = (path, parameters = {}, signal) =>
   call('GET', path + query(parameters), { signal: signal && AbortSignal.any([signal, AbortSignal.timeout(ANSWER_MS_MAX)]) });
 
 export const post = (path, body) => call('POST', path, { body: body && JSON.stringify(body) });
+
+/** Posts a JSON string, if any, to an operation that returns either a new job or an existing one. */
+export const create = (path, body) =>
+  call('POST', path, { body, read: async (response) => ({ job: await message(response), isNew: response.status === CREATED }) });
+
+/** Browsers offer randomUUID only on HTTPS and localhost. */
+export const newRequestId = () => crypto.getRandomValues(new Uint32Array(4)).join('-');
 
 export const patch = (path, body) => call('PATCH', path, { body: JSON.stringify(body) });
 

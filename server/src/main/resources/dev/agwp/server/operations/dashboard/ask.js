@@ -1,4 +1,5 @@
 import { h, visible } from './elements.js';
+import { denial } from './permissions.js';
 
 const SHOWN_MS = 15_000;
 
@@ -39,8 +40,14 @@ export function button(label, run, kind) {
  * @param question answers what will happen, to how many, and who would be refused; with fields where there is something to choose
  * @param run gets the fields and answers what was done
  * @param kind `primary` or `danger`
+ * @param scope what the token needs; without it, the button is disabled and explains why
  */
-export function action(label, question, run, kind) {
+export function action(label, question, run, kind, scope = 'operate') {
+  const denied = denial(`“${label}”`, { scope });
+  if (denied) {
+    // Unlike `disabled`, this keeps the explanation reachable by keyboard and by touch.
+    return h('button', { type: 'button', 'aria-disabled': 'true', title: denied, click: () => tell(denied) }, label);
+  }
   const confirm = async () => {
     const page = location.hash;
     const asked = await question();

@@ -29,6 +29,21 @@ const OPERATIONS = [
   },
 ];
 
+/**
+ * Opens the job that an action has enqueued, unless the user has left the page.
+ *
+ * @param {string} jobId
+ * @param {string} address where the action started
+ */
+export async function openJob(jobId, address) {
+  if (location.hash === address) {
+    const navigated = new Promise((resolve) => addEventListener('hashchange', resolve, { once: true }));
+    location.hash = jobAddress(jobId);
+    // Navigation clears the message of an action.
+    await navigated;
+  }
+}
+
 /** The buttons of a job's page. @param {Job} job */
 export const jobActions = (job) =>
   OPERATIONS.filter(({ states }) => states.includes(job.state)).map(({ name, label, done, effect }) =>
@@ -38,11 +53,8 @@ export const jobActions = (job) =>
       async () => {
         const address = location.hash;
         const result = await post(`${jobPath(job.job_id)}/${name}`);
-        if (result.job_id !== job.job_id && location.hash === address) {
-          const navigated = new Promise((resolve) => addEventListener('hashchange', resolve, { once: true }));
-          location.hash = jobAddress(result.job_id);
-          // Navigation clears the message of an action.
-          await navigated;
+        if (result.job_id !== job.job_id) {
+          await openJob(result.job_id, address);
         }
         return `${done} ${nameOf(job)}.`;
       },

@@ -5,10 +5,13 @@ import { STATUS_FILTERS, filterOf } from './status.js';
 
 /** The address parameter of each keyword. `status` sets two. @type {Record<string, string>} */
 const PARAMETERS = {
+  name: 'name',
+  id: 'id',
   queue: 'queue',
   label: 'labels',
   worker: 'worker',
   reason: 'error_reason',
+  text: 'text',
   newer: 'newer',
   older: 'older',
   state: 'state',
@@ -17,6 +20,8 @@ const PARAMETERS = {
 /** @type {Record<string, number>} */
 const UNIT_SECONDS = { d: 86_400, h: 3_600, m: 60, s: 1 };
 const SKIPPED = { state: 'cancelled', error_reason: 'dependency_failed' };
+/** As the dashboard shows an unnamed job. */
+const SHOWN_ID = /^job ([0-9a-f]{8})$/i;
 const TERM = /(?:(\w+):)?(?:"((?:[^"\\]|\\.)*)"|(\S+))/g;
 
 /**
@@ -38,10 +43,11 @@ export function parseSearch(text) {
     } else if (Object.hasOwn(PARAMETERS, keyword)) {
       parameters[PARAMETERS[keyword]] = value;
     } else {
-      parameters.text = [parameters.text, keyword ? term : value].filter(Boolean).join(' ');
+      parameters.words = [parameters.words, keyword ? term : value].filter(Boolean).join(' ');
     }
   }
-  return parameters;
+  const id = SHOWN_ID.exec(parameters.words ?? '')?.[1];
+  return id ? { ...parameters, id, words: undefined } : parameters;
 }
 
 /** The inverse of parseSearch. @param {Parameters} parameters */
@@ -55,7 +61,7 @@ export function formatSearch(parameters) {
     const values = name === 'labels' ? splitLabels(value) : [name === 'newer' || name === 'older' ? formatAge(value) : value];
     return values.map((each) => `${keyword}:${quote(each)}`);
   });
-  const { text = '' } = parameters;
+  const { words: text = '' } = parameters;
   return [...terms, status && `status:${status}`, /[:"]|\s\s|^\s|\s$/.test(text) ? `"${escaped(text)}"` : text].filter(Boolean).join(' ');
 }
 

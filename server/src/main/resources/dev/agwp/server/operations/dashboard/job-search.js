@@ -4,9 +4,9 @@ import { formatSearch, parseSearch, quote } from './job-filters.js';
 import { jobAddress, jobsAddress } from './job-text.js';
 import { STATUS_FILTERS } from './status.js';
 
-const SUGGESTIONS_MAX = 8;
+const SUGGESTIONS_MAX = 10;
 const JOB_ID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
-const KEYWORDS = ['queue:', 'status:', 'label:', 'worker:', 'reason:', 'newer:', 'older:'];
+const KEYWORDS = ['name:', 'queue:', 'status:', 'label:', 'worker:', 'reason:', 'text:', 'id:', 'newer:', 'older:'];
 
 /**
  * One search box that suggests keywords, and values from the queues and the jobs on the page.
@@ -72,7 +72,8 @@ export function searchBox(parameters, queues, jobs) {
     event.preventDefault();
     show([]);
     const text = input.value.trim();
-    location.hash = JOB_ID.test(text) ? jobAddress(text.toLowerCase()) : jobsAddress(parseSearch(text));
+    const id = text.replace(/^job\s+/i, '');
+    location.hash = JOB_ID.test(id) ? jobAddress(id.toLowerCase()) : jobsAddress(parseSearch(text));
   };
 
   const input = h('input', {
@@ -83,7 +84,7 @@ export function searchBox(parameters, queues, jobs) {
     'aria-controls': 'suggestions',
     'aria-expanded': 'false',
     'aria-autocomplete': 'list',
-    placeholder: 'queue:ci status:failed, words of an error, or a job ID',
+    placeholder: 'A name, job ID, commit or error, or queue:ci status:failed',
     autocomplete: 'off',
     spellcheck: 'false',
     input: suggest,
@@ -106,6 +107,7 @@ function knownTerms(queues, jobs) {
   const ages = ['15m', '1h', '1d', '7d'];
   const values = {
     status: STATUS_FILTERS.map(([status]) => status),
+    name: jobs.flatMap((job) => job.name ?? []),
     queue: queues.map((each) => each.queue),
     label: jobs.flatMap((job) => job.labels ?? []),
     worker: jobs.flatMap((job) => job.claimed_by?.split('|').at(-1) ?? []),

@@ -1,24 +1,47 @@
-/** @import { Job, Page, Parameters } from './types.js' */
-import { Refused, all, get } from './api.js';
+/** @import { Child, Job, Page, Parameters, Queue } from './types.js' */
+/** @import { Query } from './job-query.js' */
+import { Refused, all, query as queryString } from './api.js';
 import { button } from './ask.js';
 import { count, h, link, numeric, table, when } from './elements.js';
+import { enqueueAction } from './enqueue.js';
+import { jobPage } from './job.js';
 import { selectionActions } from './job-actions.js';
 import { statusCounts } from './job-counts.js';
-import { apiFilters } from './job-filters.js';
+import { formatSearch } from './job-filters.js';
+import { JobFinder } from './job-finder.js';
+import { describe, gatedCommit, onlyMatch, queryOf, requestsOf } from './job-query.js';
 import { searchBox } from './job-search.js';
 import { detailsOf, jobLink, jobsAddress, nameOf, runTime } from './job-text.js';
 import { jobsActions } from './operate.js';
 import { remember } from './page-state.js';
 import { statusBadge, statusOf } from './status.js';
-import { duration, emptyState } from './widgets.js';
+import { duration, emptyState, notice } from './widgets.js';
 
-const PAGE_SIZE = 50;
-/** Each request examines up to 10,000 jobs. */
-const REQUESTS_MAX = 3;
-/** Other filters can fix these errors; for example, a credential for some queues must name one. */
+/** With a restricted token, each queue needs its own requests. Above this many queues, the list does not refresh by itself. */
+const LIVE_QUEUES_MAX = 20;
+const SHORT_ID = /^(?:job )?([0-9a-f]{4,12})$/i;
+/** Other filters can fix these errors, such as a queue that the token does not allow. */
 const FILTER_ERRORS = ['invalid_argument', 'permission_denied'];
 /** The gate sets these labels for its own use. */
 const INTERNAL_LABEL = /^(gate=|gate-checks=|source=gate$)/;
+
+/** @typedef {{ finder?: JobFinder, isExtended: boolean, selected: Set<string> }} Listing */
+
+/**
+ * The page of a job, or the search for a shortened ID.
+ *
+ * @param {string} id
+ * @param {Parameters} parameters
+ * @returns {Promise<Page>}
+ */
+export async function jobOrMatchesPage(id, parameters) {
+  const short = SHORT_ID.exec(id)?.[1];
+  if (!short) {
+    return jobPage(id, parameters);
+  }
+  const page = await jobsPage('', { id: short });
+  return { ...page, redirect: page.redirect && page.redirect + queryString(parameters) };
+}
 
 /**
  * @param {string} _
@@ -27,67 +50,106 @@ const INTERNAL_LABEL = /^(gate=|gate-checks=|source=gate$)/;
  */
 export async function jobsPage(_, parameters) {
   // Before the first request, during which the address may change.
-  const listing = remember('listing', () => ({ jobs: /** @type {Job[]} */ ([]), token: '', isExtended: false, selected: new Set() }));
+  const listing = remember('listing', () => /** @type {Listing} */ ({ isExtended: false, selected: new Set() }));
+  /** @type {Queue[]} */
   const queues = await all('/v1/queues', 'queues');
+  const names = queues.map(({ queue }) => queue);
+  const heading = { title: 'Jobs', actions: enqueueAction(names, parameters.queue) };
   try {
-    const filters = apiFilters(parameters);
+    const query = queryOf(parameters, queues);
+    const commit = await gatedCommit(parameters);
+    const isFirst = !listing.finder;
     // Refreshing an extended list would repeat all its requests.
-    const [counts] = await Promise.all([statusCounts(parameters, queues), listing.isExtended || load(filters, listing, [])]);
-    const more = button('Show older jobs', async () => {
-      listing.isExtended = true;
-      await load({ ...filters, page_token: listing.token }, listing, listing.jobs);
-      dispatchEvent(new Event('agwp-changed'));
-    });
-    // Bulk operations would include jobs that are newer than a paused list.
-    const backToLive = button('Resume live updates', async () => {
-      listing.isExtended = false;
-      dispatchEvent(new Event('agwp-changed'));
-    });
-    const hasFilters = Object.keys(filters).length > 0;
-    const none = hasFilters
-      ? emptyState(listing.token ? 'None of the newest jobs match.' : 'No jobs match.')
-      : emptyState('There are no jobs yet. Enqueue one:', `agwp jobs enqueue validate '{"payload": {"path": "README.md"}}'`);
-    const results = h(
-      'section',
-      { class: 'card' },
-      listing.jobs.length ? jobTable(listing, listing.isExtended ? [backToLive] : jobsActions('matching', filters)) : none,
-      listing.token && h('div', { class: 'card-foot' }, more),
-    );
-    return { title: 'Jobs', content: [searchBox(parameters, queues, listing.jobs), h('div', { class: 'with-menu' }, counts, results)] };
+    const finder = (listing.isExtended && listing.finder) || new JobFinder(requestsOf(query));
+    const [counts] = await Promise.all([statusCounts(parameters, queues), finder === listing.finder || finder.loadMore(!commit)]);
+    if (!listing.isExtended) {
+      listing.finder = finder;
+    }
+    const gates = commit && link(`Show the gates of commit ${commit}`, 'gates', commit);
+    return {
+      ...heading,
+      redirect: isFirst ? onlyMatch(parameters, finder, commit) : undefined,
+      content: [
+        searchBox(parameters, queues, finder.jobs),
+        gates && notice('neutral', 'A commit also matches', gates),
+        h('div', { class: 'with-menu' }, counts, results(parameters, query, listing, finder)),
+      ],
+      isStill: finder.isCostly || query.queues.length > LIVE_QUEUES_MAX,
+    };
   } catch (error) {
     if (!(error instanceof RangeError || (error instanceof Refused && FILTER_ERRORS.includes(error.code)))) {
       throw error;
     }
-    return { title: 'Jobs', content: [searchBox(parameters, queues, []), h('p', { role: 'alert' }, error.message)], isStill: true };
+    return { ...heading, content: [searchBox(parameters, queues, []), h('p', { role: 'alert' }, error.message)], isStill: true };
   }
 }
 
-/** @typedef {{ jobs: Job[], token: string, isExtended: boolean, selected: Set<string> }} Listing */
+/**
+ * @param {Parameters} parameters
+ * @param {Query} query
+ * @param {Listing} listing
+ * @param {JobFinder} finder
+ */
+function results(parameters, query, listing, finder) {
+  const more = button(finder.jobs.length ? 'Show older jobs' : 'Search older jobs', async () => {
+    Object.assign(listing, { finder, isExtended: true });
+    await finder.loadMore();
+    dispatchEvent(new Event('agwp-changed'));
+  });
+  // Bulk operations would include jobs that are newer than a paused list.
+  const backToLive = button('Resume live updates', async () => {
+    listing.isExtended = false;
+    dispatchEvent(new Event('agwp-changed'));
+  });
+  const content = finder.jobs.length
+    ? jobTable(listing, finder, listing.isExtended ? backToLive : bulkActions(parameters, query, finder))
+    : noMatches(parameters, query, finder);
+  return h('section', { class: 'card' }, content, !finder.isComplete && h('div', { class: 'card-foot' }, more));
+}
 
 /**
- * Replaces the listing's jobs with `shown` and one further page. A search can return short pages that are not the last.
+ * @param {Parameters} parameters
+ * @param {Query} query
+ * @param {JobFinder} finder
+ */
+function noMatches(parameters, query, { isComplete }) {
+  if (!formatSearch(parameters)) {
+    const queue = query.queues[0] ?? 'validate';
+    return emptyState('There are no jobs yet. Enqueue one:', `agwp jobs enqueue ${queue} '{"payload": {"path": "README.md"}}'`);
+  }
+  const [headline, ...details] = describe(parameters, query);
+  const extent = isComplete ? 'The search is complete.' : 'The search is incomplete: it covered only the newest jobs.';
+  return h('div', { class: 'empty' }, h('p', {}, h('strong', {}, headline)), h('p', {}, details.join(' ')), h('p', {}, extent));
+}
+
+/**
+ * changeJobs has no filter for names or IDs, and would change more jobs than the list has if it were called without them.
  *
- * @param {Record<string, unknown>} filters
- * @param {Listing} listing
- * @param {Job[]} shown
+ * @param {Parameters} parameters
+ * @param {Query} query
+ * @param {JobFinder} finder
+ * @returns {Child} the buttons, or why there are none
  */
-async function load(filters, listing, shown) {
-  const jobs = [];
-  let page_token = filters.page_token;
-  for (let requests = 0; requests === 0 || (page_token && requests < REQUESTS_MAX && jobs.length < PAGE_SIZE); requests++) {
-    const page = await get('/v1/jobs', { ...filters, page_size: PAGE_SIZE - jobs.length, page_token });
-    jobs.push(...page.jobs);
-    page_token = page.next_page_token;
+function bulkActions({ name, id, words }, { filters, queues }, finder) {
+  const buttons = jobsActions('matching', { ...filters, queue: queues[0], ...(words && { text: words }) });
+  /** @param {string} reason */
+  const explain = (reason) => buttons.length > 0 && h('span', { class: 'muted' }, reason);
+  if (name || id) {
+    return explain('Bulk operations cannot match by name or ID. Select the jobs instead.');
   }
-  Object.assign(listing, { jobs: [...shown, ...jobs], token: page_token ?? '' });
+  if (words && finder.hasMatchWithout('text')) {
+    return explain('Bulk operations cannot match by name or ID. Select the jobs, or search with text: instead.');
+  }
+  return queues.length > 1 ? explain('With your token, a bulk operation needs one queue. Add queue: to the search.') : buttons;
 }
 
 /**
  * @param {Listing} listing
- * @param {HTMLElement[]} bulkActions shown while nothing is selected
+ * @param {JobFinder} finder
+ * @param {Child} idleActions shown while nothing is selected
  */
-function jobTable(listing, bulkActions) {
-  const { jobs, selected } = listing;
+function jobTable(listing, { jobs, isComplete }, idleActions) {
+  const { selected } = listing;
   const toolbar = h('div', { class: 'card-head toolbar' });
   const finished = () => {
     selected.clear();
@@ -95,8 +157,8 @@ function jobTable(listing, bulkActions) {
   };
   const update = () => {
     const chosen = jobs.filter((job) => selected.has(job.job_id));
-    const summary = chosen.length ? `${chosen.length} selected` : `${count(jobs.length, 'job')}${listing.token ? ' shown' : ''}, newest first`;
-    const actions = h('div', { class: 'actions' }, chosen.length ? selectionActions(chosen, finished) : bulkActions);
+    const summary = chosen.length ? `${chosen.length} selected` : `${count(jobs.length, 'job')}${isComplete ? '' : ' shown'}, newest first`;
+    const actions = h('div', { class: 'actions' }, chosen.length ? selectionActions(chosen, finished) : idleActions);
     toolbar.replaceChildren(h('span', { class: 'muted' }, summary), actions);
     boxes.forEach((box, i) => {
       box.checked = selected.has(jobs[i].job_id);

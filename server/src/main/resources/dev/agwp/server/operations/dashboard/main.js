@@ -3,11 +3,11 @@ import { audit } from './audit.js';
 import { h, visible } from './elements.js';
 import { gatePage } from './gate.js';
 import { gatesPage } from './gates.js';
-import { jobPage } from './job.js';
-import { jobsPage } from './jobs.js';
+import { jobOrMatchesPage, jobsPage } from './jobs.js';
 import { leases } from './leases.js';
 import { overviewPage } from './overview.js';
 import { forgetPageState, mount } from './page-state.js';
+import { CannotRead, denial, forgetPermissions, loadPermissions } from './permissions.js';
 import { queuePage } from './queue.js';
 import { schedules } from './schedules.js';
 import { webhooks } from './webhooks.js';
@@ -21,9 +21,14 @@ const PAGES = new Map([
   ['gates', gatesPage],
   ['gates/', gatePage],
   ['jobs', jobsPage],
-  ['jobs/', jobPage],
+  ['jobs/', jobOrMatchesPage],
   ['workers', workersPage],
   ...Object.entries({ schedules, webhooks, leases, audit }),
+]);
+/** What a page needs besides the scope `read`. */
+const REQUIREMENTS = new Map([
+  ['webhooks', { scope: 'operate' }],
+  ['audit', { allQueues: true }],
 ]);
 /** A page is shown anew so soon after an event, and without one when its ages are old. */
 const SOON_MS = 2_000;
@@ -55,11 +60,19 @@ async function show(isNew) {
   content.inert = shownAddress !== undefined && shownAddress !== location.hash;
   let answer;
   try {
-    answer = await page(decodeURIComponent(rest.join('/')), Object.fromEntries(new URLSearchParams(parameters)));
+    await loadPermissions();
+    if (mine !== shown) {
+      return;
+    }
+    answer = forbiddenPage(name) ?? (await page(decodeURIComponent(rest.join('/')), Object.fromEntries(new URLSearchParams(parameters))));
   } catch (failed) {
     answer = mine === shown && failure(failed);
   }
   if (mine !== shown) {
+    return;
+  }
+  if (answer.redirect) {
+    location.replace(answer.redirect);
     return;
   }
   content.removeAttribute('aria-busy');
@@ -67,6 +80,7 @@ async function show(isNew) {
   document.title = visible(`${answer.title} – AGWP`);
   for (const item of document.querySelectorAll('header nav a')) {
     item.ariaCurrent = item.hash === `#/${name || 'queues'}` ? 'page' : null;
+    item.hidden = Boolean(forbiddenPage(item.hash.slice('#/'.length)));
   }
   signOut.hidden = !credential.isGiven();
   replace(h('div', { class: 'page' }, heading(answer), answer.content));
@@ -78,6 +92,11 @@ async function show(isNew) {
   if (!answer.isStill) {
     timer = setTimeout(refresh, SOON_MS);
   }
+}
+
+function forbiddenPage(name) {
+  const denied = denial('This page', REQUIREMENTS.get(name));
+  return denied && { title: 'Your token does not allow this page', content: h('p', {}, denied), isStill: true };
 }
 
 const heading = ({ parent, title, status, actions }) =>
@@ -138,7 +157,7 @@ function placeOf(element) {
 }
 
 function failure(failed) {
-  if (failed instanceof Refused && failed.code === 'unauthenticated') {
+  if (failed instanceof CannotRead || (failed instanceof Refused && failed.code === 'unauthenticated')) {
     return signIn(failed);
   }
   const why = failed instanceof URIError ? 'This address is invalid: it has an incomplete % escape.' : failed.message;
@@ -155,13 +174,15 @@ function signIn(refused) {
   };
   const wrong = credential.isGiven() && h('p', { role: 'alert' }, refused.message);
   credential.forget();
+  forgetPermissions();
   return {
     title: 'Sign in',
     content: card('Access token', [
       wrong,
       h('form', { submit: give }, h('label', {}, 'Token', token), h('button', { class: 'primary' }, 'Sign in')),
-      h('p', { class: 'muted' }, 'Viewing needs the scope read, and actions also need operate. The token stays in this tab. To create one:'),
-      command('agwp-server token create --principal YOU --scope read,operate'),
+      h('p', { class: 'muted' }, 'Viewing needs the scope read. Enqueueing and schedules also need enqueue, and other actions need operate.'),
+      h('p', { class: 'muted' }, 'The token stays in this tab. To create one that allows everything here:'),
+      command('agwp-server token create --principal YOU --scope read,enqueue,operate'),
     ]),
     isStill: true,
   };

@@ -1,4 +1,4 @@
-import { get, list, now, patch, pause, post } from './api.js';
+import { get, list, newRequestId, now, patch, pause, post } from './api.js';
 import { action, ask, button, tell } from './ask.js';
 import { choice, count, field, h, when, who, words } from './elements.js';
 
@@ -196,8 +196,8 @@ export const jobsActions = (called, which, changes = CHANGES[which.state] ?? [])
 
 /** The server does it, and goes on when the tab is closed. */
 async function untilEnded(request) {
-  // A browser too sends a request again whose connection breaks. Not randomUUID, which there is on a safe connection only.
-  const request_id = crypto.getRandomValues(new Uint32Array(4)).join('-');
+  // A browser too sends a request again whose connection breaks.
+  const request_id = newRequestId();
   let change = await patiently(() => post('/v1/job-changes', { ...request, request_id }));
   const path = `/v1/job-changes/${change.job_change_id}`;
   const progress = h('span');

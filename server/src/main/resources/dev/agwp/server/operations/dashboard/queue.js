@@ -1,6 +1,7 @@
 /** @import { Page, Parameters, Queue, Worker } from './types.js' */
 import { all, get } from './api.js';
 import { count, facts, h, length, link, numeric, table, when, who, words } from './elements.js';
+import { enqueueAction } from './enqueue.js';
 import { jobsAddress } from './job-text.js';
 import { KEY_RATE, LIMITS, RETRIES, destructiveActions, jobsActions, pauseAction, settingActions } from './operate.js';
 import { QUEUE_COUNTS } from './overview.js';
@@ -50,7 +51,7 @@ export async function queuePage(name, { period: chosen = 'hour' }) {
     title: name,
     parent: link('Queues', 'queues'),
     status: conditionBadge(conditionOf(queue, workers)),
-    actions: pauseAction(queue),
+    actions: [enqueueAction([name]), pauseAction(queue)],
     content: [
       tiles(queue),
       card(`Last ${period}`, queueCharts(history), tabs('Period', periods)),

@@ -1,6 +1,8 @@
-import { list, parse, patch, post } from './api.js';
+import { create, list, parse, patch, post } from './api.js';
 import { action, ask } from './ask.js';
 import { badge, choice, field, h, link, table, when } from './elements.js';
+import { openJob } from './job-actions.js';
+import { nameOf } from './job-text.js';
 import { card, emptyState } from './widgets.js';
 
 const MISSED = { skip: 'Skip', one: 'Run once', all: 'Run all of the last 24 hours' };
@@ -64,7 +66,18 @@ function editing(label, { schedule: name, job, ...settings }) {
       return again ? save(again, sent) : '';
     }
   };
-  return action(label, () => fields(shown), save);
+  return action(label, () => fields(shown), save, undefined, 'enqueue');
+}
+
+function runNow({ schedule, job: template }) {
+  const run = async () => {
+    const address = location.hash;
+    const { job, isNew } = await create(`${pathOf(schedule)}/run`);
+    await openJob(job.job_id, address);
+    return isNew ? `Enqueued ${nameOf(job)} from ${schedule}.` : `Nothing was enqueued: ${nameOf(job)} has the same unique key and is unfinished.`;
+  };
+  const question = () => h('p', {}, `Enqueues the job of ${schedule} in ${template.queue} now. The next scheduled run does not change.`);
+  return action('Run now', question, run, undefined, 'enqueue');
 }
 
 function actions(one) {
@@ -73,17 +86,21 @@ function actions(one) {
   return h(
     'div',
     { class: 'actions' },
+    runNow(one),
     editing('Edit', one),
     action(
       paused ? 'Resume' : 'Pause',
       () => h('p', {}, `${schedule} enqueues ${paused ? 'jobs again, starting with its next run' : 'no more jobs'}.`),
       () => patch(path, { paused: !paused }).then(() => `${paused ? 'Resumed' : 'Paused'} ${schedule}.`),
+      undefined,
+      'enqueue',
     ),
     action(
       'Remove',
       () => h('p', {}, `The jobs that ${schedule} has enqueued are kept.`),
       () => post(`${path}/remove`).then(() => `Removed ${schedule}.`),
       'danger',
+      'enqueue',
     ),
   );
 }

@@ -14,6 +14,8 @@ export interface Page {
   actions?: Child;
   /** Turns off the live refresh. */
   isStill?: boolean;
+  /** An address to open instead of this page. */
+  redirect?: string;
 }
 
 export interface Job {

@@ -178,11 +178,11 @@ final class DashboardSurprisesTest {
       String token = closed.aToken("olga", new NamePatterns(List.of("hers")), Scope.READ);
       browser.open(closed.serve().base().resolve("/ui#/jobs"));
       browser.enter("token", token);
-      assertThat(browser.text()).contains("queue is required");
+      assertThat(browser.text()).contains("There are no jobs yet.");
 
       browser.enter("search", "queue:hers");
 
-      await().until(() -> browser.text().contains("No jobs match."));
+      await().until(() -> browser.text().contains("No jobs match “queue:hers”."));
     }
   }
 

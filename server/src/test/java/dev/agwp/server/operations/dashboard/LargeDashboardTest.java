@@ -69,7 +69,7 @@ final class LargeDashboardTest {
     await().until(() -> browser.count("tbody tr") == 100);
 
     browser.enter("search", "needle");
-    assertThat(browser.text()).contains("None of the newest jobs match.");
+    assertThat(browser.text()).contains("No jobs match “needle”.", "The search is incomplete: it covered only the newest jobs.");
     await().atMost(Duration.ofSeconds(60)).until(() -> {
       browser.script("document.querySelector('.card-foot button')?.click()");
       return browser.count("tbody tr") == 1;

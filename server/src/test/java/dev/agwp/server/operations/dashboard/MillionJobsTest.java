@@ -38,7 +38,7 @@ final class MillionJobsTest {
       browser.open(api.base().resolve("/ui"));
       assertThat(browser.text()).contains("2,250 dead jobs in q1");
       for (String page : List.of("gates", "gates/" + "ab".repeat(20), "jobs", "jobs?state=dead", "jobs?queue=q1&state=succeeded&outcome=failed",
-          "jobs?text=needle", "jobs/job-500000", "queues/q1?period=week", "workers")) {
+          "jobs?words=needle", "jobs/job-500000", "queues/q1?period=week", "workers")) {
         assertThat(browser.page(page)).as(page).doesNotContain("could not be loaded");
       }
 
