@@ -111,7 +111,8 @@ final class DashboardTest {
     assertThat(api.job(job).path("state").asText()).isEqualTo("queued");
 
     browser.page("jobs?queue=steered&state=queued&text=of+no+job");
-    assertThat(browser.count("main .actions button")).isZero();
+    assertThat(browser.script("return [...document.querySelectorAll('main .actions button')].map((each) => each.textContent)"))
+        .isEqualTo(List.of("Enqueue a job"));
     browser.page("jobs?queue=steered&state=queued");
     assertThat(browser.ask("Cancel all matching")).contains("Cancels 1 matching job in steered.");
     browser.answer("Go back");
