@@ -188,10 +188,13 @@ function jobTable(listing, { jobs, isComplete }, idleActions) {
     numeric('Duration'),
     numeric('Age'),
   ];
+  const names = jobs.map(nameOf);
+  /** Unnamed jobs with the same shortened ID show their full IDs. @param {Job} job */
+  const isAmbiguous = (job) => !job.name && names.indexOf(nameOf(job)) !== names.lastIndexOf(nameOf(job));
   const list = table(
     'Jobs',
     columns,
-    jobs.map((job, i) => [boxes[i], ...cells(job)]),
+    jobs.map((job, i) => [boxes[i], ...cells(isAmbiguous(job) ? { ...job, name: job.job_id } : job)]),
   );
   list.classList.add('jobs');
   return [toolbar, list];

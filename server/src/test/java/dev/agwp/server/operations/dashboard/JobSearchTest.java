@@ -97,7 +97,7 @@ final class JobSearchTest {
 
     open("jobs/8F1D3C55");
 
-    assertThat(names()).isEqualTo(List.of("Job 8f1d3c55", "Job 8f1d3c55"));
+    assertThat(names()).isEqualTo(List.of("2-8f1d3c55", "1-8f1d3c55"));
     browser.checkLooks("search-ambiguous");
   }
 
