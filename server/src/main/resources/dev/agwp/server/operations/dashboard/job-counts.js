@@ -1,5 +1,5 @@
 /** @import { Parameters, Queue } from './types.js' */
-/** @import { Filters } from './job-finder.js' */
+/** @import { Filters, JobFinder } from './job-finder.js' */
 /** @import { Query } from './job-query.js' */
 import { get } from './api.js';
 import { h } from './elements.js';
@@ -14,10 +14,13 @@ import { STATUS_FILTERS, statusBadge } from './status.js';
  *
  * @param {Parameters} parameters
  * @param {Queue[]} queues
+ * @param {JobFinder} finder the jobs of the current status
  */
-export async function statusCounts(parameters, queues) {
+export async function statusCounts(parameters, queues, finder) {
   const others = { ...parameters, state: undefined, outcome: undefined };
-  const { countOf, isPartial } = await counts(queryOf(others, queues), queues);
+  // Counting would examine the same jobs again.
+  const isEmpty = !parameters.state && !parameters.outcome && !finder.jobs.length;
+  const { countOf, isPartial } = isEmpty ? { countOf: () => 0, isPartial: !finder.isComplete } : await counts(queryOf(others, queues), queues);
   const numbers = STATUS_FILTERS.map(([, { state, outcome }]) => countOf(outcome ?? state));
   /** @type {(label: Node | string, filter: object, number: number, isCurrent: boolean) => HTMLElement} */
   const item = (label, filter, number, isCurrent) =>

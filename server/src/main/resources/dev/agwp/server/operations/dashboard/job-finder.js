@@ -4,7 +4,7 @@ import { get } from './api.js';
 
 const PAGE_SIZE = 50;
 /** Requests per query and page. Each examines up to 10,000 jobs. */
-const REQUESTS_MAX = 3;
+const REQUESTS_MAX = 2;
 /** The same for a short ID, until it has a match. */
 const ID_REQUESTS_MAX = 100;
 const CONCURRENT_MAX = 4;

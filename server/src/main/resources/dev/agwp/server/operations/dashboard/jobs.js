@@ -61,7 +61,10 @@ export async function jobsPage(_, parameters) {
     const isFirst = !listing.finder;
     // Refreshing an extended list would repeat all its requests.
     const finder = (listing.isExtended && listing.finder) || new JobFinder(requestsOf(query));
-    const [counts] = await Promise.all([statusCounts(parameters, queues), finder === listing.finder || finder.loadMore(!commit)]);
+    if (finder !== listing.finder) {
+      await finder.loadMore(!commit);
+    }
+    const counts = await statusCounts(parameters, queues, finder);
     if (!listing.isExtended) {
       listing.finder = finder;
     }
